@@ -44,7 +44,7 @@ struct cli_effect {
         is_dry_run; /* No key is unlocked, no text asked for, nothing stored. */
     bool has_subject;
     struct assay_id subject;
-    bool has_shown; /* Words have led to this record, so the user is asked: */
+    bool has_shown; /* The user is asked. Words may have led to this record: */
     struct assay_id shown;
     const struct blackout *blackout; /* While one is written. */
     const char *lang;                /* Of the headlines; NULL: English. */

@@ -19,6 +19,8 @@
  * must not change. */
 #define WORKFLOW_ARTICLE_GONE_EARLIER                                          \
     "This is an earlier version of a check that has left the desk's website."
+#define WORKFLOW_ROW_WITHDRAWN                                                 \
+    "The desk's archive marks this check as withdrawn."
 #define WORKFLOW_ARTICLE_UNCITED "The desk's article no longer cites it."
 
 /* The versions of a check whose copies are searched for what a page has lost.

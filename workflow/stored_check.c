@@ -538,6 +538,19 @@ bool workflow_check_is_current(const struct workflow_check *held)
     return held->is_public && !held->is_withdrawn && !held->is_replaced;
 }
 
+bool workflow_check_was_removed(struct store_view *view,
+                                const struct workflow_check *held)
+{
+    uint64_t lsns[2] = {0, 0};
+
+    return assay_record_about(&held->row.record, ASSAY_REL_EDITED_FROM) !=
+               NULL ||
+           store_refs_step(view, &held->claim_id, ASSAY_KIND_TAKEDOWN,
+                           &lsns[0]) == ASSAY_OK ||
+           store_refs_step(view, &held->row.record.id, ASSAY_KIND_TAKEDOWN,
+                           &lsns[1]) == ASSAY_OK;
+}
+
 void workflow_check_clear(struct workflow_check *held)
 {
     assay_buffer_clear(&held->sources);

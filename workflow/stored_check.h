@@ -82,6 +82,10 @@ enum assay_err workflow_check_next_current(struct store_view *view,
 /* Whether a check is public, and is what its team says today. */
 bool workflow_check_is_current(const struct workflow_check *held);
 
+/* Whether a black-out has made the verdict, or it was ever taken down. */
+bool workflow_check_was_removed(struct store_view *view,
+                                const struct workflow_check *held);
+
 void workflow_check_clear(struct workflow_check *held);
 
 /* The address of a place, or else of the page that was saved there. */

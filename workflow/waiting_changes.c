@@ -59,8 +59,7 @@ static enum assay_err encode(const struct workflow_change_source *source,
     for (size_t i = 0; i < count && i < CHANGES_MAX; i++) {
         json_t *change = fmt_doc_object(&doc);
 
-        fmt_doc_put_id(&doc, change, "record", ASSAY_ID_RECORD,
-                       changes[i].record.hash);
+        fmt_doc_put_hash(&doc, change, "record", changes[i].record.hash);
         fmt_doc_put_word(&doc, change, "cause", changes[i].cause);
         fmt_doc_put_number(&doc, change, "code", changes[i].code);
         fmt_doc_add(&doc, list, change);
@@ -119,8 +118,12 @@ static struct workflow_waiting_change decode(const json_t *object)
 {
     struct workflow_waiting_change change = {
         .code = (uint32_t)json_integer_value(json_object_get(object, "code"))};
+    const struct assay_bytes hex = fmt_doc_text(object, "record");
 
-    (void)fmt_doc_id(object, "record", ASSAY_ID_RECORD, change.record.hash);
+    if (hex.len == HEX_LEN) {
+        (void)sodium_hex2bin(change.record.hash, ASSAY_ID_SIZE,
+                             (const char *)hex.data, hex.len, NULL, NULL, NULL);
+    }
     for (size_t i = 0; i < sizeof(causes) / sizeof(causes[0]); i++) {
         change.cause = causes[i];
         if (assay_bytes_equal(fmt_doc_text(object, "cause"),

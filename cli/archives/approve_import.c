@@ -2,8 +2,12 @@
 #include "approve_import.h"
 
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../terminal/progress.h"
+#include "formats/text/display.h"
 #include "store/acts/publish.h"
+#include "system/array.h"
+#include "workflow/publish/gone_articles.h"
 #include "workflow/publish/publish_import.h"
 
 static bool make_plan(struct cli_batch_signer *writer,
@@ -27,6 +31,49 @@ static bool make_plan(struct cli_batch_signer *writer,
         writer->code = CLI_REFUSED;
     }
     return writer->code == CLI_DONE;
+}
+
+static enum assay_err name_gone(const struct cli_context *context,
+                                const struct publish_gone_article *article)
+{
+    struct assay_buffer command = {0};
+    char id[ASSAY_ID_TEXT_MAX];
+
+    cli_note("Warning: the article %.*s is gone from the website, but this "
+             "import would publish its check. To withdraw the check first:",
+             (int)article->url.len, (const char *)article->url.data);
+    fmt_id_short(assay_id_type_of_kind(article->kind), article->check.hash, 0,
+                 id);
+    cli_shell_begin(&command, context->ledger_option);
+    cli_shell_add(&command, " retract ", assay_bytes_of(id));
+    cli_shell_add(&command, " --reason ",
+                  assay_bytes_of("Its article is gone."));
+    cli_shell_add(&command, " --as ", assay_bytes_of(context->as_option));
+    cli_shell_add(&command, " --team ", assay_bytes_of(context->team_option));
+    return cli_shell_print(&command);
+}
+
+enum cli_exit cli_import_name_gone(struct cli_context *context,
+                                   const struct assay_id *import)
+{
+    struct assay_buffer gone = {0};
+    struct store_view *view = NULL;
+    const enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    enum assay_err err =
+        publish_gone_articles(context->ledger, view, import, &gone);
+    const struct publish_gone_article *list = system_array_items(&gone);
+
+    for (size_t i = 0; err == ASSAY_OK && i < gone.len / sizeof(*list); i++) {
+        err = name_gone(context, &list[i]);
+        context->effect.has_shown = true;
+    }
+    store_view_end(view);
+    assay_buffer_clear(&gone);
+    return cli_context_err(context, err);
 }
 
 void cli_import_approve(struct cli_batch_signer *writer,

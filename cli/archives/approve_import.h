@@ -8,6 +8,11 @@
 
 #include "batch_signer.h"
 
+/* Names on standard error the waiting checks whose articles are gone. If there
+ * are any, a command with CLI_EFFECT_OPTIONS asks before it signs. */
+enum cli_exit cli_import_name_gone(struct cli_context *context,
+                                   const struct assay_id *import);
+
 /* Signs off each verdict that still needs the signer's approval. */
 void cli_import_approve(struct cli_batch_signer *writer,
                         const struct assay_id *import, const char *note);

@@ -89,9 +89,8 @@ void cli_answers_remember(const struct cli_inputs *inputs)
         const struct import_entry *entry = &job->entries[i];
         const char *url = job->table.files[job->table.rows[i].file].name;
 
-        remember_row(inputs, url, entry);
-        if (entry->difference != NULL && entry->difference->removal != NULL) {
-            remember_row(inputs, url, entry->difference->removal);
+        for (; entry != NULL; entry = entry->next_part) {
+            remember_row(inputs, url, entry);
         }
         if (fmt_map_said(&job->map, RATING, assay_bytes_of(url)) != NULL) {
             remember(inputs, url, RATING);

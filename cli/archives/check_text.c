@@ -5,6 +5,7 @@
 #include "formats/url/archives.h"
 #include "formats/url/split.h"
 #include "workflow/import/cells.h"
+#include "workflow/import/last_signed.h"
 #include "workflow/import/reasons.h"
 
 #include <stdlib.h>
@@ -62,7 +63,9 @@ static void put_difference(struct cli_term *term, struct import_job *job,
                  loss->text);
     }
     if (difference->kind == IMPORT_DIFFERENCE_WITHDRAWN) {
-        cli_put(term, CLI_WARN, "No longer on the website");
+        cli_put(term, CLI_WARN,
+                job->is_site ? "No longer on the website"
+                             : "Its row says that it is not published");
         cli_end(term);
     }
 }
@@ -87,7 +90,9 @@ static void put_headline(struct cli_term *term, struct import_job *job,
         cli_put(term, CLI_PLAIN, "Headline: ");
         cli_check_put_cell(term, job, headline, CLAIM_MAX);
         cli_end(term);
-    } else if (import_entry_has_edited(entry, FMT_FIELD_TITLE)) {
+    } else if (entry->known != NULL && entry->change != NULL &&
+               !entry->is_concealed &&
+               (entry->change->changed & IMPORT_TITLE) != 0) {
         cli_put(term, CLI_PLAIN, entry->title.len > 0 ? "Title: " : "No title");
         cli_check_put_cell(term, job, entry->title, CLAIM_MAX);
         cli_end(term);
@@ -116,15 +121,17 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
                     &(struct import_earlier){texts[FMT_CHECK_CLAIM],
                                              texts[FMT_CHECK_WORD],
                                              entry->check.rating});
+    } else if (entry->is_concealed) {
+        cli_put(term, CLI_PLAIN, "(Its words are not shown.)");
     } else {
         cli_check_put_cell(term, job, entry->title, CLAIM_MAX);
     }
-    if (has_place) {
+    if (has_place || entry->is_concealed) {
         cli_dot(term);
         cli_put_text(term, CLI_DIM,
-                     assay_bytes_of(job->is_site
+                     assay_bytes_of(job->is_site && !entry->hides_page
                                         ? table->files[entry->row->file].name
-                                        : fmt_table_place(table, entry->row)),
+                                        : import_entry_place(job, entry)),
                      CLI_LINE);
     }
     put_fact(term, job, "said by ", texts[FMT_CHECK_SPEAKER]);
@@ -137,7 +144,9 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
     cli_end(term);
     put_headline(term, job, entry);
     if (entry->status == IMPORT_ROW_STATUS_WAITING &&
-        entry->row->unstruck != NULL && entry->remark != NULL) {
+        (entry->row->unstruck != NULL ||
+         entry->obstacle != IMPORT_NO_OBSTACLE) &&
+        entry->remark != NULL) {
         cli_put_text(term, CLI_WARN, assay_bytes_of(entry->remark), CLI_LINE);
         cli_end(term);
     }
@@ -151,9 +160,7 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
         put_finding(term, job, entry->earlier);
         cli_end(term);
     }
-    if (entry->difference != NULL) {
-        put_difference(term, job, entry->difference);
-    }
+    put_difference(term, job, &entry->difference);
 }
 
 void cli_checks_put(struct cli_term *term, struct import_job *job,

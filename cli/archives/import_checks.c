@@ -13,6 +13,7 @@
 #include "store/log.h"
 #include "store/view_rules.h"
 #include "summary.h"
+#include "waiting_changes.h"
 #include "workflow/import/articles.h"
 #include "workflow/import/cells.h"
 
@@ -256,7 +257,7 @@ static bool needs_answer(const struct import_job *job)
     for (size_t i = 0; i < job->table.row_count; i++) {
         const struct import_entry *entry = &job->entries[i];
 
-        if (import_entry_defers_removal(entry)) {
+        if (import_entry_defers(entry)) {
             return true;
         }
         if (entry->status == IMPORT_ROW_STATUS_WAITING &&
@@ -330,6 +331,7 @@ enum cli_exit cli_import_checks(struct cli_context *context,
         code = is_dry ? rehearse(&import) : perform(&import, args);
     }
     if (code == CLI_DONE && !is_dry) {
+        cli_waiting_changes_save(&import, args);
         cli_inputs_settle(&import.inputs, 1U << IMPORT_ROW_STATUS_NEW |
                                               1U << IMPORT_ROW_STATUS_CHANGED |
                                               1U << IMPORT_ROW_STATUS_SKIPPED);

@@ -211,6 +211,10 @@ enum cli_exit cli_whole_run(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_whole_check(context, &whole);
     }
+    if (code == CLI_DONE && action != CLI_IMPORT_RETRACT &&
+        !context->effect.has_shown) {
+        code = cli_import_name_gone(context, &whole.import);
+    }
     if (code == CLI_DONE) {
         code = cli_statement_read(context, &whole.signer, args, &text);
     }

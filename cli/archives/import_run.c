@@ -42,16 +42,14 @@ static enum cli_exit plan(struct cli_import *import, struct store_view *view)
     struct import_job *job = import->job;
     struct cli_watch watch;
 
-    if (job->is_site) {
-        const struct assay_authority *by = NULL;
-        const enum cli_exit code = cli_builder_signer(view, signer, &by);
+    const struct assay_authority *by = NULL;
+    const enum cli_exit code = cli_builder_signer(view, signer, &by);
 
-        if (code != CLI_DONE) {
-            return code;
-        }
-        job->signer = *by;
-        job->does_team_hold = signer->does_team_hold;
+    if (code != CLI_DONE) {
+        return code;
     }
+    job->signer = *by;
+    job->does_team_hold = signer->does_team_hold;
     import_job_reset(job);
     import->before_lsn = store_view_last_lsn(view);
     job->team = signer->team;
@@ -159,12 +157,12 @@ enum cli_exit cli_import_sign(struct cli_import *import)
         writer.code =
             cli_map_file_save(&import->map_file, import->job, &import->tally);
     }
+    if (writer.code == CLI_DONE) {
+        cli_signing_remember(import->job, &writer);
+    }
     if (writer.code == CLI_DONE && cli_signing_count(import->job) > 0) {
         import->id = cli_signing_write(import->job, &writer);
         import->is_written = true;
-    }
-    if (writer.code == CLI_DONE) {
-        cli_signing_move_bases(import->job, &writer);
     }
     /* A change to a check that waits is held back with that check. */
     if (publishing->is_asked && publishing->held_count > 0) {

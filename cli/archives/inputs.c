@@ -146,6 +146,7 @@ static void add_article(struct cli_inputs *inputs,
     }
     input.saved = saved;
     input.is_backlog = article->is_backlog;
+    input.may_be_erased = article->may_be_erased;
     input.feed_date = fmt_table_keep(table, assay_bytes_of(article->feed_date));
     input.feed_language =
         fmt_table_keep(table, assay_bytes_of(article->feed_language));
@@ -178,8 +179,8 @@ static void add_absence(void *context, const struct website_absence *found)
 static bool is_declined(const struct import_entry *entry)
 {
     static const enum import_doubt doubts[] = {
-        IMPORT_DOUBT_GONE, IMPORT_DOUBT_UNDONE, IMPORT_DOUBT_REMOVED,
-        IMPORT_DOUBT_RESTORED, IMPORT_DOUBT_RETITLED};
+        IMPORT_DOUBT_GONE,     IMPORT_DOUBT_UNDONE,   IMPORT_DOUBT_REMOVED,
+        IMPORT_DOUBT_RESTORED, IMPORT_DOUBT_RETITLED, IMPORT_DOUBT_OLDER};
     bool is_skipped = false;
 
     for (size_t i = 0; i < sizeof(doubts) / sizeof(doubts[0]); i++) {
@@ -196,8 +197,8 @@ static bool is_done(const struct import_job *job,
 
     done |= 1U << IMPORT_ROW_STATUS_HERE | 1U << IMPORT_ROW_STATUS_REPEATED |
             1U << IMPORT_ROW_STATUS_KEPT_OUT;
-    return ((done & 1U << entry->status) != 0 &&
-            !import_entry_defers_removal(entry)) ||
+    return ((done & 1U << entry->status) != 0 && !import_entry_defers(entry) &&
+            !entry->stays_pending) ||
            is_declined(entry) ||
            (assay_ascii_is(assay_bytes_of(said), "skip") &&
             !import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN));
@@ -221,12 +222,26 @@ static bool is_page_done(const struct import_job *job,
     for (size_t i = 0; i < page->row_count; i++) {
         are_done &= is_done(job, &job->entries[page->first_row + i], done);
     }
-    for (const struct import_signed *check = page->checks; check != NULL;
+    for (const struct import_known *check = page->checks; check != NULL;
          check = check->next_on_page) {
         are_done &= check->entry != NULL ? is_done(job, check->entry, done)
                                          : is_certain;
     }
     return are_done;
+}
+
+bool cli_inputs_hide_page(struct import_job *job, size_t file)
+{
+    const struct import_page *page =
+        job->is_site && job->entries != NULL
+            ? import_page_at(job, assay_bytes_of(job->table.files[file].name))
+            : NULL;
+    bool hides = false;
+
+    for (size_t i = 0; page != NULL && i < page->row_count; i++) {
+        hides |= job->entries[page->first_row + i].hides_page;
+    }
+    return hides;
 }
 
 static void settle_pages(const struct cli_inputs *inputs, unsigned done)
@@ -238,9 +253,14 @@ static void settle_pages(const struct cli_inputs *inputs, unsigned done)
         const struct import_page *page =
             import_page_at(job, assay_bytes_of(url));
 
-        if (page != NULL && page->row_count > 0 &&
-            is_page_done(job, page, done)) {
+        if (page == NULL || page->row_count == 0) {
+            continue;
+        }
+        if (is_page_done(job, page, done)) {
             settle(inputs, url);
+        } else if ((done & 1U << IMPORT_ROW_STATUS_CHANGED) != 0 &&
+                   cli_inputs_hide_page(job, i)) {
+            (void)!website_postpone(inputs->site, url);
         }
     }
     for (size_t i = 0; i < job->absence_count; i++) {
@@ -341,8 +361,9 @@ enum cli_exit cli_inputs_add_site(struct cli_inputs *inputs)
                                    add_absence, inputs);
     }
     inputs->job->is_site = true;
+    inputs->job->site_url = assay_bytes_of(url);
     note_input(inputs, input_of(table, url));
-    table->format = "website";
+    table->format = IMPORT_SITE_FORMAT;
     return err == ASSAY_OK ? CLI_DONE : cli_report_err(url, err, NULL);
 }
 

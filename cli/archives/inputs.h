@@ -42,6 +42,9 @@ enum cli_exit cli_inputs_add_site(struct cli_inputs *inputs);
  * has, that a person left out, and whose status has its bit in done. */
 void cli_inputs_settle(struct cli_inputs *inputs, unsigned done);
 
+/* Whether a file of the table is a page that may have removed words. */
+bool cli_inputs_hide_page(struct import_job *job, size_t file);
+
 /* Have no view or batch open. */
 void cli_inputs_clear(struct cli_inputs *inputs);
 

@@ -133,7 +133,10 @@ static void add_rows(struct assay_buffer *text, struct import_job *job,
             continue;
         }
         assay_buffer_add(text, assay_bytes_of("# "));
-        add_on_one_line(text, texts[FMT_CHECK_WORD]);
+        add_on_one_line(
+            text, row->entry->is_concealed
+                      ? assay_bytes_of(import_entry_place(job, row->entry))
+                      : texts[FMT_CHECK_WORD]);
         if (question->doubt == IMPORT_DOUBT_RATINGS) {
             assay_buffer_add(text, assay_bytes_of(", read as "));
             assay_buffer_add(text, assay_bytes_of(assay_rating_name(

@@ -106,6 +106,42 @@ static const struct {
         {"These checks were withdrawn because they had left the website, and "
          "now they are back. Publish them again?",
          NULL, "yes, sign them again"},
+    [IMPORT_DOUBT_CONFLICT] = {"These checks have changed at their source, but "
+                               "Assay can't tell whether "
+                               "that is the last word. Take what the source "
+                               "says, in place of what was edited here?",
+                               NULL, "yes, sign what the source says"},
+    [IMPORT_DOUBT_BLOCKED] = {"These changes can't be signed yet. Each is "
+                              "taken up again once its obstacle is gone.",
+                              NULL, NULL},
+    [IMPORT_DOUBT_RESEMBLES] = {"These may be checks that your desk has "
+                                "removed. Are they other checks?",
+                                NULL, "yes, publish them as new checks"},
+    [IMPORT_DOUBT_OLDER] =
+        {"These pages say that they are older than the ones that were signed, "
+         "as a "
+         "cache's copy would. Are they what the website says today?",
+         NULL, "yes, sign them"},
+    [IMPORT_DOUBT_MOVED] = {"These may be your checks at a new address. Have "
+                            "they moved? If your website has "
+                            "a new domain, name it with --own-site.",
+                            NULL, "yes, this is their address now"},
+};
+
+/* A file has no articles. */
+static const char *const file_texts[IMPORT_DOUBT_COUNT] = {
+    [IMPORT_DOUBT_REMOVED] =
+        "Rows no longer have a speaker or source that was signed from "
+        "them. Remove it from the checks? It stays in their history, unless "
+        "you then black it out: see \"assay help blackout\".",
+    [IMPORT_DOUBT_GONE] =
+        "The rows of these checks now say that they are withdrawn or not "
+        "published. Withdraw them? Readers "
+        "then still see each claim, with its verdict marked as withdrawn. To "
+        "keep both from readers, see \"assay help takedown\".",
+    [IMPORT_DOUBT_RESTORED] =
+        "These checks were withdrawn because their rows said so, and the rows "
+        "no longer do. Publish them again?",
 };
 
 /* A website has no rows or columns. */
@@ -143,12 +179,16 @@ static const char *meaning_of(const struct import_question *question,
         [IMPORT_ANSWER_MIXED] = "only in some rows; show me all of them",
         [IMPORT_ANSWER_SKIP] =
             question->doubt == IMPORT_DOUBT_GONE ||
+                    question->doubt == IMPORT_DOUBT_CONFLICT ||
+                    question->doubt == IMPORT_DOUBT_OLDER ||
                     question->doubt == IMPORT_DOUBT_REMOVED ||
                     question->doubt == IMPORT_DOUBT_RETITLED
                 ? "no, keep what was signed"
                 : "leave these rows out"};
 
-    return meanings[answer];
+    return question->doubt == IMPORT_DOUBT_BLOCKED
+               ? "don't tell me again; still sign them once that is possible"
+               : meanings[answer];
 }
 
 static const struct import_asked *next_open(const struct import_asked *row)
@@ -544,8 +584,11 @@ const char *cli_question_text(struct import_job *job,
                              "would call it false.",
                              cli_question_columns(job, question));
     }
-    if (job->is_site && website_texts[question->doubt] != NULL) {
-        return website_texts[question->doubt];
+    const char *special =
+        (job->is_site ? website_texts : file_texts)[question->doubt];
+
+    if (special != NULL) {
+        return special;
     }
     return after == NULL ? texts[question->doubt].before
                          : fmt_table_say(&job->table, "%s\"%s\"%s",

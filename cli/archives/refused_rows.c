@@ -97,7 +97,7 @@ const char *cli_refusals_save(struct import_job *job, const char *path,
     for (size_t i = 0; i < table->row_count; i++) {
         const struct import_entry *entry = &job->entries[i];
 
-        if (entry->status == IMPORT_ROW_STATUS_REFUSED) {
+        if (entry->status == IMPORT_ROW_STATUS_REFUSED && !entry->hides_page) {
             put_row(&sheet, table, entry->row,
                     fmt_table_say(table, "%s: %s",
                                   fmt_table_place(table, entry->row),

@@ -4,15 +4,16 @@
 #include "../terminal/progress.h"
 #include "formats/url/archives.h"
 #include "protocol/rules/article.h"
-#include "store/acts/edit.h"
+#include "store/acts/edit_import.h"
 #include "store/acts/wordings.h"
 #include "store/desk/stage.h"
 #include "system/array.h"
 #include "workflow/import/cells.h"
-#include "workflow/import/hand_edits.h"
 #include "workflow/import/identity.h"
 #include "workflow/import/known_checks.h"
+#include "workflow/import/last_signed.h"
 #include "workflow/import/reasons.h"
+#include "workflow/import/removed_checks.h"
 #include "workflow/import/withdrawals.h"
 #include "workflow/signed_article.h"
 
@@ -24,8 +25,9 @@
 /* Its page, the server's answers, and the source that names them. */
 #define ARTICLE_RECORDS 3
 
-/* A verdict also names its claim, and may get two marks. */
-#define CITES_MAX (ASSAY_LIST_MAX - 3)
+/* A verdict also names its claim, its basis and earlier versions, and may get
+ * marks. */
+#define CITES_MAX (ASSAY_LIST_MAX - 8)
 
 /* One check being written. */
 struct signing {
@@ -34,14 +36,10 @@ struct signing {
     struct import_entry *entry;
     struct assay_id claim;
     bool is_claim_fresh;
-    /* Of the check that this one replaces: */
-    struct assay_id old;
-    const struct assay_claim *old_claim; /* Until the next write; or NULL. */
+    /* Of the check that this one replaces, until the next write; or NULL. */
+    const struct assay_claim *old_claim;
     bool is_old_claim_shared;
-    bool supersedes;
-    bool has_minor_wording;
-    bool is_minor;
-    struct assay_id mended; /* The verdict that readers have. */
+
     /* What a verdict rests on. */
     struct assay_id cites[CITES_MAX];
     size_t cite_count;
@@ -66,70 +64,40 @@ static const struct import_input *input_of(const struct signing *signing)
     return &signing->job->inputs[signing->entry->row->file];
 }
 
-static void mark(const struct signing *signing, const struct assay_id *key,
+static void mark(void *context, const struct assay_id *key,
                  const struct assay_id *id)
 {
+    const struct signing *signing = context;
     struct store_mark_value value = {.record = *id};
 
-    memcpy(value.origin, input_of(signing)->origin, sizeof(value.origin));
+    if (signing->entry != NULL) {
+        memcpy(value.origin, input_of(signing)->origin, sizeof(value.origin));
+    }
     cli_batch_mark(signing->writer, key, &value);
 }
 
-static void mark_bases(const struct signing *signing,
-                       const struct assay_id *verdict)
+/* A page with removed words is not saved again. */
+static const struct capture_saved *page_of(const struct signing *signing)
 {
     const struct import_entry *entry = signing->entry;
-    const struct import_hand_edits *edits =
-        entry->known != NULL ? entry->hand_edits : NULL;
 
-    for (size_t i = 0; edits != NULL && i < edits->base_count; i++) {
-        const struct assay_id key =
-            import_identity_of_base(verdict, edits->bases[i].field);
-
-        mark(signing, &key, &edits->bases[i].version);
-    }
-}
-
-static const struct import_loss *losses_of(const struct import_entry *entry)
-{
-    return entry->difference != NULL ? entry->difference->losses : NULL;
+    return entry->check.is_verdict && !entry->hides_page
+               ? input_of(signing)->saved
+               : NULL;
 }
 
 /* A verdict from a website cites only the newest copy of its article. */
 static bool is_outdated(const struct signing *signing, struct store_view *view,
                         const struct assay_id *source)
 {
-    for (const struct import_loss *loss = losses_of(signing->entry);
+    for (const struct import_loss *loss = signing->entry->difference.losses;
          loss != NULL; loss = loss->next) {
         if (loss->is_source && assay_id_equal(&loss->source, source)) {
             return true;
         }
     }
-    return input_of(signing)->saved != NULL &&
+    return page_of(signing) != NULL &&
            workflow_article_in(view, source).has_copy;
-}
-
-/* New topics or places are no correction. A minor edit of one that waits names
- * what that one names. */
-static void find_minor(struct signing *signing)
-{
-    const struct workflow_check *held = &signing->job->held;
-    const struct import_entry *entry = signing->entry;
-    const struct assay_id *mended =
-        held->item.is_waiting
-            ? assay_record_about(&held->row.record, ASSAY_REL_MINOR_EDIT_OF)
-            : &held->row.record.id;
-
-    if (mended == NULL) {
-        return;
-    }
-    signing->mended = *mended;
-    signing->has_minor_wording =
-        import_entry_has_minor_wording(entry) &&
-        (held->check.is_verdict || !signing->is_old_claim_shared);
-    signing->is_minor =
-        import_entry_is_minor(entry) &&
-        store_act_has_room_for_minor(&signing->writer->act, *mended);
 }
 
 static void inherit(struct signing *signing, struct store_view *view)
@@ -141,16 +109,11 @@ static void inherit(struct signing *signing, struct store_view *view)
     struct store_stage stage;
     struct store_row row;
 
-    signing->old = held->row.record.id;
     signing->old_claim = signing->entry->is_unrelated ? NULL : &held->claim;
     signing->is_old_claim_shared = slot != NULL && slot->use_count > 1;
-    find_minor(signing);
-    if (!held->check.is_verdict) {
-        return;
-    }
-    signing->supersedes = true;
     /* From the end, so that citations are the first to find no room. */
-    for (size_t i = payload->about_count; i > 0; i--) {
+    for (size_t i = held->check.is_verdict ? payload->about_count : 0; i > 0;
+         i--) {
         const struct assay_about *about = &payload->about[i - 1];
         const bool is_basis = about->relation == ASSAY_REL_CITES ||
                               about->relation == ASSAY_REL_RESTS_ON;
@@ -158,7 +121,7 @@ static void inherit(struct signing *signing, struct store_view *view)
         if (is_basis && !is_outdated(signing, view, &about->id) &&
             cli_batch_ok(signing->writer,
                          store_stage_find(view, &about->id, &row, &stage)) &&
-            (!stage.is_dropped || signing->is_minor ||
+            (!stage.is_dropped || import_entry_is_minor(signing->entry) ||
              import_entry_is(signing->entry, IMPORT_DIFFERENCE_MOVED))) {
             name(signing, about->relation, &about->id);
         }
@@ -197,29 +160,34 @@ static void add_places(const struct signing *signing, struct assay_claim *claim)
     }
 }
 
-static struct assay_id sign_claim(const struct signing *signing)
+/* It borrows from the view, until the next write. */
+static void make_claim(const struct signing *signing, struct assay_claim *claim)
 {
     const struct fmt_check *check = &signing->entry->check;
-    struct cli_batch_signer *writer = signing->writer;
-    struct assay_claim claim = {.place_count = 0};
 
-    fmt_check_to_body(check, fmt_claim_fields, &claim);
+    *claim = (struct assay_claim){.place_count = 0};
+    fmt_check_to_body(check, fmt_claim_fields, claim);
     for (size_t i = 0; i < check->topics.count; i++) {
-        claim.topics.items[claim.topics.count++] = check->topics.items[i];
+        claim->topics.items[claim->topics.count++] = check->topics.items[i];
     }
-    add_places(signing, &claim);
-    if (signing->has_minor_wording && signing->old_claim != NULL) {
-        claim.text = signing->old_claim->text;
-        claim.speaker = signing->old_claim->speaker;
-        claim.said = signing->old_claim->said;
-        writer->act.outcome.id = store_act_put_wording(
-            &writer->act,
-            &(struct store_rewording){signing->entry->claim, &claim,
-                                      ASSAY_BYTES_NONE, true, NULL});
+    add_places(signing, claim);
+}
+
+/* A report's new topics or places are no correction. */
+static struct assay_id sign_claim(const struct signing *signing, bool is_minor)
+{
+    struct store_act *act = &signing->writer->act;
+    struct assay_claim claim;
+
+    make_claim(signing, &claim);
+    if (is_minor) {
+        act->outcome.id = store_act_put_wording(
+            act, &(struct store_rewording){signing->entry->claim, &claim,
+                                           ASSAY_BYTES_NONE, true, NULL});
     } else {
-        store_act_claim(&writer->act, &claim);
+        store_act_claim(act, &claim);
     }
-    return cli_batch_planned(writer);
+    return cli_batch_planned(signing->writer);
 }
 
 /* Checks share a claim that is the same in all, but a team's verdicts don't. */
@@ -229,24 +197,25 @@ static void find_claim(struct signing *signing)
     const struct assay_id key = import_identity_of_claim(&entry->check);
     struct import_slot *slot = import_job_slot(signing->job, &key);
     struct cli_batch_signer *writer = signing->writer;
+    const bool replaces = entry->known != NULL && !signing->is_old_claim_shared;
+    const bool is_minor =
+        replaces && entry->keeps_words && entry->difference.losses == NULL;
 
     if (slot == NULL) {
         return;
     }
-    signing->is_claim_fresh = signing->has_minor_wording ||
-                              slot->use_count == 0 ||
+    signing->is_claim_fresh = is_minor || slot->use_count == 0 ||
                               slot->use_count >= SHARERS_MAX ||
                               (slot->has_verdict && entry->check.is_verdict);
     if (signing->is_claim_fresh) {
-        slot->claim = sign_claim(signing);
+        slot->claim = sign_claim(signing, is_minor);
         slot->use_count = 0;
         slot->has_verdict = false;
     }
     slot->use_count++;
     slot->has_verdict |= entry->check.is_verdict;
     signing->claim = slot->claim;
-    if (entry->known != NULL && !signing->has_minor_wording &&
-        (entry->known->is_verdict || !signing->is_old_claim_shared)) {
+    if (replaces && !is_minor) {
         store_act_link(&writer->act, &signing->claim, ASSAY_REL_REPLACES,
                        &entry->claim, ASSAY_BYTES_NONE);
         (void)cli_batch_planned(writer);
@@ -268,19 +237,18 @@ find_source(const struct signing *signing, const struct fmt_check_source *given,
             struct assay_id *id_out)
 {
     const struct import_entry *entry = signing->entry;
-    struct store_view *view = store_batch_view(signing->writer->batch);
     enum import_source_state state = IMPORT_SOURCE_NEW;
 
+    signing->job->room.view = store_batch_view(signing->writer->batch);
     if (!signing->is_claim_fresh) {
-        state = import_known_source(signing->job, view, &signing->claim, given,
-                                    id_out);
+        state =
+            import_known_source(signing->job, &signing->claim, given, id_out);
     }
     if (state != IMPORT_SOURCE_NEW || entry->known == NULL ||
         entry->keeps_claim) {
         return state;
     }
-    state =
-        import_known_source(signing->job, view, &entry->claim, given, id_out);
+    state = import_known_source(signing->job, &entry->claim, given, id_out);
     return state == IMPORT_SOURCE_HELD && !entry->check.is_verdict
                ? IMPORT_SOURCE_NEW
                : state;
@@ -336,76 +304,85 @@ static void add_article(struct signing *signing,
     name(signing, ASSAY_REL_CITES, &id);
 }
 
-/* The texts are valid until the next write. */
-static struct assay_verdict old_verdict(const struct signing *signing)
+static struct store_evidence add_sources(struct signing *signing)
 {
-    struct cli_batch_signer *writer = signing->writer;
-    struct assay_verdict verdict = {.rating = 0};
-    struct store_row row;
+    const struct fmt_check *check = &signing->entry->check;
 
-    if (writer->code == CLI_DONE &&
-        cli_batch_ok(writer, store_view_by_id(store_batch_view(writer->batch),
-                                              &signing->old, &row))) {
-        (void)cli_batch_ok(writer,
-                           assay_verdict_read(row.record.body, &verdict, NULL));
+    if (page_of(signing) != NULL) {
+        add_article(signing, page_of(signing));
     }
-    return verdict;
+    for (size_t i = 0;
+         i < check->source_count && signing->writer->code == CLI_DONE; i++) {
+        add_source(signing, &check->sources[i]);
+    }
+    return (struct store_evidence){{signing->cites, signing->cite_count},
+                                   signing->has_basis ? &signing->basis : NULL};
 }
 
-/* Readers take it for a move only if all but the address is the same. */
-static struct assay_verdict moved_verdict(const struct signing *signing)
+static struct store_evidence
+add_sources_to_edit(void *context, const struct assay_id *claim, bool is_new)
 {
-    struct assay_verdict verdict = old_verdict(signing);
+    struct signing *signing = context;
 
-    verdict.review_url = signing->entry->check.texts[FMT_CHECK_URL];
-    return verdict;
-}
-
-static struct assay_verdict verdict_of(const struct import_entry *entry)
-{
-    const struct fmt_check check = import_reasons_to_sign(entry);
-    struct assay_verdict verdict = {.rating = 0};
-
-    fmt_check_to_body(&check, fmt_verdict_fields, &verdict);
-    if (entry->difference != NULL && entry->difference->note.len > 0) {
-        verdict.change = (struct assay_change){entry->difference->is_update
-                                                   ? ASSAY_CAUSE_NEW_FACTS
-                                                   : ASSAY_CAUSE_ERROR,
-                                               entry->difference->note};
-    }
-    return verdict;
+    signing->claim = is_new ? cli_batch_planned(signing->writer) : *claim;
+    signing->is_claim_fresh = is_new;
+    return add_sources(signing);
 }
 
 /* A row without a word for its rating gets none, so that it equals its check.
  */
-static struct assay_id sign_verdict(const struct signing *signing)
+static struct assay_verdict verdict_of(const struct import_entry *entry)
 {
-    struct cli_batch_signer *writer = signing->writer;
-    const struct store_ids old = {&signing->old, signing->supersedes ? 1 : 0};
-    const size_t room = CITES_MAX - old.count - (signing->has_basis ? 1 : 0) -
-                        (signing->is_minor ? 2 : 0);
-    const size_t cite_count =
-        signing->cite_count < room ? signing->cite_count : room;
-    struct store_judgement judgement = {
-        .claim = signing->claim,
-        .verdict = import_entry_is(signing->entry, IMPORT_DIFFERENCE_MOVED)
-                       ? moved_verdict(signing)
-                       : verdict_of(signing->entry),
-        .evidence = {{signing->cites, cite_count},
-                     signing->has_basis ? &signing->basis : NULL},
-        .supersedes = &old,
-        .is_history = true};
+    const struct fmt_check check = import_reasons_to_sign(entry);
+    const struct import_difference *difference = &entry->difference;
+    struct assay_verdict verdict = {.rating = 0};
 
-    if (judgement.verdict.label.data == NULL) {
-        judgement.verdict.label = assay_bytes_of("");
+    fmt_check_to_body(&check, fmt_verdict_fields, &verdict);
+    if (verdict.label.data == NULL) {
+        verdict.label = assay_bytes_of("");
     }
-    if (signing->is_minor) {
-        judgement.verdict = old_verdict(signing);
-        store_act_judge_minor(&writer->act, &judgement, &signing->mended);
-    } else {
-        store_act_judge(&writer->act, &judgement);
+    if (difference->note.len > 0) {
+        verdict.change = (struct assay_change){
+            difference->is_update ? ASSAY_CAUSE_NEW_FACTS : ASSAY_CAUSE_ERROR,
+            difference->note};
     }
-    return cli_batch_planned(writer);
+    return verdict;
+}
+
+static struct assay_id sign_edit(struct signing *signing)
+{
+    const struct import_entry *entry = signing->entry;
+    const bool has_moved = import_entry_is(entry, IMPORT_DIFFERENCE_MOVED);
+    const struct assay_verdict verdict = verdict_of(entry);
+    struct assay_claim wording;
+
+    make_claim(signing, &wording);
+    store_act_edit_imported(
+        &signing->writer->act,
+        &(struct store_import_edit){
+            .from = entry->record,
+            .wording = entry->keeps_claim ? NULL : &wording,
+            .is_minor = entry->keeps_words &&
+                        entry->status == IMPORT_ROW_STATUS_CHANGED &&
+                        entry->difference.losses == NULL,
+            .verdict =
+                has_moved || import_entry_is_minor(entry) ? NULL : &verdict,
+            .moved_to = has_moved ? verdict.review_url : ASSAY_BYTES_NONE,
+            .add_sources = add_sources_to_edit,
+            .context = signing});
+    return cli_batch_planned(signing->writer);
+}
+
+static struct assay_id sign_verdict(const struct signing *signing,
+                                    struct store_evidence evidence)
+{
+    store_act_judge(
+        &signing->writer->act,
+        &(struct store_judgement){.claim = signing->claim,
+                                  .verdict = verdict_of(signing->entry),
+                                  .evidence = evidence,
+                                  .is_history = true});
+    return cli_batch_planned(signing->writer);
 }
 
 static enum assay_stance stance_of(enum assay_rating rating)
@@ -458,16 +435,38 @@ static void retract(struct cli_batch_signer *writer, const struct assay_id *id,
 static void withdraw(struct import_job *job, struct cli_batch_signer *writer,
                      struct import_entry *entry)
 {
-    struct store_view *view = store_batch_view(writer->batch);
     struct assay_id ids[ASSAY_LIST_MAX + 1];
 
-    if (!import_known_read(job, view, entry->known)) {
+    if (!import_known_read(job, entry->known)) {
         return;
     }
-    for (size_t i = import_withdrawals_list(job, view, ids) - 1; i > 0; i--) {
-        retract(writer, &ids[i], WORKFLOW_ARTICLE_GONE_EARLIER);
+    for (size_t i = import_withdrawals_list(job, ids) - 1; i > 0; i--) {
+        retract(writer, &ids[i],
+                job->is_site ? WORKFLOW_ARTICLE_GONE_EARLIER
+                             : WORKFLOW_ROW_WITHDRAWN);
     }
-    retract(writer, &ids[0], ASSAY_ARTICLE_GONE);
+    retract(writer, &ids[0],
+            job->is_site ? ASSAY_ARTICLE_GONE : WORKFLOW_ROW_WITHDRAWN);
+}
+
+/* A new check, or the next version of a report, which can't be superseded. */
+static struct assay_id sign_anew(struct signing *signing)
+{
+    const struct import_entry *entry = signing->entry;
+
+    if (entry->known == NULL || !entry->keeps_claim) {
+        find_claim(signing);
+    }
+    const struct store_evidence evidence = add_sources(signing);
+    const struct assay_id id = entry->check.is_verdict
+                                   ? sign_verdict(signing, evidence)
+                                   : sign_report(signing);
+
+    if (entry->known != NULL && entry->known->state == IMPORT_LIVE) {
+        retract(signing->writer, &entry->record,
+                "Replaced by a newer version of this check.");
+    }
+    return id;
 }
 
 static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
@@ -475,56 +474,47 @@ static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
 {
     struct signing signing = {
         .job = job, .writer = writer, .entry = entry, .claim = entry->claim};
-    struct store_view *view = store_batch_view(writer->batch);
 
+    job->room.view = store_batch_view(writer->batch);
     if (import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN)) {
         withdraw(job, writer, entry);
         return;
     }
-    if (entry->known != NULL && import_known_read(job, view, entry->known)) {
-        inherit(&signing, view);
+    if (entry->known != NULL && import_known_read(job, entry->known)) {
+        inherit(&signing, job->room.view);
     }
-    if (!entry->keeps_claim) {
-        find_claim(&signing);
-    }
-    if (input_of(&signing)->saved != NULL && entry->check.is_verdict) {
-        add_article(&signing, input_of(&signing)->saved);
-    }
-    for (size_t i = 0;
-         i < entry->check.source_count && writer->code == CLI_DONE; i++) {
-        add_source(&signing, &entry->check.sources[i]);
-    }
-    const struct assay_id id = entry->check.is_verdict ? sign_verdict(&signing)
-                                                       : sign_report(&signing);
+    const struct assay_id id = entry->known != NULL && entry->known->is_verdict
+                                   ? sign_edit(&signing)
+                                   : sign_anew(&signing);
+
     mark(&signing, &entry->keys[IMPORT_KEY_CHECK], &id);
-    mark_bases(&signing, &id);
-    /* A source can't be superseded. */
-    if (entry->known != NULL && !entry->known->is_verdict) {
-        retract(writer, &signing.old,
-                "Replaced by a newer version of this check.");
+    /* Bars give a check another key than its row. */
+    if (entry->known != NULL && entry->hides_page &&
+        (entry->change->withheld & (IMPORT_CLAIM | IMPORT_URL)) == 0) {
+        mark(&signing, &entry->row_key, &id);
     }
-    for (const struct import_loss *loss = losses_of(entry); loss != NULL;
-         loss = loss->next) {
+    import_last_signed_mark(job, entry, &id,
+                            &(struct import_marker){mark, &signing});
+    for (const struct import_loss *loss = entry->difference.losses;
+         loss != NULL; loss = loss->next) {
         if (loss->is_source) {
             retract(writer, &loss->source, WORKFLOW_ARTICLE_UNCITED);
         }
     }
 }
 
-void cli_signing_move_bases(struct import_job *job,
-                            struct cli_batch_signer *writer)
+void cli_signing_remember(struct import_job *job,
+                          struct cli_batch_signer *writer)
 {
+    struct signing signing = {.job = job, .writer = writer};
+    const struct import_marker marker = {mark, &signing};
+
+    import_last_signed_mark_upgrade(job, &marker);
     for (size_t i = 0; i < job->table.row_count; i++) {
-        const struct signing signing = {
-            .job = job, .writer = writer, .entry = &job->entries[i]};
-        const struct import_hand_edits *edits = job->entries[i].hand_edits;
-
-        for (size_t k = 0; edits != NULL && k < edits->caught_up_count; k++) {
-            const struct import_base *base = &edits->caught_up[k];
-            const struct assay_id key =
-                import_identity_of_base(&base->version, base->field);
-
-            mark(&signing, &key, &base->version);
+        signing.entry = &job->entries[i];
+        if (!import_entry_is_written(signing.entry)) {
+            import_last_signed_mark(job, signing.entry, NULL, &marker);
+            import_removed_mark_trail(job, signing.entry, &marker);
         }
     }
 }

@@ -19,8 +19,9 @@ size_t cli_signing_count(const struct import_job *job);
 struct assay_id cli_signing_write(struct import_job *job,
                                   struct cli_batch_signer *writer);
 
-/* Marks the hand edits that rows have caught up with (hand_edits.h). */
-void cli_signing_move_bases(struct import_job *job,
-                            struct cli_batch_signer *writer);
+/* Before that: leaves the marks of the rows that are not signed
+ * (last_signed.h). */
+void cli_signing_remember(struct import_job *job,
+                          struct cli_batch_signer *writer);
 
 #endif

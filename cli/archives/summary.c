@@ -28,6 +28,12 @@ struct printer {
     struct import_job *job;
 };
 
+static bool is_left_out(const struct import_entry *entry)
+{
+    return entry->has_left_out && entry->remark != NULL &&
+           entry->status != IMPORT_ROW_STATUS_REFUSED;
+}
+
 static void put_short(struct printer *printer, struct assay_bytes text)
 {
     cli_check_put_cell(&printer->term, printer->job, text, SHOWN_MAX);
@@ -205,11 +211,11 @@ static void put_remarks(struct printer *printer)
     for (size_t i = 0; i < job->table.row_count; i++) {
         const struct import_entry *entry = &job->entries[i];
 
-        if (entry->remark != NULL &&
+        if (entry->remark != NULL && entry->obstacle == IMPORT_NO_OBSTACLE &&
             entry->status != IMPORT_ROW_STATUS_REFUSED &&
-            (++count <= REMARKS_MAX || import_entry_is_left_out(entry))) {
+            (++count <= REMARKS_MAX || is_left_out(entry))) {
             cli_putf(term, CLI_WARN,
-                     "Note on %s: ", fmt_table_place(&job->table, entry->row));
+                     "Note on %s: ", import_entry_place(job, entry));
             cli_put_text(term, CLI_PLAIN, assay_bytes_of(entry->remark),
                          CLI_LINE);
             cli_end(term);
@@ -229,9 +235,11 @@ static void put_differences(struct printer *printer)
         [IMPORT_DIFFERENCE_CORRECTED] = "Corrected",
         [IMPORT_DIFFERENCE_REMOVED] = "With a speaker or source removed",
         [IMPORT_DIFFERENCE_WITHDRAWN] = "Withdrawn",
-        [IMPORT_DIFFERENCE_RESTORED] = "Back on the website"};
+        [IMPORT_DIFFERENCE_RESTORED] = "Published again"};
 
-    for (enum import_difference_kind kind = IMPORT_DIFFERENCE_MOVED;
+    for (enum import_difference_kind kind = printer->job->is_site
+                                                ? IMPORT_DIFFERENCE_MOVED
+                                                : IMPORT_DIFFERENCE_REMOVED;
          kind <= IMPORT_DIFFERENCE_RESTORED; kind++) {
         const size_t count = import_job_count(printer->job, kind);
 
@@ -387,9 +395,9 @@ void cli_summary_left_out(const struct cli_import *import)
     for (size_t i = 0; i < job->table.row_count; i++) {
         const struct import_entry *entry = &job->entries[i];
 
-        if (import_entry_is_left_out(entry)) {
+        if (is_left_out(entry)) {
             cli_note("A change in %s is left out. %s",
-                     fmt_table_place(&job->table, entry->row), entry->remark);
+                     import_entry_place(job, entry), entry->remark);
         }
     }
 }
@@ -405,8 +413,9 @@ static void note_omitted_links(struct import_job *job)
         const struct import_entry *entry = &job->entries[i];
         const size_t omitted = entry->row->omitted_link_count;
 
-        if (omitted > 0 && import_entry_is_written(entry) &&
-            entry->check.is_verdict && ++count <= REMARKS_MAX) {
+        if (omitted > 0 && !entry->hides_page &&
+            import_entry_is_written(entry) && entry->check.is_verdict &&
+            ++count <= REMARKS_MAX) {
             cli_note("Only the first %d of the %zu links in %s become sources. "
                      "The saved article has them all.",
                      FMT_TABLE_LINKS_MAX, FMT_TABLE_LINKS_MAX + omitted,
@@ -438,7 +447,7 @@ bool cli_summary_refusals(const struct cli_import *import)
 
         if (entry->status == IMPORT_ROW_STATUS_REFUSED &&
             (++count <= REFUSALS_MAX || import->refused_path == NULL)) {
-            cli_report("%s is refused. %s", fmt_table_place(table, entry->row),
+            cli_report("%s is refused. %s", import_entry_place(job, entry),
                        entry->remark);
         } else if (entry->status == IMPORT_ROW_STATUS_CHANGED &&
                    entry->is_unrelated && !entry->is_wording_asked &&
@@ -446,7 +455,7 @@ bool cli_summary_refusals(const struct cli_import *import)
             cli_note(
                 "Look at %s: its claim is very different from the one that "
                 "it replaces.",
-                fmt_table_place(table, entry->row));
+                import_entry_place(job, entry));
         }
     }
     if (total > 0 && import->refused_path != NULL) {

@@ -7,8 +7,8 @@
 #include "questions.h"
 #include "workflow/import/articles.h"
 #include "workflow/import/cells.h"
-#include "workflow/import/differences.h"
 #include "workflow/import/reasons.h"
+#include "workflow/import/waits.h"
 
 /* Bytes of a cell or a rationale that are enough to know it by. */
 #define EXCERPT_MAX 300
@@ -20,11 +20,22 @@ static const char *const status_names[IMPORT_ROW_STATUS_COUNT] = {
     "new",      "changed", "unchanged", "repeated",
     "kept_out", "skipped", "refused",   "waiting"};
 
-static struct assay_bytes example_of(struct fmt_table *table, size_t column)
+/* No row is shown that may have removed words. */
+static struct assay_bytes example_of(struct import_job *job, size_t column)
 {
+    struct fmt_table *table = &job->table;
+
     for (size_t i = 0; i < table->row_count && i < EXAMPLE_ROWS; i++) {
         const struct fmt_row *row = &table->rows[i];
+        const struct import_entry *entry =
+            job->entries != NULL ? &job->entries[i] : NULL;
 
+        if (entry != NULL &&
+            (entry->hides_page || entry->obstacle != IMPORT_NO_OBSTACLE ||
+             entry->status == IMPORT_ROW_STATUS_KEPT_OUT ||
+             (entry->pair != NULL && entry->pair->removal != 0))) {
+            continue;
+        }
         if (column < row->count && row->cells[column][0] != '\0') {
             return import_cells_shorten(
                 table, assay_bytes_of(row->cells[column]), EXCERPT_MAX);
@@ -33,8 +44,9 @@ static struct assay_bytes example_of(struct fmt_table *table, size_t column)
     return ASSAY_BYTES_NONE;
 }
 
-static json_t *columns_of(struct fmt_doc *doc, struct fmt_table *table)
+static json_t *columns_of(struct fmt_doc *doc, struct import_job *job)
 {
+    const struct fmt_table *table = &job->table;
     json_t *list = fmt_doc_list(doc);
 
     for (size_t i = 0; table->separator != 0 && i < table->header.count; i++) {
@@ -43,7 +55,7 @@ static json_t *columns_of(struct fmt_doc *doc, struct fmt_table *table)
         fmt_doc_put_text(doc, column, "name",
                          assay_bytes_of(table->header.cells[i]));
         fmt_doc_put_word(doc, column, "field", import_tally_field(table, i));
-        fmt_doc_put_text(doc, column, "example", example_of(table, i));
+        fmt_doc_put_text(doc, column, "example", example_of(job, i));
         fmt_doc_add(doc, list, column);
     }
     return list;
@@ -80,7 +92,7 @@ static json_t *remarks_of(struct fmt_doc *doc, struct import_job *job)
             fmt_doc_put_text(doc, remark, "text",
                              assay_bytes_of(entry->remark));
             fmt_doc_put_word(doc, remark, "place",
-                             fmt_table_place(&job->table, entry->row));
+                             import_entry_place(job, entry));
             fmt_doc_add(doc, list, remark);
         }
     }
@@ -93,7 +105,8 @@ static json_t *links_of(struct fmt_doc *doc, const struct import_job *job,
     json_t *list = fmt_doc_list(doc);
     struct assay_bytes rest = assay_bytes_of(entry->row->links);
 
-    while (job->inputs[entry->row->file].saved != NULL &&
+    while (job->inputs[entry->row->file].saved != NULL && !entry->hides_page &&
+           !entry->is_concealed &&
            !import_entry_is(entry, IMPORT_DIFFERENCE_MOVED) && rest.len > 0) {
         const struct assay_bytes url = assay_ascii_line(&rest);
         json_t *link = fmt_doc_object(doc);
@@ -124,9 +137,10 @@ static void put_difference(struct fmt_doc *doc, json_t *check,
                            const struct import_job *job,
                            const struct import_entry *entry)
 {
-    static const struct import_difference none;
-    const struct import_difference *difference =
-        entry->difference != NULL ? entry->difference : &none;
+    const struct import_difference *difference = &entry->difference;
+    const char *obstacle = import_entry_is_written(entry)
+                               ? NULL
+                               : import_obstacle_name(entry->obstacle);
     json_t *removed = fmt_doc_list(doc);
 
     for (const struct import_loss *loss = difference->losses; loss != NULL;
@@ -138,9 +152,14 @@ static void put_difference(struct fmt_doc *doc, json_t *check,
         fmt_doc_add(doc, removed, part);
     }
     fmt_doc_put_word(doc, check, "page",
-                     job->is_site ? job->table.files[entry->row->file].name
-                                  : NULL);
-    fmt_doc_put_word(doc, check, "difference", import_difference_name(entry));
+                     job->is_site && !entry->hides_page
+                         ? job->table.files[entry->row->file].name
+                         : NULL);
+    fmt_doc_put_word(doc, check, "difference",
+                     import_entry_difference(job, entry));
+    fmt_doc_put_word(doc, check, "obstacle", obstacle);
+    fmt_doc_put_word(doc, check, "why",
+                     obstacle != NULL ? entry->remark : NULL);
     fmt_doc_put_text(doc, check, "named_url", difference->named_url);
     fmt_doc_put_text(doc, check, "earlier_url", difference->earlier_url);
     fmt_doc_put_text(doc, check, "note", difference->note);
@@ -157,8 +176,7 @@ static json_t *check_of(struct fmt_doc *doc, struct import_job *job,
                                                  texts[FMT_CHECK_WORD],
                                                  entry->check.rating});
 
-    fmt_doc_put_word(doc, check, "place",
-                     fmt_table_place(&job->table, entry->row));
+    fmt_doc_put_word(doc, check, "place", import_entry_place(job, entry));
     fmt_doc_put_word(doc, check, "outcome", status_names[entry->status]);
     fmt_doc_put_bool(doc, check, "is_verdict", entry->check.is_verdict);
     fmt_doc_put_bool(doc, check, "is_unmarked", entry->row->is_bare);
@@ -305,14 +323,17 @@ static void put_questions(struct fmt_doc *doc, json_t *top,
     fmt_doc_put(doc, top, "unconfirmed", unconfirmed);
 }
 
-static json_t *files_of(struct fmt_doc *doc, const struct fmt_table *table)
+static json_t *files_of(struct fmt_doc *doc, struct import_job *job)
 {
+    const struct fmt_table *table = &job->table;
     json_t *list = fmt_doc_list(doc);
 
     for (size_t i = 0; i < table->file_count; i++) {
         json_t *file = fmt_doc_object(doc);
 
-        fmt_doc_put_word(doc, file, "name", table->files[i].name);
+        fmt_doc_put_word(doc, file, "name",
+                         cli_inputs_hide_page(job, i) ? IMPORT_HIDDEN_PAGE
+                                                      : table->files[i].name);
         fmt_doc_put_number(doc, file, "rows", table->files[i].row_count);
         fmt_doc_put_word(doc, file, "problem", table->files[i].problem);
         fmt_doc_add(doc, list, file);
@@ -358,12 +379,12 @@ enum cli_exit cli_summary_json(const struct cli_import *import)
                            job->counts[status]);
     }
     fmt_doc_put_number(&doc, top, "verdicts", job->verdict_count);
-    fmt_doc_put(&doc, top, "columns", columns_of(&doc, &job->table));
+    fmt_doc_put(&doc, top, "columns", columns_of(&doc, job));
     fmt_doc_put(&doc, top, "words", words_of(&doc, &import->tally));
     fmt_doc_put(&doc, top, "remarks", remarks_of(&doc, job));
     fmt_doc_put_word(&doc, top, "refused_file", import->refused_path);
     fmt_doc_put_word(&doc, top, "lacks", cli_import_lacks(import));
-    fmt_doc_put(&doc, top, "files", files_of(&doc, &job->table));
+    fmt_doc_put(&doc, top, "files", files_of(&doc, job));
     put_questions(&doc, top, job);
     put_preview(&doc, top, import);
     fmt_doc_put_null(&doc, top, "website");

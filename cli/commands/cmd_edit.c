@@ -381,7 +381,9 @@ static enum cli_exit read_request(struct cli_statement *statement)
     }
     request->after = request->before;
     if (code == CLI_DONE && takes_over) {
-        code = cli_edit_take_over(statement->view, request);
+        code = request->before.source.check.desk.data != NULL
+                   ? cli_edit_update_report(statement, request)
+                   : cli_edit_take_over(statement->view, request);
     }
     if (code == CLI_DONE) {
         code = read_fields(statement->args, &request->after);
@@ -409,7 +411,11 @@ static void plan(struct cli_statement *statement, struct store_act *act,
     request->edit.verdict = &request->after.verdict;
     request->edit.changes_sense = search_sense_has_changed;
     cli_parts_plan_speaker(statement->context, act, &request->edit, false);
-    store_act_edit(act, &request->edit);
+    if (request->moves_report) {
+        cli_edit_move_report(act, request);
+    } else {
+        store_act_edit(act, &request->edit);
+    }
 }
 
 static void warn(struct cli_statement *statement, struct store_act *act)
@@ -570,6 +576,9 @@ static enum cli_exit run(struct cli_context *context,
     store_editing_clear(&request.versions);
     store_again_clear(&request.again);
     assay_buffer_clear(&request.source_body);
+    for (size_t i = 0; i < CLI_EDIT_TAKEN_COUNT; i++) {
+        assay_buffer_clear(&request.taken[i]);
+    }
     return code;
 }
 
@@ -607,7 +616,9 @@ const struct cli_command cli_cmd_edit = {
         "that work anew: a removal at once, and a check as a draft unless you "
         "add --publish.\n\nIf your "
         "verdict rests on a check that has changed, --take-over takes its "
-        "sources, its note, and the rating and the texts that you had copied.",
+        "sources, its note, and the rating and the texts that you had copied. "
+        "If --source is your report of a check that a partner has corrected, "
+        "it takes that partner's rating, claim and speaker.",
     .example = "assay edit claim1qqqqqqqq --text \"The ferry is free on "
                "Sundays.\" --minor",
     .run = run};

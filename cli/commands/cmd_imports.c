@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../archives/approve_import.h"
 #include "../render/paging.h"
 #include "../team_option.h"
 #include "store/desk/imports.h"
@@ -86,6 +87,10 @@ static enum cli_exit run(struct cli_context *context,
                             "assay-list/1");
     }
     store_view_end(view);
+    if (code == CLI_DONE && text != NULL) {
+        (void)fflush(stdout);
+        code = cli_import_name_gone(context, &id);
+    }
     return code;
 }
 
@@ -118,7 +123,8 @@ const struct cli_command cli_cmd_imports_show = {
     .positional_max = 1,
     .options = options,
     .details = "To leave a check out of an import that waits for approval, "
-               "withdraw it first with \"assay retract\".",
+               "withdraw it first with \"assay retract\". The command names "
+               "the waiting checks whose articles are gone from the website.",
     .example = "assay imports show record1qqqqqqqq",
     .run = run,
 };

@@ -5,6 +5,7 @@
 #include "store/public/visibility.h"
 #include "store/teams/partners.h"
 #include "web/assets.h"
+#include "web/desk/entries.h"
 #include "web/desk/inbox_sources.h"
 #include "web/desk/invitations.h"
 #include "web/desk/notes.h"
@@ -49,6 +50,8 @@ static const char *detail_of(const struct listing *listing,
         [WEB_INBOX_FALLEN] = "inbox.fallen",
         [WEB_INBOX_CANCELLED] = "inbox.cancelled",
         [WEB_INBOX_LATE] = "late",
+        [WEB_INBOX_IMPORT_WAITS] = "inbox.import-waits",
+        [WEB_INBOX_REPORTED] = "inbox.reported",
         [WEB_INBOX_STILL_PUBLIC] = "inbox.still-public",
         [WEB_INBOX_LENT] = "inbox.lent",
         [WEB_INBOX_UNDELIVERED] = "notices.failure"};
@@ -137,6 +140,26 @@ static struct facts facts_of_record(struct listing *listing,
     return facts;
 }
 
+/* The partner's claim stands below ours only if it differs. */
+static struct facts facts_of_partner(struct listing *listing,
+                                     const struct web_inbox_item *item)
+{
+    struct web_desk_call *call = &listing->inbox->call;
+    struct facts facts = facts_of_record(listing, &item->other);
+    struct web_wording wording;
+    struct store_row row;
+
+    if (facts.rating != 0 &&
+        store_view_by_id(call->view, &item->other, &row) == ASSAY_OK &&
+        web_entry_find_wording(call, &row, &wording)) {
+        facts.words = claim_text(listing, &wording.current);
+    }
+    if (assay_bytes_equal(facts.words, claim_text(listing, &item->claim))) {
+        facts.words = ASSAY_BYTES_NONE;
+    }
+    return facts;
+}
+
 /* The ledger may have no record of a desk that asks. */
 static struct assay_bytes name_of_asker(const struct web_desk_call *call,
                                         const struct web_inbox_item *item)
@@ -170,7 +193,10 @@ static struct facts facts_of(struct listing *listing,
             "text");
     } else if (item->kind == WEB_INBOX_PARTNER) {
         facts.by = name_of_asker(&listing->inbox->call, item);
-    } else if (item->kind != WEB_INBOX_CONDITION) {
+    } else if (item->kind == WEB_INBOX_REPORTED) {
+        facts = facts_of_partner(listing, item);
+    } else if (item->kind != WEB_INBOX_CONDITION &&
+               item->kind != WEB_INBOX_IMPORT_WAITS) {
         facts = facts_of_record(listing, &item->subject);
     }
     if ((item->kind == WEB_INBOX_STILL_PUBLIC && facts.rating == 0) ||
@@ -234,7 +260,9 @@ static json_t *row_of(struct listing *listing,
     fmt_doc_put_word(doc, row, "detail", detail_of(listing, item));
     fmt_doc_put_id(doc, row, "claim", ASSAY_ID_CLAIM,
                    web_inbox_has_claim(item) ? item->claim.hash : NULL);
-    fmt_doc_put_text(doc, row, "text", claim_text(listing, &item->claim));
+    fmt_doc_put_text(doc, row, "text",
+                     item->hides_words ? ASSAY_BYTES_NONE
+                                       : claim_text(listing, &item->claim));
     fmt_doc_put_text(doc, row, "author", facts.by);
     fmt_doc_put_word(doc, row, "rating",
                      facts.rating != 0 ? assay_rating_name(facts.rating)

@@ -7,6 +7,7 @@
 #include "formats/text/display.h"
 #include "store/log.h"
 #include "web/desk/follow.h"
+#include "web/desk/inbox_sources.h"
 
 enum step_flag {
     SIGNS = 1,        /* The command takes the member's key. */
@@ -145,6 +146,8 @@ static const struct step steps[] = {
      "publish {subject}", NULL},
     {WEB_INBOX_PUBLISH, SIGNS, NULL, "to discard it",
      "retract {subject} --reason TEXT", NULL},
+    {WEB_INBOX_IMPORT_WAITS, SIGNS, NULL, "to import again, at a terminal",
+     "import {source}", NULL},
     {WEB_INBOX_REPORT, SIGNS | FOR_EDITORS, NULL, "to close the report",
      "room reports --done {report}", NULL},
     {WEB_INBOX_OBJECTION, SIGNS, NULL, "to answer it in public",
@@ -152,6 +155,14 @@ static const struct step steps[] = {
     {WEB_INBOX_CHANGED, SIGNS | WITH_ORIGINAL, NULL, "to take the change over",
      "edit {claim} --take-over", NULL},
     {WEB_INBOX_CHANGED, SIGNS, NULL, NULL, NULL, mend},
+    {WEB_INBOX_REPORTED, SIGNS, "corrected", "to update your report",
+     "edit {claim} --source {subject} --take-over{publish}", NULL},
+    {WEB_INBOX_REPORTED, SIGNS, "blacked-out", "to black the words out, too",
+     "blackout {claim} --words WORDS", NULL},
+    {WEB_INBOX_REPORTED, SIGNS, NULL, "to withdraw your report",
+     "retract {whole} --reason TEXT", NULL},
+    {WEB_INBOX_REPORTED, SIGNS, NULL, "to erase it",
+     "retract {whole} --erase --reason TEXT", NULL},
     {WEB_INBOX_CONTRADICTION, SIGNS, NULL, "to correct yours",
      "edit {claim} --rating RATING --correction TEXT", NULL},
     {WEB_INBOX_CONTRADICTION, SIGNS, NULL, "to object to theirs",
@@ -224,6 +235,16 @@ static void add_subject(struct writer *writer)
     add_id(writer, assay_id_type_of_kind(row.record.payload.kind), id);
 }
 
+static void add_whole(struct writer *writer)
+{
+    if (writer->item->stands_alone) {
+        add_id(writer, ASSAY_ID_CLAIM, &writer->item->claim);
+        add(writer, " --all");
+    } else {
+        add_subject(writer);
+    }
+}
+
 static void add_url(struct writer *writer)
 {
     const struct web_desk_call *call = &writer->inbox->call;
@@ -235,6 +256,25 @@ static void add_url(struct writer *writer)
             cli_shell_quote(&writer->line, assay_bytes_of(follows[i].url));
         }
     }
+}
+
+/* What came through a pipe has to be in a file, so that Assay can ask. */
+static void add_source(struct writer *writer)
+{
+    json_t *source =
+        web_inbox_import_source(&writer->inbox->call, writer->item);
+    const struct assay_bytes name = fmt_doc_text(source, "name");
+
+    cli_shell_quote(&writer->line,
+                    name.len > 1 ? name : assay_bytes_of("FILE"));
+    cli_shell_add(&writer->line, " --map ", fmt_doc_text(source, "map"));
+    if (json_is_true(json_object_get(source, "is_own"))) {
+        add(writer, " --own");
+    }
+    if (json_is_true(json_object_get(source, "allows_private"))) {
+        add(writer, " --allow-private");
+    }
+    json_decref(source);
 }
 
 static void add_member(struct writer *writer)
@@ -270,6 +310,8 @@ static void expand(struct writer *writer, const char *name)
         add_id(writer, ASSAY_ID_CLAIM, &item->claim);
     } else if (begins(name, "{subject}")) {
         add_subject(writer);
+    } else if (begins(name, "{whole}")) {
+        add_whole(writer);
     } else if (begins(name, "{other}")) {
         add_id(writer, ASSAY_ID_RECORD, &item->other);
     } else if (begins(name, "{hour}")) {
@@ -283,6 +325,8 @@ static void expand(struct writer *writer, const char *name)
         add(writer, item->report);
     } else if (begins(name, "{url}")) {
         add_url(writer);
+    } else if (begins(name, "{source}")) {
+        add_source(writer);
     } else if (begins(name, "{member}")) {
         add_member(writer);
     } else if (begins(name, "{publish}")) {

@@ -17,6 +17,8 @@ struct cli_edit_fields {
     struct assay_source source;
 };
 
+#define CLI_EDIT_TAKEN_COUNT 4
+
 struct cli_edit_request {
     struct store_edit edit;
     struct assay_id from;
@@ -29,6 +31,8 @@ struct cli_edit_request {
     struct store_evidence evidence;
     struct store_original original;
     struct store_again again;
+    struct assay_buffer taken[CLI_EDIT_TAKEN_COUNT]; /* A partner's texts. */
+    bool moves_report; /* To another wording of its claim. */
 };
 
 #define CLI_EDIT_TEXT_COUNT 12
@@ -47,5 +51,13 @@ enum cli_exit cli_edit_show_changes(const struct cli_statement *statement,
  */
 enum cli_exit cli_edit_take_over(struct store_view *view,
                                  struct cli_edit_request *request);
+
+/* The same for a --source that reports another desk's check. */
+enum cli_exit cli_edit_update_report(const struct cli_statement *statement,
+                                     struct cli_edit_request *request);
+
+/* Plans such a request if it has moves_report. */
+void cli_edit_move_report(struct store_act *act,
+                          struct cli_edit_request *request);
 
 #endif

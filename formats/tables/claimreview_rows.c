@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "claimreview_rows.h"
 
+#include "../feeds/listing.h"
 #include "../fields/fact_check.h"
 #include "../url/split.h"
 #include "cell_kinds.h"
@@ -371,6 +372,8 @@ void fmt_markup_add(struct fmt_markup *markup,
             row.corrections = corrections_of(markup, review->object, true);
             row.error_notes = corrections_of(markup, review->object, false);
             fill_author(markup, review->object, &row);
+            row.modified_s = fmt_listing_time(assay_bytes_of(json_string_value(
+                json_object_get(review->object, "datemodified"))));
         }
         if (review->is_broken) {
             row.problem = "The JSON of this review is broken. Check its "

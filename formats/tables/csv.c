@@ -43,6 +43,48 @@ static size_t read_quoted(struct fmt_csv *csv, size_t pos)
     return text.len;
 }
 
+static size_t count_tabs(struct assay_bytes text, size_t begin, size_t end)
+{
+    size_t count = 0;
+
+    for (size_t pos = begin; pos < end; pos++) {
+        count += text.data[pos] == '\t';
+    }
+    return count;
+}
+
+/* Of the line around a position. */
+static size_t width_of_line(struct assay_bytes text, size_t pos)
+{
+    const size_t end = assay_ascii_until(text, pos, "\r\n");
+
+    while (pos > 0 && text.data[pos - 1] != '\n' &&
+           text.data[pos - 1] != '\r') {
+        pos--;
+    }
+    return count_tabs(text, pos, end) + 1;
+}
+
+/* Many tab-separated files quote nothing. Two marks are only text if their
+ * lines are whole rows without them. */
+static bool are_stray(const struct fmt_csv *csv, size_t begin, size_t closed)
+{
+    return csv->separator == '\t' && csv->widest > 1 &&
+           assay_ascii_until(csv->text, begin, "\t\r\n") < closed &&
+           width_of_line(csv->text, begin) == csv->widest &&
+           width_of_line(csv->text, closed) == csv->widest;
+}
+
+/* Their rows may also lack their last cells. */
+static bool may_join_rows(const struct fmt_csv *csv, size_t begin,
+                          size_t closed)
+{
+    const size_t end = assay_ascii_until(csv->text, begin, "\r\n");
+
+    return csv->separator == '\t' && end < closed &&
+           count_tabs(csv->text, begin, end) > 0;
+}
+
 static struct assay_bytes read_cell(struct fmt_csv *csv, struct fmt_row *row)
 {
     const size_t begin = skip_blanks(csv->text, csv->pos);
@@ -52,7 +94,10 @@ static struct assay_bytes read_cell(struct fmt_csv *csv, struct fmt_row *row)
         csv->cell.len = 0;
         closed = read_quoted(csv, begin);
         csv->pos = skip_blanks(csv->text, closed + 1);
-        if (closed < csv->text.len && ends_cell(csv, csv->pos)) {
+        if (closed < csv->text.len && are_stray(csv, begin, closed)) {
+            closed = 0;
+        } else if (closed < csv->text.len && ends_cell(csv, csv->pos) &&
+                   !may_join_rows(csv, begin, closed)) {
             return assay_buffer_bytes(&csv->cell);
         }
     }
@@ -106,6 +151,7 @@ bool fmt_csv_next(struct fmt_csv *csv, struct fmt_row *row_out)
         add_cell(csv, &row);
     } while (assay_ascii_at(csv->text, csv->pos++) == csv->separator &&
              csv->width <= FMT_TABLE_COLUMNS_MAX);
+    csv->widest = csv->width > csv->widest ? csv->width : csv->widest;
     csv->pos += assay_ascii_has(csv->text, csv->pos - 1, "\r\n");
     fmt_table_fail(table, assay_buffer_err(&csv->cell));
     fmt_table_fail(table, assay_buffer_err(&csv->cells));

@@ -16,6 +16,7 @@ struct fmt_csv {
     size_t pos;
     size_t number;
     size_t width; /* Of the last row, with its empty cells at the end. */
+    size_t widest;
     struct assay_buffer cells;
     struct assay_buffer cell;
     struct assay_buffer unguarded;

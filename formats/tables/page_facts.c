@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "page_facts.h"
 
+#include "../feeds/listing.h"
 #include "../url/compare.h"
 #include "microdata.h"
 #include "protocol/limits.h"
@@ -23,6 +24,7 @@ enum fact {
     SHARED_DATE,
     WEB_PAGE_DATE,
     OTHER_DATE,
+    MODIFIED,
     FACT_COUNT
 };
 
@@ -43,6 +45,8 @@ static const struct {
     {"publishdate", OTHER_DATE},
     {"parsely-pub-date", OTHER_DATE},
     {"date", OTHER_DATE},
+    {"article:modified_time", MODIFIED},
+    {"og:updated_time", MODIFIED},
 };
 
 struct reader {
@@ -51,6 +55,7 @@ struct reader {
     const char *url;
     const char *time; /* Of the time elements that say "published". */
     bool has_several_times;
+    bool has_password;
     struct assay_buffer value;
 };
 
@@ -178,6 +183,14 @@ static void read_tags(struct reader *reader, struct assay_bytes page)
             read_heading(reader, tokenizer);
         } else if (assay_ascii_is(name, "time")) {
             read_time(reader, &token);
+        } else if (assay_ascii_is(name, "input")) {
+            reader->has_password |=
+                has_word(&token, "name", "post_password", &reader->value);
+        } else if (assay_ascii_is(name, "form")) {
+            reader->has_password |=
+                has_word(&token, "class", "post-password-form",
+                         &reader->value) ||
+                has_word(&token, "action", "action=postpass", &reader->value);
         } else if (assay_ascii_is(name, "title") &&
                    assay_html_next(&tokenizer, &token) &&
                    token.type == ASSAY_HTML_TEXT) {
@@ -235,8 +248,10 @@ static void take_thing(void *context, const json_t *thing)
     if (has_type(thing, "article") || has_type(thing, "blogposting")) {
         note(reader, HEADLINE, text_at(thing, "headline"));
         note(reader, ARTICLE_DATE, text_at(thing, "datepublished"));
+        note(reader, MODIFIED, text_at(thing, "datemodified"));
     } else if (has_type(thing, "webpage")) {
         note(reader, WEB_PAGE_DATE, text_at(thing, "datepublished"));
+        note(reader, MODIFIED, text_at(thing, "datemodified"));
     }
 }
 
@@ -322,6 +337,9 @@ struct fmt_page_facts fmt_page_facts(struct fmt_table *table,
         .headlines = list_headlines(&reader),
         .description = best(&reader, SHARED_DESCRIPTION, DESCRIPTION),
         .published = best(&reader, ARTICLE_DATE, OTHER_DATE),
+        .modified_s =
+            fmt_listing_time(assay_bytes_of(best(&reader, MODIFIED, MODIFIED))),
+        .has_password = reader.has_password,
         .language = best(&reader, LANGUAGE, LANGUAGE)};
     fmt_table_fail(table, assay_buffer_err(&reader.value));
     assay_buffer_clear(&reader.value);

@@ -17,6 +17,8 @@ struct fmt_page_facts {
     const char *description;
     const char *published;
     const char *language;
+    uint64_t modified_s;
+    bool has_password; /* It has WordPress's form in place of its text. */
 };
 
 /* fetched_url is empty for a saved page. */

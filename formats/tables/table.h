@@ -35,7 +35,8 @@ struct fmt_row {
     /* Its columns were guessed and may be wrong: its file has no header, or the
      * rating was taken from a column of true and false. */
     bool is_guessed;
-    bool is_hidden; /* In its workbook. */
+    bool is_hidden;    /* In its workbook. */
+    bool has_password; /* Its page asks for one. */
     /* If words of its fields are struck out, the text of each field without
      * them; else NULL. */
     const char *const *unstruck;
@@ -49,7 +50,8 @@ struct fmt_row {
     /* What the page says of itself, if the row is its review; or NULL. */
     const char *page_date;
     const char *page_language;
-    const char *page_url;       /* Of a fetched page: its canonical address. */
+    uint64_t modified_s;  /* The latest time that page or review state; or 0. */
+    const char *page_url; /* Of a fetched page: its canonical address. */
     const char *corrections;    /* The review's notes, a line each; or NULL. */
     const char *error_notes;    /* Those of them that state no new facts. */
     const char *page_headlines; /* A line each. */

@@ -92,7 +92,15 @@ static void complete(struct fmt_table *table, struct fmt_row *row,
     assay_buffer_clear(&whole);
     const bool is_own =
         is_about(table, assay_bytes_of(row->cells[FMT_FIELD_URL]), facts);
+    row->has_password = facts->has_password;
+    if (facts->has_password) {
+        row->problem =
+            "The post is behind a password. Import it once it is public.";
+    }
     if (is_own || table->row_count == 1) {
+        row->modified_s = facts->modified_s > row->modified_s
+                              ? facts->modified_s
+                              : row->modified_s;
         row->page_headlines = shared(table, facts->headlines);
         row->page_date = shared(table, facts->published);
         row->page_language = shared(table, facts->language);
@@ -195,6 +203,8 @@ static void add_bare(struct fmt_table *table,
                                 .count = table->header.count,
                                 .number = 1,
                                 .is_bare = true,
+                                .has_password = facts->has_password,
+                                .modified_s = facts->modified_s,
                                 .page_date = facts->published};
 
     if (row.cells != NULL) {

@@ -19,13 +19,23 @@
 #define DAY_S 86400
 #define DAY_SIZE sizeof("YYYY-MM-DD")
 
+bool store_editing_may_reword(const struct store_editing *editing)
+{
+    struct store_act *act = editing->act;
+    struct store_target claim;
+
+    return store_act_find(act, &editing->claims[STORE_NEWEST].id, 0, &claim) &&
+           store_act_may_reword(act, &claim.item) &&
+           store_act_need(act, editing->wording_count < WORDINGS_MAX,
+                          STORE_REFUSAL_TOO_MANY_WORDINGS, NULL);
+}
+
 static bool merge_claim(struct store_editing *editing)
 {
     struct store_edited_claim *from = &editing->claims[STORE_FROM];
     struct store_edited_claim *newest = &editing->claims[STORE_NEWEST];
     const struct assay_claim *wanted = editing->edit->wording;
     struct store_act *act = editing->act;
-    struct store_target claim;
 
     if (wanted == NULL || !store_claims_differ(&from->fields, wanted) ||
         !store_act_need(act, from->is_there && newest->is_there,
@@ -33,10 +43,7 @@ static bool merge_claim(struct store_editing *editing)
         return false;
     }
     return store_merge_claim(act, &from->fields, wanted, &newest->fields) &&
-           store_act_find(act, &newest->id, 0, &claim) &&
-           store_act_may_reword(act, &claim.item) &&
-           store_act_need(act, editing->wording_count < WORDINGS_MAX,
-                          STORE_REFUSAL_TOO_MANY_WORDINGS, NULL);
+           store_editing_may_reword(editing);
 }
 
 /* The old rating's word must not stand beside a new rating. */

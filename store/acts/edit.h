@@ -63,6 +63,7 @@ struct store_editing {
     bool leaves_bare;                 /* That wording has no verdict. */
     bool is_reserved; /* The newest verdict or wording is or was scheduled. */
     size_t wording_count;
+    size_t head_count;   /* Verdicts and drafts that nothing replaces. */
     size_t public_count; /* Laptops that were offline may each publish one. */
     bool is_covered;     /* The public verdict alone is hidden or taken down. */
     bool has_past;       /* Readers have no verdict, but they had this one: */
@@ -147,6 +148,9 @@ void store_editing_check_named(const struct store_editing *editing,
 void store_editing_check_named_sources(const struct store_editing *editing,
                                        bool is_minor);
 
+/* Refuses another wording if the claim can't have one. */
+bool store_editing_may_reword(const struct store_editing *editing);
+
 void store_editing_clear(struct store_editing *editing);
 
 /* Names the next verdict's sources and basis in the draft. */
@@ -209,11 +213,5 @@ struct store_replacing {
 void store_act_edit_replacing(struct store_act *act,
                               const struct store_edit *edit,
                               struct store_replacing replacing);
-
-/* For an import: signs a judgement as a minor edit of the verdict that readers
- * have, and publishes nothing. Its verdict's change is not read. */
-void store_act_judge_minor(struct store_act *act,
-                           const struct store_judgement *judgement,
-                           const struct assay_id *published);
 
 #endif

@@ -4,7 +4,6 @@
  * alike, and can never change. */
 #include "edit.h"
 
-#include "judge.h"
 #include "merge.h"
 #include "protocol/rules/minor_edit.h"
 #include "protocol/rules/trace.h"
@@ -98,27 +97,4 @@ bool store_act_has_room_for_minor(struct store_act *act,
         count++;
     }
     return count < MINOR_EDITS_MAX;
-}
-
-void store_act_judge_minor(struct store_act *act,
-                           const struct store_judgement *judgement,
-                           const struct assay_id *published)
-{
-    struct store_draft draft =
-        store_draft_on(ASSAY_KIND_VERDICT, &judgement->claim);
-    struct assay_verdict verdict = judgement->verdict;
-    struct store_body body;
-
-    verdict.change = (struct assay_change){.cause = ASSAY_CAUSE_NONE};
-    store_verdict_write(verdict, &body);
-    store_act_name(act, &draft, ASSAY_REL_MINOR_EDIT_OF, published);
-    store_act_name(act, &draft, ASSAY_REL_SUPERSEDES, published);
-    store_act_name_all(act, &draft, ASSAY_REL_SUPERSEDES,
-                       *judgement->supersedes);
-    store_act_cite(act, &draft, judgement->evidence.cites);
-    if (judgement->evidence.basis != NULL) {
-        store_act_name(act, &draft, ASSAY_REL_RESTS_ON,
-                       judgement->evidence.basis);
-    }
-    act->outcome.id = store_act_put_body(act, &draft, &body);
 }

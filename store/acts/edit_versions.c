@@ -208,6 +208,7 @@ static void read_verdicts(struct store_editing *editing,
                                   &verdicts[STORE_PUBLIC]);
     }
     for (size_t i = 0; i < succession->count; i++) {
+        editing->head_count += is_head(succession, succession->open[i]);
         editing->public_count +=
             store_succession_is_public(succession->open[i]);
         store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES,

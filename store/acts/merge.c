@@ -119,6 +119,11 @@ static const struct field source_fields[] = {
     FIELD(assay_source, note, "note", same_text),
     {0}};
 
+static const struct field report_fields[] = {
+    FIELD(assay_source, check.word, "label", same_text),
+    FIELD(assay_source, check.rating, "rating", same_rating),
+    {0}};
+
 static bool is_equal(const struct field *field, const void *a, const void *b)
 {
     return field->is_equal((const char *)a + field->offset,
@@ -170,7 +175,12 @@ bool store_merge_source(struct store_act *act, const struct assay_source *from,
                         const struct assay_source *wanted,
                         struct assay_source *newest)
 {
-    return merge(act, source_fields, from, wanted, newest);
+    /* An edit that says nothing about a reported check keeps it. */
+    const bool has_new_finding =
+        wanted->check.desk.data != NULL && from->check.desk.data != NULL &&
+        merge(act, report_fields, from, wanted, newest);
+
+    return merge(act, source_fields, from, wanted, newest) || has_new_finding;
 }
 
 bool store_claims_differ(const struct assay_claim *a,

@@ -42,9 +42,11 @@ static const struct {
     [WEB_INBOX_APPROVAL] = {"approval", "today", APPROVERS, false},
     [WEB_INBOX_NO_APPROVER] = {"no-approver", "today", EDITORS, false},
     [WEB_INBOX_PUBLISH] = {"publish", "today", PUBLISHERS, false},
+    [WEB_INBOX_IMPORT_WAITS] = {"import-waits", "today", PUBLISHERS, true},
     [WEB_INBOX_REPORT] = {"report", "today", EVERYBODY, false},
     [WEB_INBOX_OBJECTION] = {"objection", "today", PUBLISHERS, true},
     [WEB_INBOX_CHANGED] = {"changed", "today", PUBLISHERS, true},
+    [WEB_INBOX_REPORTED] = {"reported", "today", PUBLISHERS, true},
     [WEB_INBOX_CONTRADICTION] = {"contradiction", "today", PUBLISHERS, true},
     [WEB_INBOX_STALE] = {"stale", "today", PUBLISHERS, true},
     [WEB_INBOX_UPGRADED] = {"upgraded", "today", PUBLISHERS, true},
@@ -72,12 +74,14 @@ static const struct web_inbox_source sources[] = {
     {web_inbox_add_contradictions, WEB_INBOX_MAY_LAG},
     {web_inbox_add_stale, WEB_INBOX_MAY_LAG},
     {web_inbox_add_changed, WEB_INBOX_MAY_LAG},
+    {web_inbox_add_reported, WEB_INBOX_MAY_LAG},
     {web_inbox_add_not_arrived, WEB_INBOX_UNCACHED},
     {web_inbox_add_joins, WEB_INBOX_UNCACHED},
     {web_inbox_add_partners, WEB_INBOX_UNCACHED},
     {web_inbox_add_leavers, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_reports, WEB_INBOX_UNCACHED},
     {web_inbox_add_websites, WEB_INBOX_UNCACHED},
+    {web_inbox_add_import_waits, WEB_INBOX_UNCACHED},
     {web_inbox_add_undelivered, WEB_INBOX_UNCACHED},
     {web_inbox_add_conditions, WEB_INBOX_UNCACHED},
 };
@@ -268,6 +272,8 @@ const struct assay_id *web_inbox_done_on(const struct web_inbox_item *item)
     const bool stays_closed =
         item->kind == WEB_INBOX_FALLEN || item->kind == WEB_INBOX_TAKE_DOWN ||
         item->kind == WEB_INBOX_WITHDRAWN ||
+        item->kind == WEB_INBOX_IMPORT_WAITS ||
+        item->kind == WEB_INBOX_REPORTED ||
         item->kind == WEB_INBOX_CONCURRENT ||
         item->kind == WEB_INBOX_SET_ASIDE || item->kind == WEB_INBOX_UPGRADED;
 

@@ -42,9 +42,11 @@ enum web_inbox_kind {
     WEB_INBOX_APPROVAL,
     WEB_INBOX_NO_APPROVER,
     WEB_INBOX_PUBLISH,
+    WEB_INBOX_IMPORT_WAITS,
     WEB_INBOX_REPORT,
     WEB_INBOX_OBJECTION,
     WEB_INBOX_CHANGED,
+    WEB_INBOX_REPORTED,
     WEB_INBOX_CONTRADICTION,
     WEB_INBOX_STALE,
     WEB_INBOX_UPGRADED,
@@ -67,7 +69,9 @@ struct web_inbox_item {
     struct assay_id subject; /* A record; for a request, the key or team. */
     /* For web_inbox_add: what the key is made of, if not of the subject. */
     const struct assay_id *known_as;
-    struct assay_id other; /* As in struct store_unsettled. */
+    /* As in struct store_unsettled; the hash of an import's source; or the
+     * verdict or team that a report is of. */
+    struct assay_id other;
     struct assay_id claim;
     char report[STORE_REPORT_NAME_SIZE];
     bool is_import;
@@ -75,6 +79,8 @@ struct web_inbox_item {
     bool can_be_repeated; /* A publication that is withheld. */
     bool was_public;      /* Readers had the work that has fallen. */
     bool is_quiet;        /* It causes no notice. */
+    bool hides_words;     /* Its claim may have words that were removed. */
+    bool stands_alone;    /* A report's claim can go with it. */
     uint64_t at_s;        /* The hour for which a draft was scheduled; or 0. */
     const char *cause;    /* Static; or NULL. */
     /* The grants of a draft's author and of those who have approved it. */

@@ -39,6 +39,13 @@ static json_t *find_report(const json_t *reports, const char *id)
     return json_null();
 }
 
+static json_t *entry_of(struct web_desk_call *call,
+                        const struct web_inbox_item *item,
+                        const struct assay_id *id)
+{
+    return item->hides_words ? json_null() : web_entry_of(call, id);
+}
+
 static json_t *json_of(struct web_desk_call *call,
                        const struct web_inbox_item *item, const json_t *reports)
 {
@@ -56,9 +63,9 @@ static json_t *json_of(struct web_desk_call *call,
     fmt_doc_put_word(doc, object, "route", route);
     fmt_doc_put_word(doc, object, "cause", item->cause);
     fmt_doc_put_bool(doc, object, "can_take_over", item->can_take_over);
-    fmt_doc_put(doc, object, "claim", web_entry_of(call, &item->claim));
-    fmt_doc_put(doc, object, "subject", web_entry_of(call, &item->subject));
-    fmt_doc_put(doc, object, "other", web_entry_of(call, &item->other));
+    fmt_doc_put(doc, object, "claim", entry_of(call, item, &item->claim));
+    fmt_doc_put(doc, object, "subject", entry_of(call, item, &item->subject));
+    fmt_doc_put(doc, object, "other", entry_of(call, item, &item->other));
     if (item->at_s != 0) {
         fmt_doc_put_time(doc, object, "was_scheduled_for", item->at_s);
     }
@@ -66,7 +73,13 @@ static json_t *json_of(struct web_desk_call *call,
     fmt_doc_put(doc, object, "fallen", web_inbox_fallen_records(call, item));
     fmt_doc_put(doc, object, "late", web_inbox_late_records(call, item));
     fmt_doc_put(doc, object, "delivery", web_inbox_not_arrived(call, item));
+    fmt_doc_put(doc, object, "source", web_inbox_import_source(call, item));
     fmt_doc_put(doc, object, "report", find_report(reports, item->report));
+    if (item->kind == WEB_INBOX_REPORTED) {
+        fmt_doc_put_id(doc, object, "to_remove", ASSAY_ID_RECORD,
+                       item->stands_alone ? item->claim.hash
+                                          : item->subject.hash);
+    }
     fmt_doc_put_id(doc, object, "member", ASSAY_ID_KEY,
                    has_member ? item->subject.hash : NULL);
     fmt_doc_put_id(doc, object, "done_on", ASSAY_ID_RECORD,
@@ -95,7 +108,7 @@ static enum assay_err add_to_row(struct web_desk_call *call, struct rows *rows,
                                  const struct web_inbox_item *item,
                                  json_t *object)
 {
-    const bool has_check = web_inbox_has_claim(item);
+    const bool has_check = web_inbox_has_claim(item) && !item->hides_words;
     const struct assay_id claim =
         has_check ? web_entry_find_whole(call, &item->claim) : item->claim;
 

@@ -66,6 +66,19 @@ enum assay_err web_inbox_find_overdue(const struct web_desk_call *call,
 json_t *web_inbox_not_arrived(struct web_desk_call *call,
                               const struct web_inbox_item *item);
 
+/* The changes that an import has left waiting: inbox_import_waits.c. */
+enum assay_err web_inbox_add_import_waits(struct web_desk_call *call,
+                                          struct web_inbox *inbox);
+
+/* How the source of such an item is imported, as a new object; else JSON's
+ * null. */
+json_t *web_inbox_import_source(const struct web_desk_call *call,
+                                const struct web_inbox_item *item);
+
+/* Reports of checks that a partner has changed: inbox_reported.c. */
+enum assay_err web_inbox_add_reported(struct web_desk_call *call,
+                                      struct web_inbox *inbox);
+
 /* From outside the desk: inbox_outside.c. */
 enum assay_err web_inbox_add_objections(struct web_desk_call *call,
                                         struct web_inbox *inbox);

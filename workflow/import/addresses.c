@@ -38,11 +38,11 @@ static void use_fetched_address(struct import_job *job,
 }
 
 /* A check from this page shows that the address was accepted before. */
-static const struct import_signed *signed_before(const struct stray *stray)
+static const struct import_known *signed_before(const struct stray *stray)
 {
     for (const struct import_page *page = stray->page; page != NULL;
          page = page->next_former) {
-        for (const struct import_signed *check = page->checks; check != NULL;
+        for (const struct import_known *check = page->checks; check != NULL;
              check = check->next_on_page) {
             if (stray->is_main ||
                 (page == stray->page &&
@@ -74,29 +74,31 @@ static bool is_on_named_page(const struct import_job *job,
 
 /* A page's only review is more than a teaser if it has another rating, or if
  * the page that it names is gone. */
-static bool is_teaser(struct import_job *job, struct store_view *view,
-                      const struct stray *stray)
+static bool is_teaser(struct import_job *job, const struct stray *stray)
 {
-    const struct import_entry *entry = stray->entry;
-    const struct import_known *known =
-        import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
+    struct import_entry *entry = stray->entry;
 
-    for (; known != NULL; known = known->next[IMPORT_KEY_CHECK]) {
-        if (known->is_ours && import_known_read(job, view, known) &&
+    for (const struct import_link *link =
+             import_known_links(job, &entry->keys[IMPORT_KEY_CHECK]);
+         link != NULL; link = link->next) {
+        const struct import_known *known = link->known;
+
+        if (known->is_ours && import_known_read(job, known) &&
             (!stray->is_main ||
              (job->held.check.rating == entry->check.rating &&
-              (stray->named->absence == NULL || !known->is_live)))) {
+              (stray->named->absence == NULL ||
+               known->state != IMPORT_LIVE)))) {
             return true;
         }
     }
-    return import_known_is_erased(job, view, entry);
+    import_known_find_mark(job, entry);
+    return import_known_is_erased(job, entry);
 }
 
 /* False if a person has to decide. */
-static bool explain(struct import_job *job, struct store_view *view,
-                    const struct stray *stray)
+static bool explain(struct import_job *job, const struct stray *stray)
 {
-    const struct import_signed *before = signed_before(stray);
+    const struct import_known *before = signed_before(stray);
     const bool is_own_address =
         stray->is_canonical && stray->named->checks == NULL;
     const bool is_repeated = is_on_named_page(job, stray);
@@ -111,7 +113,7 @@ static bool explain(struct import_job *job, struct store_view *view,
             (before->named != stray->named || before->page != stray->page)) {
             use_fetched_address(job, stray);
         }
-    } else if (is_teaser(job, view, stray)) {
+    } else if (is_teaser(job, stray)) {
         import_entry_decide(stray->entry, IMPORT_ROW_STATUS_HERE, NULL);
     } else {
         return is_own_address && stray->named->row_count == 0;
@@ -119,8 +121,8 @@ static bool explain(struct import_job *job, struct store_view *view,
     return true;
 }
 
-static void look_at_page(struct import_job *job, struct store_view *view,
-                         struct import_page *page, struct import_group *group)
+static void look_at_page(struct import_job *job, struct import_page *page,
+                         struct import_group *group)
 {
     struct stray stray = {.page = page, .is_main = name_one_page(job, page)};
 
@@ -138,33 +140,27 @@ static void look_at_page(struct import_job *job, struct store_view *view,
         stray.is_canonical =
             stray.named ==
             import_page_at(job, assay_bytes_of(entry->row->page_url));
-        if (!explain(job, view, &stray)) {
-            entry->difference->named_url = url;
+        if (!explain(job, &stray)) {
+            entry->difference.named_url = url;
             use_fetched_address(job, &stray);
             group->entries[group->count++] = entry;
         }
     }
 }
 
-void import_addresses_doubt(struct import_job *job, struct store_view *view)
+void import_addresses_doubt(struct import_job *job)
 {
     if (!job->is_site) {
         return;
     }
-    const size_t count = job->table.row_count + job->spare_count;
-    struct import_difference *differences =
-        fmt_table_alloc(&job->table, count, sizeof(*differences));
     struct import_group group = import_group_for(job);
 
-    for (size_t i = 0; i < count && job->table.err == ASSAY_OK; i++) {
-        job->entries[i].difference = &differences[i];
-    }
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
         struct import_page *page = import_page_of(job, &job->table.rows[i]);
 
         if (page != NULL && page->first_row == i) {
-            look_at_page(job, view, page, &group);
+            look_at_page(job, page, &group);
         }
     }
     (void)import_group_ask(job, IMPORT_DOUBT_ADDRESS, &group);

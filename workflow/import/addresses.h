@@ -9,8 +9,8 @@
 
 #include "job.h"
 
-/* Gives each row of a website its difference, sets teasers aside, and asks
- * about the doubtful addresses. Does nothing for files. */
-void import_addresses_doubt(struct import_job *job, struct store_view *view);
+/* Sets teasers aside, and asks about the doubtful addresses.
+ * Does nothing for files. */
+void import_addresses_doubt(struct import_job *job);
 
 #endif

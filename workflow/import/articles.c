@@ -2,6 +2,7 @@
 #include "articles.h"
 
 #include "cells.h"
+#include "formats/quote/phrases.h"
 #include "formats/url/compare.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -102,7 +103,9 @@ void import_article_add_links(struct import_job *job,
         const struct assay_bytes link = assay_ascii_line(&rest);
 
         if (assay_text_is_url(link) && import_article_takes_link(job, link) &&
-            !is_source(check, link)) {
+            !is_source(check, link) &&
+            !(entry->hides_page &&
+              fmt_phrases_are_in(&job->blacked_out, link))) {
             sources[check->source_count++] = (struct fmt_check_source){
                 .url = link, .stance = ASSAY_STANCE_CONTEXT, .is_cited = true};
         }

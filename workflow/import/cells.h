@@ -14,7 +14,7 @@ struct import_cell_rules {
     struct fmt_date_rule published;
     struct fmt_date_rule said;
     bool is_wrapped; /* Texts have quotation marks of the collection's own. */
-    bool is_speaker_given; /* A column has it, or is left out on purpose. */
+    bool is_speaker_given; /* By a page, or a column that is left out. */
 };
 
 struct import_cell_rules import_cell_rules_of(const struct import_job *job);

@@ -1,187 +1,219 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "compare.h"
 
-#include "hand_edits.h"
+#include "formats/url/clean.h"
+#include "identity.h"
 #include "known_checks.h"
+#include "last_signed.h"
+#include "losses.h"
+#include "notes.h"
 #include "protocol/rules/same_words.h"
+#include "protocol/text.h"
 #include "reasons.h"
-#include "rewrites.h"
-#include "store/fact_check/verdicts.h"
+#include "removed_checks.h"
 
-#define CONFLICT                                                               \
-    "The row has changed, but still has a rating, headline, rationale, "       \
-    "speaker or date that was corrected here. Update or empty that cell. To "  \
-    "undo the correction, use --force."
-#define NO_REASONS                                                             \
-    "The row has another rating but no rationale, and the check has reasons "  \
-    "that were written here. Give the row a rationale, or edit the check. To " \
-    "drop the reasons, use --force."
+#define OF_CLAIM (IMPORT_WORDING | IMPORT_LISTS | IMPORT_CLAIM_LANG)
 
-enum age {
-    AGE_NEW,
-    AGE_REPLACED, /* The row is a version that was replaced. */
-    AGE_MIXED     /* It has something new, and something that was corrected. */
-};
-
-/* Whether a person has changed some of these contents of job->held, a replaced
- * version that agrees with the row in them. After a further import, only the
- * note or mark of an edit still shows that. */
-static bool was_corrected(struct import_job *job, struct store_view *view,
-                          const struct import_entry *entry, unsigned contents)
+/* A person's draft is not what readers have. An import's is only the row as it
+ * was, so the next one takes its place. */
+static void read_published(struct import_job *job, struct import_entry *entry)
 {
     struct workflow_check *held = &job->held;
-    struct assay_verdict verdict;
-    struct store_row next;
-    uint64_t cursor = 0;
+    struct import_versions versions = import_known_versions(job);
 
-    if (import_known_is_last_import(job, view)) {
-        return true;
-    }
-    if (store_verdicts_newer(view, &held->item, &cursor, &next) != ASSAY_OK ||
-        next.record.body.data == NULL ||
-        assay_verdict_read(next.record.body, &verdict, NULL) != ASSAY_OK ||
-        (verdict.change.cause == ASSAY_CAUSE_NONE &&
-         assay_record_about(&next.record, ASSAY_REL_MINOR_EDIT_OF) == NULL)) {
-        return false;
-    }
-    held->row = next;
-    return workflow_check_read(view, held) == ASSAY_OK &&
-           (import_change_of(job, view, entry, false).contents & contents) != 0;
-}
-
-/* now compares the row with today's check. */
-static enum age age_of(struct import_job *job, struct store_view *view,
-                       const struct import_entry *entry,
-                       const struct import_change *now)
-{
-    const struct import_known *known =
-        import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
-    enum age age = AGE_NEW;
-
-    for (; known != NULL; known = known->next[IMPORT_KEY_CHECK]) {
-        if (!known->is_ours || known->is_live ||
-            !import_known_read(job, view, known)) {
-            continue;
-        }
-        const struct import_change change =
-            import_change_of(job, view, entry, false);
-
-        if (!change.of_claim && !change.of_finding) {
-            return AGE_REPLACED;
-        }
-        const unsigned undone = now->contents & ~change.contents;
-
-        if (undone != 0 && was_corrected(job, view, entry, undone)) {
-            age = AGE_MIXED;
+    while (held->item.is_waiting &&
+           !import_known_is_imported(job, &held->row)) {
+        if (!import_known_step_back(job, &versions, held)) {
+            entry->stays_pending = import_known_read(job, entry->known);
+            return;
         }
     }
-    return age;
+    struct import_known *published =
+        held->row.lsn != entry->known->lsn
+            ? fmt_table_alloc(&job->table, 1, sizeof(*published))
+            : NULL;
+
+    if (published != NULL) {
+        *published = *entry->known;
+        published->lsn = held->row.lsn;
+        published->is_reworded = false;
+        entry->known = published;
+    }
 }
 
-/* Returns whether the row was stopped. Somebody has to settle a sheet's mixed
- * row, or its news would be lost. An article's news is proposed anyway. */
-static bool stop_old_row(struct import_entry *entry, enum age age)
+static struct assay_bytes keep(struct import_job *job, struct assay_bytes text)
 {
-    if (age == AGE_MIXED && entry->difference == NULL) {
-        import_entry_refuse(entry, CONFLICT);
-    } else if (age != AGE_NEW) {
-        import_compare_keep_out(entry);
-    }
-    return age != AGE_NEW;
+    char url[ASSAY_URL_MAX + 1];
+
+    text = assay_text_is_url(text) ? fmt_url_without_user(text, url) : text;
+    return import_job_keep(job, text);
 }
 
-/* Returns whether the row was stopped. */
-static bool stop_at_obstacle(struct import_entry *entry)
+/* What was removed here stays out, and what was added here stays. An item that
+ * the row has lost goes only if drops_lost is set. */
+static struct fmt_check_texts merge_list(struct import_job *job,
+                                         const struct fmt_check_texts lists[3],
+                                         bool are_addresses, bool drops_lost)
 {
-    const enum import_obstacle obstacle = entry->hand_edits != NULL
-                                              ? entry->hand_edits->obstacle
-                                              : IMPORT_OBSTACLE_NONE;
+    const struct fmt_check_texts *row = &lists[0];
+    const struct fmt_check_texts *base = &lists[1];
+    const struct fmt_check_texts *held = &lists[2];
+    struct fmt_check_texts all = {fmt_table_alloc(&job->table,
+                                                  row->count + held->count,
+                                                  sizeof(*all.items)),
+                                  0};
 
-    if (obstacle == IMPORT_OBSTACLE_REPLACED) {
-        import_compare_keep_out(entry);
-    } else if (obstacle == IMPORT_OBSTACLE_WAITING) {
-        import_entry_refuse(entry,
-                            "The row has changed, but an edit of its check "
-                            "waits. Publish or discard that edit, and import "
-                            "the row again. See: assay list waiting");
-    } else if (obstacle == IMPORT_OBSTACLE_RIVALS) {
-        import_entry_refuse(entry,
-                            "The row has changed, but its check has two "
-                            "current versions. Settle that with assay edit, "
-                            "and import the row again.");
-    } else if (obstacle == IMPORT_OBSTACLE_UNRATED) {
-        import_entry_refuse(entry,
-                            "The row has changed, but its check was corrected "
-                            "here, and the two claims differ in a number or a "
-                            "denial. Update the row's claim, rating and "
-                            "reasons. To undo the correction, use --force.");
+    for (size_t i = 0; all.items != NULL && i < row->count; i++) {
+        if (!import_list_has(base, row->items[i], are_addresses) ||
+            import_list_has(held, row->items[i], are_addresses)) {
+            all.items[all.count++] = row->items[i];
+        }
     }
-    return obstacle != IMPORT_OBSTACLE_NONE;
+    for (size_t i = 0;
+         all.items != NULL && i < held->count && all.count < ASSAY_LIST_MAX;
+         i++) {
+        if (!import_list_has(row, held->items[i], are_addresses) &&
+            !(drops_lost &&
+              import_list_has(base, held->items[i], are_addresses))) {
+            all.items[all.count++] = keep(job, held->items[i]);
+        }
+    }
+    return all;
 }
 
-static const char *what_force_adds(const struct import_change *change)
+/* Returns the field if the list then differs from the check's. A file's cell
+ * may drop some of its places. All others are losses, and are asked about. */
+static unsigned take_list(struct import_job *job, struct import_entry *entry,
+                          unsigned field, unsigned taken)
 {
-    if (change->adds_detail) {
-        return "The check is here, but its claim has fewer details. To add "
-               "them, use --force.";
+    const bool is_places = field == IMPORT_PLACES;
+    const struct import_change *change = entry->change;
+    const struct fmt_check *held = &job->held.check;
+    struct fmt_check_texts *row =
+        is_places ? &entry->check.appearances : &entry->check.topics;
+    struct fmt_check_texts lists[] = {
+        *row, is_places ? change->places : change->topics,
+        is_places ? held->appearances : held->topics};
+
+    if (row->count + lists[2].count == 0) {
+        return 0;
     }
-    if (change->of_layout) {
-        return "The check is here with the same words, but not with this "
-               "headline or format. To change that, use --force.";
+    const bool is_taken = (taken & field) != 0;
+
+    if (!(is_places && entry->is_unrelated) &&
+        !(is_taken && job->is_forced && !job->is_site)) {
+        lists[0].count = is_taken ? row->count : 0;
+        *row = merge_list(job, lists, is_places,
+                          is_taken && change->is_strict &&
+                              !(is_places && job->is_site));
     }
-    return NULL;
+    return import_list_has_more(row, &lists[2], is_places) ||
+                   import_list_has_more(&lists[2], row, is_places)
+               ? field
+               : 0;
 }
 
-/* For a row that has nothing to sign. */
-static void decide_unchanged(struct import_entry *entry,
-                             const struct import_change *change)
+/* A correction by hand need not repeat the article's address, and an unrelated
+ * claim inherits nothing from the old one. */
+static void take_singles(struct import_job *job, struct import_entry *entry,
+                         unsigned taken)
 {
-    const struct import_hand_edits *edits = entry->hand_edits;
-    const char *remark = what_force_adds(change);
+    const struct assay_bytes *held = job->held.check.texts;
+    const unsigned kept_back = entry->change->old | entry->change->withheld;
+    struct fmt_check *check = &entry->check;
 
-    if (edits != NULL && edits->has_conflict &&
-        edits->obstacle == IMPORT_OBSTACLE_WAITING) {
-        (void)stop_at_obstacle(entry);
-    } else if (edits != NULL && edits->has_conflict) {
-        import_entry_refuse(entry,
-                            edits->lacks_reasons ? NO_REASONS : CONFLICT);
-    } else if (remark == NULL && edits != NULL && edits->has_old_cell) {
-        import_compare_keep_out(entry);
-        entry->is_old = !edits->has_late_cell;
+    if (job->is_site && held[FMT_CHECK_URL].len == 0 && !entry->hides_page) {
+        taken |= IMPORT_URL;
+    }
+    taken |= entry->is_unrelated ? OF_CLAIM : 0;
+    check->rating = import_reasons_rating(job, entry);
+    if ((kept_back & IMPORT_RATING) != 0 ||
+        (import_fields_stated(entry) & IMPORT_RATING) == 0) {
+        check->rating = job->held.check.rating;
+        check->texts[FMT_CHECK_WORD] = ASSAY_BYTES_NONE;
+    }
+    entry->is_rating_given = true;
+    /* The old word is that of the old rating. */
+    if (check->texts[FMT_CHECK_WORD].len > 0 ||
+        check->rating != job->held.check.rating) {
+        taken |= IMPORT_RATING;
     } else {
-        import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, remark);
-        entry->has_left_out = remark != NULL;
+        taken &= ~(unsigned)IMPORT_RATING;
+    }
+    for (enum fmt_check_text text = 0; text < FMT_CHECK_RATIONALE; text++) {
+        if ((taken & import_field_of(text)) == 0) {
+            check->texts[text] = keep(job, held[text]);
+        }
     }
 }
 
-static void note_conflict(struct import_job *job, struct import_entry *entry)
+/* Returns the parts that are taken, unless the reasons stay as they are. */
+static unsigned take_reasons(struct import_job *job, struct import_entry *entry,
+                             unsigned taken)
 {
-    const struct import_hand_edits *edits = entry->hand_edits;
+    const struct import_change *change = entry->change;
+    const unsigned kept_back = change->old | change->withheld | change->written;
+    const unsigned parts = taken & IMPORT_REASONS;
 
-    if (edits == NULL) {
-        return;
+    if ((taken & IMPORT_FINDING) == 0 &&
+        ((kept_back & IMPORT_FINDING) != 0 || change->copy != NULL)) {
+        import_reasons_keep(job, entry);
+        return 0;
     }
-    if (edits->lacks_reasons) {
-        import_entry_add_remark(job, entry,
-                                "Its rating is left out. " NO_REASONS);
-    } else if (edits->has_conflict) {
-        import_entry_add_remark(
-            job, entry,
-            "Its rating, headline and rationale are left out, since one of "
-            "them was corrected here. Update or empty that cell. To undo the "
-            "correction, use --force.");
-    } else if (edits->has_late_cell) {
-        import_entry_add_remark(
-            job, entry,
-            "A cell has changed to a value that was corrected here, and is "
-            "left out. To undo the correction, use --force.");
+    if (parts == IMPORT_TITLE &&
+        entry->check.rating == job->held.check.rating &&
+        ((kept_back & IMPORT_BODY) != 0 || change->copy != NULL ||
+         (entry->body.len == 0 && !entry->states_headline))) {
+        import_reasons_retitle(job, entry, change->title);
+    } else if (parts == IMPORT_BODY && (kept_back & IMPORT_TITLE) != 0) {
+        import_reasons_keep_headline(job, entry);
     }
-    entry->has_left_out |= edits->has_conflict || edits->has_late_cell;
+    import_reasons_merge(job, entry);
+    return parts != 0 && import_reasons_differ(job, entry) ? parts : 0;
+}
+
+static unsigned stated_by_held(const struct import_job *job)
+{
+    unsigned fields = 0;
+
+    for (enum fmt_check_text text = 0; text < FMT_CHECK_RATIONALE; text++) {
+        fields |=
+            job->held.check.texts[text].len > 0 ? import_field_of(text) : 0;
+    }
+    return import_reasons_exist(&job->held.check) ? fields | IMPORT_FINDING
+                                                  : fields | IMPORT_RATING;
+}
+
+/* The fields that go along with a change, but are none by themselves. */
+static unsigned incidental(const struct import_job *job,
+                           const struct import_entry *entry)
+{
+    const unsigned added = ~stated_by_held(job);
+    unsigned fields = (added & (IMPORT_CLAIM_LANG | IMPORT_LANG)) |
+                      (entry->change->copy == NULL ? IMPORT_LANG : 0);
+
+    if (!entry->change->is_strict) {
+        fields |= IMPORT_LISTS | IMPORT_CLAIM_LANG | IMPORT_DESK |
+                  (added & IMPORT_WORDING);
+    }
+    return fields;
+}
+
+static bool has_new_source(struct import_job *job,
+                           const struct fmt_check *check)
+{
+    struct assay_id unused;
+    bool has = false;
+
+    for (size_t i = 0; !has && i < check->source_count; i++) {
+        has = import_known_source(job, &job->held.claim_id, &check->sources[i],
+                                  &unused) == IMPORT_SOURCE_NEW;
+    }
+    return has;
 }
 
 /* Whether the row has the corrected text, and the verdict only the old one. */
 static bool rates_new_text(const struct import_job *job,
-                           struct store_view *view,
                            const struct import_entry *entry)
 {
     const struct workflow_check *held = &job->held;
@@ -190,83 +222,255 @@ static bool rates_new_text(const struct import_job *job,
     struct assay_claim rated;
     struct store_row row;
 
-    return held->check.is_verdict && entry->check.is_verdict &&
-           (entry->hand_edits == NULL || !entry->hand_edits->has_old_claim) &&
+    return entry->known->is_reworded && held->check.is_verdict &&
+           entry->check.is_verdict &&
            assay_bytes_equal(entry->check.texts[FMT_CHECK_CLAIM],
                              held->claim.text) &&
-           store_view_by_id(view, on, &row) == ASSAY_OK &&
+           store_view_by_id(job->room.view, on, &row) == ASSAY_OK &&
            assay_claim_read(row.record.body, &rated, NULL) == ASSAY_OK &&
            !assay_same_words(rated.text, held->claim.text);
 }
 
-void import_compare_keep_out(struct import_entry *entry)
+/* For a row that has nothing to sign. */
+static void leave(struct import_job *job, struct import_entry *entry,
+                  unsigned taken, bool has_layout)
+{
+    const unsigned old = entry->change->old & ~incidental(job, entry);
+    const char *remark = NULL;
+
+    if ((taken & (IMPORT_WORDING | IMPORT_LISTS)) != 0) {
+        remark = "The check is here, but its claim has fewer details. To add "
+                 "them, use --force.";
+    } else if (has_layout) {
+        remark = "The check is here with the same words, but not with this "
+                 "headline or format. To change that, use --force.";
+    } else if (old != 0 && !job->is_site && !entry->known->is_reworded) {
+        import_compare_keep_out(job, entry);
+        entry->has_left_out = false;
+        return;
+    }
+    import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, remark);
+    entry->has_left_out = remark != NULL && !job->is_site;
+}
+
+/* What a row comes to. */
+struct news {
+    unsigned taken;
+    unsigned fields;    /* Those of them that are a reason to sign. */
+    bool is_of_finding; /* It has more for the verdict than its fields. */
+    bool is_unrated;
+    bool has_layout;
+    bool has_stale_headline;
+};
+
+static struct news merge(struct import_job *job, struct import_entry *entry)
+{
+    const struct import_change *change = entry->change;
+    const unsigned taken = change->changed & ~change->withheld;
+    struct news news = {
+        .is_unrated = rates_new_text(job, entry),
+        .has_layout = (change->old & IMPORT_REASONS) == 0 &&
+                      change->withheld == 0 && change->written == 0 &&
+                      import_reasons_have_new_layout(job, entry),
+        .has_stale_headline = (taken & IMPORT_RATING) != 0 &&
+                              import_reasons_have_stale_headline(job, entry),
+        .is_of_finding =
+            (entry->check.is_verdict && !entry->known->is_verdict) ||
+            has_new_source(job, &entry->check)};
+
+    import_losses_find(job, entry);
+    news.taken = taken & ~(IMPORT_LISTS | IMPORT_REASONS);
+    news.taken |= take_list(job, entry, IMPORT_TOPICS, taken) |
+                  take_list(job, entry, IMPORT_PLACES, taken);
+    take_singles(job, entry, taken);
+    news.taken |= take_reasons(job, entry, taken);
+    news.fields = news.taken & ~incidental(job, entry);
+    news.is_of_finding |=
+        news.is_unrated || (news.has_layout && job->is_forced);
+    news.is_of_finding |= (change->withheld & IMPORT_FINDING) == 0 &&
+                          import_notes_are_new(job, entry);
+    return news;
+}
+
+static enum import_difference_kind kind_of(const struct import_entry *entry,
+                                           const struct news *news)
+{
+    const bool has_losses = entry->difference.losses != NULL;
+
+    if (entry->known->state == IMPORT_GONE) {
+        return IMPORT_DIFFERENCE_RESTORED;
+    }
+    if (has_losses && entry->is_unrelated) {
+        return IMPORT_DIFFERENCE_REMOVED;
+    }
+    if (news->is_of_finding || (news->fields & ~(unsigned)IMPORT_URL) != 0) {
+        return IMPORT_DIFFERENCE_CORRECTED;
+    }
+    if (news->fields != 0) {
+        return entry->difference.earlier_url.len > 0 &&
+                       entry->known->is_verdict &&
+                       (news->taken & (IMPORT_WORDING | IMPORT_LISTS)) == 0
+                   ? IMPORT_DIFFERENCE_MOVED
+                   : IMPORT_DIFFERENCE_CORRECTED;
+    }
+    return has_losses ? IMPORT_DIFFERENCE_REMOVED : IMPORT_DIFFERENCE_NEW;
+}
+
+/* A move signs no new words, so it can only leave a doubt about the address. */
+static void drop_doubts_about_words(struct import_entry *entry)
+{
+    for (enum import_doubt doubt = 0; doubt < IMPORT_DOUBT_COUNT; doubt++) {
+        if (doubt != IMPORT_DOUBT_ADDRESS && doubt != IMPORT_DOUBT_SITES &&
+            doubt != IMPORT_DOUBT_MOVED) {
+            import_entry_drop_question(entry, doubt);
+        }
+    }
+}
+
+/* Makes the row the check's next version. */
+static void replace(struct import_job *job, struct import_entry *entry,
+                    const struct news *news)
+{
+    const enum import_difference_kind kind = entry->difference.kind;
+    const unsigned replaced = news->fields & stated_by_held(job);
+
+    entry->status = kind == IMPORT_DIFFERENCE_RESTORED
+                        ? IMPORT_ROW_STATUS_NEW
+                        : IMPORT_ROW_STATUS_CHANGED;
+    entry->keeps_claim = (news->taken & (IMPORT_WORDING | IMPORT_LISTS)) == 0 &&
+                         (news->fields & OF_CLAIM) == 0;
+    entry->keeps_words = (news->taken & IMPORT_WORDING) == 0;
+    entry->keeps_finding =
+        !news->is_of_finding && (news->fields & ~OF_CLAIM) == 0;
+    entry->has_other_speaker = (replaced & IMPORT_SPEAKER) != 0;
+    /* The other kinds have questions of their own. */
+    entry->rewrites =
+        (replaced & ~(unsigned)(IMPORT_LANG | IMPORT_CLAIM_LANG)) != 0 &&
+        !job->held.item.is_waiting &&
+        (kind == IMPORT_DIFFERENCE_CORRECTED || !job->is_site);
+    entry->earlier = NULL;
+    if (kind == IMPORT_DIFFERENCE_REMOVED ||
+        kind == IMPORT_DIFFERENCE_RESTORED) {
+        import_losses_apply(job, entry);
+    }
+    import_identity_keys(job, &entry->check, entry->keys);
+    if (kind == IMPORT_DIFFERENCE_MOVED) {
+        entry->check.source_count = 0;
+    } else {
+        import_notes_choose(job, entry);
+    }
+    if (kind == IMPORT_DIFFERENCE_MOVED && job->is_site) {
+        drop_doubts_about_words(entry);
+    } else if (kind != IMPORT_DIFFERENCE_RESTORED) {
+        import_compare_keep_earlier(job, entry);
+    }
+}
+
+/* Returns whether something keeps the row's news out for good. */
+static bool stop(struct import_job *job, struct import_entry *entry,
+                 const struct news *news)
+{
+    if (entry->known->is_verdict && !entry->check.is_verdict) {
+        import_entry_decide(
+            entry, IMPORT_ROW_STATUS_KEPT_OUT,
+            "The check differs from your desk's verdict here. To change "
+            "the verdict, add --own.");
+    } else if (news->is_unrated && news->fields == 0 &&
+               job->held.item.review.is_open) {
+        import_entry_decide(
+            entry, IMPORT_ROW_STATUS_KEPT_OUT,
+            "The verdict is under review. To keep it for the new text, "
+            "end the review first.");
+    } else if (news->has_stale_headline && !job->is_forced) {
+        import_entry_refuse(
+            entry, "The rating and the rationale are new, but assay-headline "
+                   "is the old one. Change or empty that cell. If the headline "
+                   "still holds, use --force.");
+    }
+    entry->has_left_out = entry->status == IMPORT_ROW_STATUS_KEPT_OUT;
+    return entry->status != IMPORT_ROW_STATUS_NEW;
+}
+
+void import_compare_keep_out(struct import_job *job, struct import_entry *entry)
 {
     import_entry_decide(
         entry, IMPORT_ROW_STATUS_KEPT_OUT,
         "The check was withdrawn, erased or corrected here, so this "
         "version stays out. To import it anyway, with any words that "
         "were blacked out, add --force.");
+    entry->has_left_out =
+        !job->is_site && entry->known == NULL && entry->pair != NULL &&
+        entry->pair->removal == 0 && !import_known_is_erased(job, entry) &&
+        import_last_signed_age(job, entry, 0) != IMPORT_AGE_REPLACED;
 }
 
-bool import_compare_is_replaced(struct import_job *job, struct store_view *view,
-                                const struct import_entry *entry)
+void import_compare_begin(struct import_job *job, struct import_entry *entry)
 {
-    const struct import_change none = {.contents = 0};
-
-    return age_of(job, view, entry, &none) == AGE_REPLACED;
-}
-
-void import_compare_replace(struct import_job *job, struct import_entry *entry,
-                            const struct import_known *known,
-                            struct import_change change)
-{
-    entry->status = IMPORT_ROW_STATUS_CHANGED;
-    entry->known = known;
-    entry->claim = job->held.claim_id;
-    entry->keeps_claim = !change.of_claim && !change.adds_detail;
-    entry->keeps_words = !change.of_words;
-    entry->keeps_finding = !change.of_finding;
-    entry->has_other_speaker = change.of_speaker;
-    entry->rewrites = change.replaces && !job->held.item.is_waiting;
-    import_rewrites_keep_earlier(job, entry);
-}
-
-void import_compare(struct import_job *job, struct store_view *view,
-                    struct import_entry *entry,
-                    const struct import_known *known, bool is_strict)
-{
-    const struct import_change change =
-        import_change_of(job, view, entry, is_strict);
-    const bool is_stale = import_reasons_have_stale_headline(job, entry);
-    const bool is_unrated =
-        known->is_reworded && rates_new_text(job, view, entry);
-    const bool is_same = !change.of_claim && !change.of_finding;
-
-    if (is_same && !is_unrated) {
-        decide_unchanged(entry, &change);
-    } else if (is_same && job->held.item.review.is_open) {
-        import_entry_decide(
-            entry, IMPORT_ROW_STATUS_KEPT_OUT,
-            "The verdict is under review. To keep it for the new text, "
-            "end the review first.");
-    } else if (known->is_verdict && !entry->check.is_verdict) {
-        import_entry_decide(
-            entry, IMPORT_ROW_STATUS_KEPT_OUT,
-            "The check differs from your desk's verdict here. To change "
-            "the verdict, add --own.");
-    } else if (stop_at_obstacle(entry) ||
-               (!is_strict &&
-                stop_old_row(entry, age_of(job, view, entry, &change)))) {
+    if (entry->pair == NULL || !import_known_read(job, entry->pair)) {
         return;
-    } else if (is_stale && !job->is_forced) {
-        import_entry_refuse(
-            entry, "The rating and the rationale are new, but assay-headline "
-                   "is the old one. Change or empty that cell. If the headline "
-                   "still holds, use --force.");
-        return;
-    } else if (import_known_read(job, view, known)) {
-        import_compare_replace(job, entry, known, change);
-        note_conflict(job, entry);
     }
-    import_change_merge(job, entry);
+    import_removed_bar_row(job, entry);
+    if (entry->status != IMPORT_ROW_STATUS_NEW || entry->known == NULL) {
+        return;
+    }
+    read_published(job, entry);
+    entry->record = job->held.row.record.id;
+    entry->claim = job->held.claim_id;
+    entry->first = import_known_first_version(job);
+    import_last_signed_find(job, entry);
+    struct import_change *change = entry->change;
+
+    if (change == NULL) {
+        return;
+    }
+    /* An article that rates in a sentence has the rating that it was given. */
+    const unsigned unread = import_reasons_rating(job, entry) == 0
+                                ? IMPORT_RATING | IMPORT_BODY
+                                : 0;
+
+    if (job->is_forced && !entry->row->is_bare) {
+        change->changed |= change->old & ~unread;
+        change->old &= unread;
+        change->written &= unread;
+    }
+    if (entry->has_no_speaker &&
+        job->held.check.texts[FMT_CHECK_SPEAKER].len > 0) {
+        change->changed |= IMPORT_SPEAKER;
+    }
+    if (entry->row->is_bare) {
+        import_entry_drop_question(entry, IMPORT_DOUBT_UNMARKED);
+    }
+}
+
+void import_compare_decide(struct import_job *job, struct import_entry *entry)
+{
+    if (entry->status != IMPORT_ROW_STATUS_NEW || entry->known == NULL ||
+        !import_known_read(job, entry->known)) {
+        return;
+    }
+    const struct news news = merge(job, entry);
+
+    if ((news.fields & IMPORT_URL) != 0) {
+        entry->difference.earlier_url =
+            import_job_keep(job, job->held.check.texts[FMT_CHECK_URL]);
+    }
+    entry->difference.kind = kind_of(entry, &news);
+    if (entry->difference.kind == IMPORT_DIFFERENCE_NEW) {
+        leave(job, entry, news.taken, news.has_layout);
+    } else if (!stop(job, entry, &news)) {
+        replace(job, entry, &news);
+    }
+}
+
+void import_compare_keep_earlier(struct import_job *job,
+                                 struct import_entry *entry)
+{
+    const struct fmt_check *held = &job->held.check;
+
+    entry->earlier = fmt_table_alloc(&job->table, 1, sizeof(*entry->earlier));
+    if (entry->earlier != NULL) {
+        *entry->earlier = (struct import_earlier){
+            import_job_keep(job, held->texts[FMT_CHECK_CLAIM]),
+            import_job_keep(job, held->texts[FMT_CHECK_WORD]), held->rating};
+    }
 }

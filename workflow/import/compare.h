@@ -1,31 +1,27 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * compare.h - decides on a row that is a known check of our team. That check
- * is in job->held.
+ * compare.h - makes an edit of the fields that a row has changed, and says
+ * what kind of difference that is. Each other field stays as readers have it.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_COMPARE_H
 #define ASSAY_WORKFLOW_IMPORT_COMPARE_H
 
-#include "change.h"
+#include "job.h"
 
-/* For a version that was withdrawn, erased or corrected here. */
-void import_compare_keep_out(struct import_entry *entry);
+/* For a row of a check that was withdrawn, erased or corrected here. Only a
+ * file's row with something new is told of. */
+void import_compare_keep_out(struct import_job *job,
+                             struct import_entry *entry);
 
-/* Whether the row is a version that was replaced or withdrawn. job->held may be
- * another check afterwards. */
-bool import_compare_is_replaced(struct import_job *job, struct store_view *view,
-                                const struct import_entry *entry);
+/* Finds the version that a paired row would replace, and what has changed. */
+void import_compare_begin(struct import_job *job, struct import_entry *entry);
 
-/* Makes the row the check's next version. */
-void import_compare_replace(struct import_job *job, struct import_entry *entry,
-                            const struct import_known *known,
-                            struct import_change change);
+/* Once conflicts are settled: gives the row its status, and the whole check as
+ * it would be signed. */
+void import_compare_decide(struct import_job *job, struct import_entry *entry);
 
-/* Gives the row its status, and fills what it lacks. is_strict is as in
- * change.h. If the row is kept out, job->held may be another check afterwards.
- */
-void import_compare(struct import_job *job, struct store_view *view,
-                    struct import_entry *entry,
-                    const struct import_known *known, bool is_strict);
+/* Notes what the check in job->held says, to show it beside the row. */
+void import_compare_keep_earlier(struct import_job *job,
+                                 struct import_entry *entry);
 
 #endif

@@ -14,6 +14,7 @@ struct finder {
     const struct import_words *words;
     size_t column;    /* Of the status, from 1; or 0. */
     bool is_left_out; /* By a map from before, which knew no status. */
+    bool has_finished;
     bool needs_proof; /* Only a status that is known as finished passes. */
 };
 
@@ -55,6 +56,7 @@ static void survey(struct finder *finder)
             fmt_dictionary_put(&seen, status, ++count);
         }
     }
+    finder->has_finished = finder->needs_proof;
     finder->needs_proof |= count > 1 && count <= UNKNOWN_VALUES_MAX;
     finder->needs_proof &= !finder->is_left_out;
     fmt_dictionary_clear(&seen);
@@ -81,6 +83,12 @@ static void ask(struct import_job *job, struct assay_bytes mark,
         entry);
 }
 
+static bool says_withdrawn(const struct finder *finder, struct assay_bytes text)
+{
+    return !finder->is_left_out &&
+           import_words_occur(finder->words, IMPORT_WORDS_WITHDRAWN, text);
+}
+
 /* In a column such as "Draft", yes is the mark. */
 static void doubt_status(const struct finder *finder,
                          struct import_entry *entry)
@@ -102,13 +110,22 @@ static void doubt_status(const struct finder *finder,
     } else if (finder->needs_proof && entry->row->names != NULL) {
         is_draft = name[0] != '\0' && !is_finished(finder, status);
     }
-    if (is_draft) {
+    if (is_draft || says_withdrawn(finder, status)) {
         ask(finder->job,
             is_tick ? assay_bytes_of(fmt_table_say(table, "%s: %.*s", name,
                                                    (int)status.len,
                                                    (const char *)status.data))
                     : status,
             finder->is_left_out ? name : NULL, entry);
+        const enum import_answer answer =
+            import_answer_for(entry, IMPORT_DOUBT_STATUS);
+
+        /* A word that Assay doesn't know may mean "published". */
+        entry->is_withdrawn |=
+            status.len > 0 && answer != IMPORT_ANSWER_IMPORT &&
+            (is_tick || finder->has_finished || answer == IMPORT_ANSWER_SKIP ||
+             import_words_occur(finder->words, IMPORT_WORDS_UNFINISHED,
+                                status));
     }
 }
 
@@ -170,6 +187,10 @@ void import_drafts_doubt(struct import_job *job,
          i++) {
         struct import_entry *entry = &job->entries[i];
 
+        entry->is_withdrawn =
+            import_words_have(words, IMPORT_WORDS_WITHDRAWN,
+                              entry->check.texts[FMT_CHECK_WORD]) ||
+            says_withdrawn(&finder, status_of(&finder, entry->row));
         if (entry->status == IMPORT_ROW_STATUS_NEW &&
             !import_cells_are_exact(job, entry)) {
             doubt_status(&finder, entry);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "duplicate_rows.h"
 
-#include "change.h"
+#include "fields.h"
 #include "identity.h"
 
 static int compare_texts(struct assay_bytes a, struct assay_bytes b)
@@ -71,8 +71,8 @@ static void note_loss(struct import_job *job, struct import_entry *entry,
         lost = "speaker";
     } else if (has_other(job, check, &best->check, FMT_CHECK_SAID)) {
         lost = "date of the claim";
-    } else if (import_change_has_more(&check->appearances,
-                                      &best->check.appearances, true)) {
+    } else if (import_list_has_more(&check->appearances,
+                                    &best->check.appearances, true)) {
         lost = "appearance";
     } else {
         return;

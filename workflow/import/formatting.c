@@ -20,7 +20,6 @@ static void hash_text(struct assay_hasher *hasher, const char *text)
 static uint32_t code_of(const struct fmt_table *table,
                         const struct fmt_row *row)
 {
-    uint8_t hash[ASSAY_HASH_SIZE];
     struct assay_hasher hasher;
 
     assay_hasher_init(&hasher);
@@ -33,9 +32,7 @@ static uint32_t code_of(const struct fmt_table *table,
                       row->unstruck != NULL ? row->unstruck[field] : cell);
         }
     }
-    assay_hasher_end(&hasher, hash);
-    return (uint32_t)hash[0] << 24 | (uint32_t)hash[1] << 16 |
-           (uint32_t)hash[2] << 8 | hash[3];
+    return import_code_end(&hasher);
 }
 
 /* An item for each row that raises the doubt, in their order. */

@@ -297,8 +297,7 @@ void import_identity_of_entry(const struct import_entry *entry,
         add_text(&hasher, check->sources[i].url);
         add_text(&hasher, check->sources[i].note);
     }
-    for (const struct import_loss *loss =
-             entry->difference != NULL ? entry->difference->losses : NULL;
+    for (const struct import_loss *loss = entry->difference.losses;
          loss != NULL; loss = loss->next) {
         add_text(&hasher, loss->text);
     }
@@ -317,6 +316,17 @@ struct assay_id import_identity_of_base(const struct assay_id *verdict,
     begin(&hasher, "base");
     add_id(&hasher, verdict);
     add_byte(&hasher, (int)field);
+    return end(&hasher);
+}
+
+struct assay_id import_identity_of_trail(const struct assay_id *team,
+                                         const struct assay_id *key)
+{
+    struct assay_hasher hasher;
+
+    begin(&hasher, "trail");
+    add_id(&hasher, team);
+    add_id(&hasher, key);
     return end(&hasher);
 }
 

@@ -54,9 +54,13 @@ struct assay_id import_identity_of_claim(const struct fmt_check *check);
 void import_identity_of_entry(const struct import_entry *entry,
                               uint8_t hash_out[ASSAY_HASH_SIZE]);
 
-/* The key of the mark from a verdict to a field's base (hand_edits.h). */
+/* The key of the mark from a verdict to a field's base (last_signed.h). */
 struct assay_id import_identity_of_base(const struct assay_id *verdict,
                                         unsigned field);
+
+/* The same for an address or a wording on a trail (removed_checks.c). */
+struct assay_id import_identity_of_trail(const struct assay_id *team,
+                                         const struct assay_id *key);
 
 struct assay_id import_identity_of_source(const struct assay_id *claim,
                                           struct assay_bytes url,

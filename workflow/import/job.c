@@ -34,6 +34,7 @@ void import_job_reset(struct import_job *job)
     }
     store_lsn_set_clear(&job->undone);
     assay_buffer_clear(&job->blacked_out);
+    assay_buffer_clear(&job->imports);
     store_visibility_clear(&job->room);
     memset(job->counts, 0, sizeof(job->counts));
     memset(job->questions, 0, sizeof(job->questions));
@@ -41,6 +42,7 @@ void import_job_reset(struct import_job *job)
     job->withdrawal_count = 0;
     job->spare_count = 0;
     job->entries = NULL;
+    job->checks = NULL;
     job->question_count = 0;
     job->verdict_count = 0;
     job->corrects_public = false;
@@ -77,50 +79,66 @@ bool import_entry_is_written(const struct import_entry *entry)
            entry->status == IMPORT_ROW_STATUS_CHANGED;
 }
 
-bool import_entry_is_left_out(const struct import_entry *entry)
-{
-    if (entry->difference != NULL || entry->remark == NULL) {
-        return false;
-    }
-    return entry->status == IMPORT_ROW_STATUS_KEPT_OUT
-               ? !entry->is_old
-               : entry->has_left_out &&
-                     entry->status != IMPORT_ROW_STATUS_REFUSED;
-}
-
-bool import_entry_has_minor_wording(const struct import_entry *entry)
-{
-    return entry->known != NULL && entry->known->is_live &&
-           entry->keeps_words && !entry->keeps_claim &&
-           (entry->difference == NULL || entry->difference->losses == NULL);
-}
-
 bool import_entry_is_minor(const struct import_entry *entry)
 {
-    const struct import_difference *difference = entry->difference;
-
-    return import_entry_has_minor_wording(entry) && entry->keeps_finding &&
+    return entry->status == IMPORT_ROW_STATUS_CHANGED && entry->keeps_words &&
+           !entry->keeps_claim && entry->keeps_finding &&
            entry->known->is_verdict && !entry->known->is_reworded &&
-           (difference == NULL ||
-            difference->note.len + difference->earlier_url.len == 0);
+           entry->difference.losses == NULL;
 }
 
 bool import_entry_is(const struct import_entry *entry,
                      enum import_difference_kind kind)
 {
-    return entry->difference != NULL && entry->difference->kind == kind;
+    return entry->difference.kind == kind;
 }
 
-bool import_entry_has_edited(const struct import_entry *entry,
-                             enum fmt_field field)
+const char *import_entry_difference(const struct import_job *job,
+                                    const struct import_entry *entry)
 {
-    return (entry->edited_fields & 1U << field) != 0;
+    static const char *const names[] = {"new",     "moved",     "corrected",
+                                        "removed", "withdrawn", "restored"};
+    const enum import_difference_kind kind = entry->difference.kind;
+
+    if (!job->is_site && kind < IMPORT_DIFFERENCE_REMOVED) {
+        return NULL;
+    }
+    return kind == IMPORT_DIFFERENCE_NEW && entry->earlier != NULL
+               ? names[IMPORT_DIFFERENCE_CORRECTED]
+               : names[kind];
 }
 
-bool import_entry_defers_removal(const struct import_entry *entry)
+const char *import_entry_place(struct import_job *job,
+                               const struct import_entry *entry)
 {
-    return entry->difference != NULL && entry->difference->removal != NULL &&
-           entry->difference->removal->status != IMPORT_ROW_STATUS_SKIPPED;
+    return job->is_site && entry->hides_page
+               ? IMPORT_HIDDEN_PAGE
+               : fmt_table_place(&job->table, entry->row);
+}
+
+struct import_entry *import_entry_split(struct import_job *job,
+                                        struct import_entry *entry)
+{
+    struct import_entry *part = fmt_table_alloc(&job->table, 1, sizeof(*part));
+
+    if (part != NULL) {
+        *part = *entry;
+        part->questions = NULL;
+        part->status = IMPORT_ROW_STATUS_CHANGED;
+        entry->next_part = part;
+    }
+    return part;
+}
+
+bool import_entry_defers(const struct import_entry *entry)
+{
+    const struct import_entry *part = entry->next_part;
+
+    while (part != NULL && part->status != IMPORT_ROW_STATUS_WAITING &&
+           part->status != IMPORT_ROW_STATUS_REFUSED) {
+        part = part->next_part;
+    }
+    return part != NULL;
 }
 
 bool import_job_has_found(struct import_job *job, enum assay_err err)
@@ -134,7 +152,7 @@ size_t import_job_count(const struct import_job *job,
 {
     size_t count = 0;
 
-    for (size_t i = 0; job->is_site && i < job->table.row_count; i++) {
+    for (size_t i = 0; i < job->table.row_count; i++) {
         count += import_entry_is_written(&job->entries[i]) &&
                  import_entry_is(&job->entries[i], kind);
     }

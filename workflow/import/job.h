@@ -3,10 +3,14 @@
  * job.h - an import of fact checks under way. Its steps, in order:
  *
  *   known_checks.h  finds the checks that the ledger has
- *   entries.h       makes a check of each row
+ *   entries.h       makes a check of each row, of a file or of a page
  *   doubts.h        finds the rows that a person should look at
- *   pairing.h       finds what was signed from each page of a website
- *   plan.h          decides what becomes of each row
+ *   pairing.h       finds the known check that each row is
+ *   last_signed.h   finds what the source has changed since it was last signed
+ *   compare.h       makes an edit of those fields
+ *   waits.h         holds back what can't be signed, and asks about it
+ *
+ * plan.h runs them.
  *
  * Whoever has the key then signs the plan.
  *
@@ -25,6 +29,9 @@
 #include "store/lsn_set.h"
 #include "store/public/visibility.h"
 #include "store/watch.h"
+
+/* The format of a website's rows, which the note of an import record names. */
+#define IMPORT_SITE_FORMAT "website"
 
 /* What becomes of a row. */
 enum import_row_status {
@@ -48,17 +55,39 @@ enum import_key {
     IMPORT_KEY_COUNT
 };
 
-/* A verdict, or a source that reports a check. */
+/* In the order in which a row prefers them. */
+enum import_state {
+    IMPORT_LIVE,
+    IMPORT_GONE,      /* Withdrawn because its source had withdrawn it. */
+    IMPORT_WITHDRAWN, /* By hand. */
+    IMPORT_REPLACED
+};
+
+/* A version of a verdict, or a source that reports a check. */
 struct import_known {
     uint64_t lsn;
-    struct import_known *next[IMPORT_KEY_COUNT];
-    struct import_known *reworded; /* The same under that wording; or NULL. */
-    bool is_live;                  /* Neither withdrawn nor replaced. */
-    bool is_reworded; /* It is known by the claim's newer wording. */
+    struct assay_id address; /* Its keys. */
+    struct assay_id wording;
+    enum import_state state;
+    unsigned removal; /* Of enum import_removal; 0 for none. */
     bool is_ours;
     bool is_verdict;
-    unsigned removal; /* Of enum import_removal; 0 for none. */
-    bool is_matched;  /* The file has a row for it. */
+    bool is_reworded;           /* Its claim has a newer wording. */
+    struct import_known *last;  /* Of its check, once that is looked up. */
+    struct import_known *next;  /* Among the team's last versions. */
+    struct import_entry *entry; /* The row that stands for it; or NULL. */
+
+    /* For a website, and only of a last version (signed_pages.h): */
+    struct import_page *page;  /* NULL if it has none. */
+    struct import_page *named; /* The page at its own address; or NULL. */
+    struct import_known *next_on_page;
+    bool has_copy;
+    bool is_revived; /* It counts since a later version was withdrawn. */
+};
+
+struct import_link {
+    struct import_known *known;
+    struct import_link *next;
 };
 
 /* What a check says before a row changes it. */
@@ -74,7 +103,8 @@ struct import_input {
     const struct capture_saved *saved; /* Of an article; else NULL. */
     const char *feed_date;             /* What its feed says of it; or NULL. */
     const char *feed_language;
-    bool is_backlog; /* An old article without markup. */
+    bool is_backlog;    /* An old article without markup. */
+    bool may_be_erased; /* See struct website_article. */
 };
 
 /* An article that the website did not give when it was last asked. */
@@ -95,28 +125,44 @@ enum import_difference_kind {
     IMPORT_DIFFERENCE_RESTORED
 };
 
-/* Something that was signed from a page, and is no longer in it. */
+/* Something that was signed from a row, and is no longer in it. */
 struct import_loss {
     struct import_loss *next;
     const char *part; /* "speaker", "source" or "appearance" */
     struct assay_bytes text;
     bool is_source;
     struct assay_id source;
-    struct assay_id version; /* The last verdict whose copy has it. */
+    struct assay_id record; /* The imported one that has brought it. */
 };
 
-/* How a review on a website differs from what was signed from its page. */
+/* How a row differs from its check. */
 struct import_difference {
     enum import_difference_kind kind;
-    struct import_signed *pair;   /* Or NULL. */
-    bool is_pair_sure;            /* Also if the wording is another. */
     struct assay_bytes named_url; /* Another page that the markup names. */
     struct assay_bytes earlier_url;
     struct assay_bytes note;
     bool is_update; /* The note tells of new facts, not of an error. */
     struct import_loss *losses;
-    /* If the row is signed without its losses: the proposal that has them. */
-    struct import_entry *removal;
+};
+
+/* How sure pairing.h is that a row is its check. */
+enum import_pairing {
+    IMPORT_PAIR_SURE,
+    IMPORT_PAIR_BY_WORDS, /* It may be another claim. */
+    IMPORT_PAIR_BY_MOVE   /* It may be another check of the same claim. */
+};
+
+/* Why a change is not signed (waits.h). */
+enum import_obstacle {
+    IMPORT_NO_OBSTACLE,
+    IMPORT_DRAFT_WAITS,
+    IMPORT_RIVALS,       /* The check has two current versions. */
+    IMPORT_FIXED_CLAIM,  /* The desk can't give it another wording. */
+    IMPORT_IS_COVERED,   /* Taken down or hidden. */
+    IMPORT_TOUCHES_BARS, /* Or words of an erased version. */
+    IMPORT_CONFLICT,
+    IMPORT_RESEMBLES, /* The row may be a removed check. */
+    IMPORT_OBSTACLE_COUNT
 };
 
 struct import_entry {
@@ -130,22 +176,40 @@ struct import_entry {
     bool states_headline;        /* Or that the verdict has none. */
     bool keeps_layout;           /* Its title stays a paragraph. */
     bool is_rating_given;        /* Not guessed from the word. */
-    bool has_unknown_word; /* Neither the map nor Assay has a rating for it. */
-    bool has_no_speaker;   /* Not even the one of its earlier version. */
-    /* A bit for each field that its page has changed since it was signed. Such
-     * a field counts as it is now, also if it is empty (page_edits.h). */
-    unsigned edited_fields;
+    bool has_unknown_word;  /* Neither the map nor Assay has a rating for it. */
+    bool has_no_speaker;    /* Not even the one of its earlier version. */
+    bool has_whole_reasons; /* A title or text that they lack is gone. */
+    bool is_withdrawn;      /* Its status says so. */
     struct assay_id keys[IMPORT_KEY_COUNT];
+    struct assay_id row_key; /* Of its address and claim, as it came. */
+    bool has_mark;           /* An import has signed a row with that key: */
+    struct store_mark_value mark;
     struct import_asked *questions;
+    /* Parts of its change that wait while the rest is signed. Each is a copy of
+     * the row with questions of its own. */
+    struct import_entry *next_part;
+
     enum import_row_status status;
     const char *remark; /* Why it is refused, or what was left out of it. */
-    struct import_difference *difference; /* NULL for a row of a file. */
-    bool is_old; /* It is kept out, but has not changed since its import. */
-    bool has_left_out; /* Its remark names a change that is not signed. */
-    struct import_hand_edits *hand_edits; /* Or NULL. */
-    /* For a changed check: */
-    const struct import_known *known;
-    struct assay_id claim; /* The known check's. */
+    enum import_obstacle obstacle;
+    struct import_difference difference;
+    bool has_left_out;  /* Its remark names a change that is not signed. */
+    bool is_concealed;  /* It may have removed words, so its check is empty. */
+    bool hides_page;    /* Its page is neither named, signed nor kept. */
+    unsigned trail;     /* A bit for each key that is new to a removed check. */
+    unsigned as_erased; /* The fields that are those of an erased version. */
+    bool lacks_bars;    /* The words of its check's black-out are not known. */
+    bool stays_pending; /* Its page is looked at again, although nothing waits.
+                         */
+
+    /* For a known check: */
+    struct import_known *pair; /* Its last version. */
+    enum import_pairing pairing;
+    const struct import_known *known; /* The version that the row replaces. */
+    struct import_change *change;     /* See last_signed.h. */
+    struct assay_id record;           /* That version, */
+    struct assay_id claim;            /* its claim, */
+    struct assay_id first;            /* and the first version. */
     struct import_earlier *earlier;
     bool keeps_claim;
     bool keeps_words; /* Its claim differs at most in topics and places. */
@@ -166,16 +230,16 @@ enum import_removal {
 /* All that has one key. */
 struct import_slot {
     struct assay_id_entry entry;
-    struct import_known *known;
-    struct import_known *replaced; /* By their address or wording. */
+    struct import_link *links; /* The newest first. */
     struct import_entry *row;
+    size_t row_count;      /* Of an address, */
+    size_t unpaired_count; /* and those of its rows that have no check. */
     /* For the key of a whole claim, which several desks' checks can share: */
     struct assay_id claim;
     size_t use_count;
     bool has_verdict;
-    unsigned removals;        /* For a key of erasure_marks.h. */
-    struct import_page *page; /* These three are signed_pages.c's. */
-    struct import_signed *worded;
+    unsigned removals;            /* For a key of erasure_marks.h. */
+    struct import_page *page;     /* These two are signed_pages.c's. */
     struct import_undone *undone; /* The last one first. */
 };
 
@@ -189,10 +253,12 @@ struct import_job {
     bool confirms_sheets; /* A person is there to do so (sheets.h). */
     bool is_upset;        /* A website has changed many articles at once. */
     bool is_site;         /* The rows are from articles. Then: */
+    struct assay_bytes site_url;
     const struct import_absence *absences;
     size_t absence_count;
     struct assay_authority signer;
     bool does_team_hold;
+    unsigned used_columns;   /* A bit for each field that some row has. */
     size_t spare_count;      /* Entries beyond the rows, for withdrawals. */
     size_t withdrawal_count; /* The last rows, which the plan has added. */
     struct import_entry *entries; /* One for each row. */
@@ -204,8 +270,12 @@ struct import_job {
     size_t verdict_count; /* Of new and changed checks. */
     bool corrects_public; /* A published verdict has changed. */
     struct assay_id_entry *slots;
+    struct import_known *checks;  /* The team's last versions. */
+    struct assay_buffer imports;  /* Where their records are in the logs. */
     struct store_lsn_set undone;  /* Records of imports that were taken back. */
-    struct store_visibility room; /* These four are removed_checks.c's. */
+    uint64_t upgraded_lsn;        /* See last_signed.h. */
+    struct store_visibility room; /* Has the view while the plan is made. */
+    /* These three are removed_checks.c's. */
     struct import_covered *covered;
     struct assay_buffer blacked_out; /* The phrases of all such checks. */
     bool has_removals;
@@ -214,6 +284,13 @@ struct import_job {
     const struct store_watch
         *watch; /* Counts the rows of each step. Optional. */
     size_t done_count;
+};
+
+/* Leaves a mark (store/desk/imports.h) with the origin of a row. */
+struct import_marker {
+    void (*mark)(void *context, const struct assay_id *key,
+                 const struct assay_id *record);
+    void *context;
 };
 
 /* NULL if memory ran out. */
@@ -233,24 +310,28 @@ struct import_slot *import_job_slot(struct import_job *job,
 /* Whether an entry gets records. */
 bool import_entry_is_written(const struct import_entry *entry);
 
-/* Whether a file's row has a change that is neither signed nor refused, and
- * waits for no answer. */
-bool import_entry_is_left_out(const struct import_entry *entry);
-
-/* Whether the row's claim, or its claim and verdict, are signed as a minor edit
- * of the known check. */
-bool import_entry_has_minor_wording(const struct import_entry *entry);
+/* Whether the row's claim and verdict are signed as a minor edit. */
 bool import_entry_is_minor(const struct import_entry *entry);
 
-/* False for a row of a file. */
 bool import_entry_is(const struct import_entry *entry,
                      enum import_difference_kind kind);
 
-bool import_entry_has_edited(const struct import_entry *entry,
-                             enum fmt_field field);
+/* "moved". NULL for a row of a file, unless it takes something back. */
+const char *import_entry_difference(const struct import_job *job,
+                                    const struct import_entry *entry);
 
-/* Whether a row is signed without a removal that nobody has declined. */
-bool import_entry_defers_removal(const struct import_entry *entry);
+#define IMPORT_HIDDEN_PAGE "an article of the website"
+
+/* Where the row is, without an address that may have removed words. */
+const char *import_entry_place(struct import_job *job,
+                               const struct import_entry *entry);
+
+/* Adds a part to a row (see next_part); NULL if memory ran out. */
+struct import_entry *import_entry_split(struct import_job *job,
+                                        struct import_entry *entry);
+
+/* Whether a row has a part that nobody has decided on. */
+bool import_entry_defers(const struct import_entry *entry);
 
 /* Whether a lookup succeeded. Any error but "not found" fails the job. */
 bool import_job_has_found(struct import_job *job, enum assay_err err);

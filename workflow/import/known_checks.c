@@ -4,6 +4,7 @@
 #include "../signed_article.h"
 #include "formats/url/clean.h"
 #include "identity.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
 #include "removed_checks.h"
 #include "signed_pages.h"
@@ -13,9 +14,18 @@
 #include "store/refs.h"
 #include "store/teams/counted.h"
 #include "store/teams/trust.h"
+#include "system/array.h"
 
 /* The versions of one check that are read. */
 #define VERSIONS_MAX 256
+
+/* The records of one import. */
+struct import_range {
+    uint64_t log_lsn;
+    uint64_t first_seq;
+    uint64_t last_seq;
+    bool is_of_site;
+};
 
 /* Whether a look-up has found something. Finding nothing is not an error. */
 static bool has_found(struct import_job *job, enum assay_err err)
@@ -24,7 +34,30 @@ static bool has_found(struct import_job *job, enum assay_err err)
     return err == ASSAY_OK && import_job_goes_on(job);
 }
 
-static void find_undone(struct import_job *job, struct store_view *view)
+static void note_import(struct import_job *job, const struct store_row *import,
+                        bool is_undone)
+{
+    struct store_view *view = job->room.view;
+    const struct assay_id *on =
+        assay_record_about(&import->record, ASSAY_REL_ON);
+    struct store_row row;
+
+    if (on != NULL && has_found(job, store_view_by_id(view, on, &row))) {
+        const struct assay_bytes body = import->record.body;
+        const struct import_range range = {
+            import->log_lsn, row.record.payload.seq, import->record.payload.seq,
+            assay_ascii_find(body, 0, "(" IMPORT_SITE_FORMAT ")") < body.len};
+
+        SYSTEM_ARRAY_ADD(&job->imports, range);
+    }
+    row = *import;
+    while (is_undone &&
+           has_found(job, store_import_step(view, &import->record, &row))) {
+        fmt_table_fail(&job->table, store_lsn_set_add(&job->undone, row.lsn));
+    }
+}
+
+static void find_imports(struct import_job *job, struct store_view *view)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
                                            .kind = ASSAY_KIND_IMPORT};
@@ -36,15 +69,12 @@ static void find_undone(struct import_job *job, struct store_view *view)
                    store_lsn_set_init(&job->undone, store_view_last_lsn(view)));
     while (has_found(job, store_list_next(view, &query, &cursor, &import)) &&
            has_found(job, store_item_fill(view, &import, false, &item))) {
-        struct store_row row = import;
-
-        while (item.is_retracted &&
-               assay_id_equal(&item.validity.authority->team, &job->team) &&
-               has_found(job, store_import_step(view, &import.record, &row))) {
-            fmt_table_fail(&job->table,
-                           store_lsn_set_add(&job->undone, row.lsn));
+        if (item.validity.authority != NULL &&
+            assay_id_equal(&item.validity.authority->team, &job->team)) {
+            note_import(job, &import, item.is_retracted);
         }
     }
+    fmt_table_fail(&job->table, assay_buffer_err(&job->imports));
 }
 
 static void offer_claim(struct import_job *job)
@@ -60,77 +90,107 @@ static void offer_claim(struct import_job *job)
     }
 }
 
-/* A row may still have the address or wording that was edited here. */
-static void add_replaced(struct import_job *job, struct import_known *known,
-                         const struct assay_id keys[IMPORT_KEY_COUNT])
+static void link_held(struct import_job *job, struct import_known *known)
 {
-    for (size_t i = IMPORT_KEY_ADDRESS; i < IMPORT_KEY_COUNT; i++) {
-        struct import_slot *slot = import_job_slot(job, &keys[i]);
+    struct assay_id keys[IMPORT_KEY_COUNT];
 
-        if (slot != NULL) {
-            known->next[i] = slot->replaced;
-            slot->replaced = known;
+    import_identity_keys(job, &job->held.check, keys);
+    if (!known->is_reworded) {
+        known->address = keys[IMPORT_KEY_ADDRESS];
+        known->wording = keys[IMPORT_KEY_WORDING];
+    }
+    for (size_t i = 0; i < (known->is_ours ? IMPORT_KEY_COUNT : 1); i++) {
+        struct import_slot *slot = import_job_slot(job, &keys[i]);
+        struct import_link *link =
+            fmt_table_alloc(&job->table, 1, sizeof(*link));
+
+        if (slot != NULL && link != NULL) {
+            *link = (struct import_link){known, slot->links};
+            slot->links = link;
         }
     }
 }
 
-static struct import_known *add_held(struct import_job *job, bool is_ours,
-                                     bool is_reworded)
+/* A file doesn't bring back what a website has withdrawn. */
+static enum import_state state_of_held(struct import_job *job)
 {
     const struct workflow_check *held = &job->held;
-    struct import_known *known =
-        fmt_table_alloc(&job->table, 1, sizeof(*known));
-    struct assay_id keys[IMPORT_KEY_COUNT];
+    struct store_row later;
 
-    if (known == NULL) {
-        return NULL;
+    if (held->has_newer ||
+        (held->is_withdrawn &&
+         import_known_find_later(job, &held->row.record.id, &later))) {
+        return IMPORT_REPLACED;
     }
-    import_identity_keys(job, &held->check, keys);
-    *known = (struct import_known){.lsn = held->row.lsn,
-                                   .is_live =
-                                       !held->is_withdrawn && !held->has_newer,
-                                   .is_ours = is_ours,
-                                   .is_reworded = is_reworded,
-                                   .is_verdict = held->check.is_verdict};
-    if (is_ours) {
-        known->removal = import_removed_note(job, known);
+    if (!held->is_withdrawn) {
+        return IMPORT_LIVE;
     }
-    if (job->is_site && is_ours && known->is_verdict && !held->has_newer) {
-        import_pages_add(job, known, &keys[IMPORT_KEY_WORDING]);
-    }
-    if (is_ours && held->has_newer && !is_reworded && !job->is_site) {
-        add_replaced(job, known, keys);
-    }
-    const bool may_change = is_ours && known->is_live;
-    for (size_t i = 0; i < (may_change && !is_reworded ? IMPORT_KEY_COUNT : 1);
-         i++) {
-        struct import_slot *slot = import_job_slot(job, &keys[i]);
+    const bool is_gone =
+        job->is_site
+            ? workflow_article_has_dropped(&held->item)
+            : assay_bytes_equal(held->item.retract_reason,
+                                assay_bytes_of(WORKFLOW_ROW_WITHDRAWN));
 
-        if (slot != NULL) {
-            known->next[i] = slot->known;
-            slot->known = known;
-        }
+    return is_gone && !held->is_claim_withdrawn ? IMPORT_GONE
+                                                : IMPORT_WITHDRAWN;
+}
+
+static void add_own(struct import_job *job, struct import_known *known)
+{
+    known->state = state_of_held(job);
+    known->removal = import_removed_note(job, known);
+    if (known->state == IMPORT_GONE && known->removal != 0) {
+        known->state = IMPORT_WITHDRAWN;
     }
-    if (may_change && held->is_public && known->removal != IMPORT_COVERED &&
-        !is_reworded) {
+    if (known->state == IMPORT_REPLACED) {
+        return;
+    }
+    known->last = known;
+    known->next = job->checks;
+    job->checks = known;
+    if (job->is_site) {
+        import_pages_add(job, known);
+    }
+    if (known->state == IMPORT_LIVE && job->held.is_public &&
+        known->removal != IMPORT_COVERED) {
         offer_claim(job);
     }
-    return known;
 }
 
 /* An export has the current wording of a claim, and the desk's sheet the old.
  */
-static void add_reworded(struct import_job *job, struct store_view *view,
-                         struct import_known *known)
+static void add_held(struct import_job *job, bool is_ours)
 {
-    const struct assay_id signed_id = job->held.claim_id;
+    struct workflow_check *held = &job->held;
+    struct import_known *known =
+        fmt_table_alloc(&job->table, 1, sizeof(*known));
+    const struct assay_id signed_id = held->claim_id;
     struct store_wordings wordings;
 
-    if (known != NULL && workflow_check_is_current(&job->held) &&
-        has_found(job, workflow_check_reword(view, &job->held, &wordings)) &&
-        !assay_id_equal(&wordings.current, &signed_id)) {
-        known->reworded = add_held(job, known->is_ours, true);
+    if (known == NULL) {
+        return;
     }
+    *known = (struct import_known){.lsn = held->row.lsn,
+                                   .is_ours = is_ours,
+                                   .is_verdict = held->check.is_verdict};
+    link_held(job, known);
+    if (is_ours) {
+        add_own(job, known);
+    }
+    if (workflow_check_is_current(held) &&
+        has_found(job,
+                  workflow_check_reword(job->room.view, held, &wordings)) &&
+        !assay_id_equal(&wordings.current, &signed_id)) {
+        known->is_reworded = true;
+        link_held(job, known);
+    }
+}
+
+/* A person's draft that was discarded says nothing about any row. */
+static bool is_discarded(struct import_job *job, const struct store_item *item)
+{
+    return item->is_waiting && item->is_retracted &&
+           !import_known_is_imported(job, item->row);
 }
 
 static void find_of_team(struct import_job *job, struct store_view *view,
@@ -147,8 +207,11 @@ static void find_of_team(struct import_job *job, struct store_view *view,
                                workflow_check_is_current(held) &&
                                held->check.texts[FMT_CHECK_URL].len > 0;
 
-        if (is_ours ? !is_undone : is_signed) {
-            add_reworded(job, view, add_held(job, is_ours, false));
+        if (is_ours && is_discarded(job, &held->item)) {
+            continue;
+        }
+        if ((is_ours && !is_undone) || (!is_ours && is_signed)) {
+            add_held(job, is_ours);
         } else if (is_ours) {
             (void)import_removed_note(job, NULL);
             if (job->is_site && held->check.is_verdict) {
@@ -158,15 +221,14 @@ static void find_of_team(struct import_job *job, struct store_view *view,
     }
 }
 
-/* A source that went because its article dropped it comes back with it. */
+/* A source that went because its row dropped it comes back with it. */
 static bool is_cited_again(struct import_job *job, struct store_view *view,
                            const struct store_row *source)
 {
     struct store_row row = *source;
     struct store_item item;
 
-    return job->is_site &&
-           has_found(job, store_item_fill(view, &row, false, &item)) &&
+    return has_found(job, store_item_fill(view, &row, false, &item)) &&
            workflow_article_has_dropped(&item);
 }
 
@@ -193,10 +255,10 @@ static enum import_source_state state_of(struct import_job *job,
                                                    : IMPORT_SOURCE_GONE;
 }
 
-static bool find_mark(struct import_job *job, struct store_view *view,
-                      const struct fmt_check *check,
+static bool find_mark(struct import_job *job, const struct fmt_check *check,
                       struct store_mark_value *mark_out)
 {
+    struct store_view *view = job->room.view;
     struct assay_id keys[IMPORT_KEY_COUNT];
 
     import_identity_keys(job, check, keys);
@@ -210,14 +272,15 @@ static bool find_mark(struct import_job *job, struct store_view *view,
     return false;
 }
 
-void import_known_find(struct import_job *job, struct store_view *view)
+void import_known_find(struct import_job *job)
 {
+    struct store_view *view = job->room.view;
     struct assay_id team = {{0}};
     struct store_teams counted = {NULL, 0};
     uint64_t since_s = 0;
 
-    find_undone(job, view);
-    import_removed_begin(job, view);
+    find_imports(job, view);
+    import_removed_begin(job);
     (void)has_found(job, store_counted_by_desk(view, &job->team, &counted));
     while (has_found(job, store_trust_next(view, &team, &since_s))) {
         if (!store_teams_have(&counted, &team)) {
@@ -233,27 +296,30 @@ void import_known_find(struct import_job *job, struct store_view *view)
     find_of_team(job, view, &job->team);
 }
 
-struct import_known *import_known_first(const struct import_job *job,
-                                        const struct assay_id *key)
+const struct import_link *import_known_links(const struct import_job *job,
+                                             const struct assay_id *key)
 {
     const struct import_slot *slot =
         (struct import_slot *)assay_id_table_find(job->slots, key);
 
-    return slot != NULL ? slot->known : NULL;
+    return slot != NULL ? slot->links : NULL;
 }
 
-struct import_known *import_known_first_replaced(const struct import_job *job,
-                                                 const struct assay_id *key)
+struct import_known *import_known_live(const struct import_job *job,
+                                       const struct assay_id *key)
 {
-    const struct import_slot *slot =
-        (struct import_slot *)assay_id_table_find(job->slots, key);
+    const struct import_link *link = import_known_links(job, key);
 
-    return slot != NULL ? slot->replaced : NULL;
+    while (link != NULL &&
+           (!link->known->is_ours || link->known->state != IMPORT_LIVE)) {
+        link = link->next;
+    }
+    return link != NULL ? link->known : NULL;
 }
 
-bool import_known_read(struct import_job *job, struct store_view *view,
-                       const struct import_known *known)
+bool import_known_read(struct import_job *job, const struct import_known *known)
 {
+    struct store_view *view = job->room.view;
     enum assay_err err = store_view_by_lsn(view, known->lsn, &job->held.row);
     struct store_wordings wordings;
 
@@ -298,10 +364,11 @@ static uint64_t last_superseded(struct import_job *job, struct store_view *view,
 
 /* A verdict names its ancestors on all branches, as far as it has room. The
  * oldest of these leads on to the rest. */
-bool import_known_step_back(struct import_job *job, struct store_view *view,
+bool import_known_step_back(struct import_job *job,
                             struct import_versions *versions,
                             struct workflow_check *version)
 {
+    struct store_view *view = job->room.view;
     uint64_t lsn = versions->current.lsn;
 
     if (versions->count > 0 || !versions->is_reworded) {
@@ -321,104 +388,229 @@ bool import_known_step_back(struct import_job *job, struct store_view *view,
            has_found(job, workflow_check_read(view, version));
 }
 
-struct import_known *import_known_newest(struct import_job *job,
-                                         struct store_view *view,
-                                         const struct import_known *replaced)
+bool import_known_find_later(struct import_job *job,
+                             const struct assay_id *verdict,
+                             struct store_row *row_out)
 {
-    struct workflow_check *held = &job->held;
-    struct assay_id keys[IMPORT_KEY_COUNT];
-    struct store_row next;
-    bool is_read = import_known_read(job, view, replaced);
+    struct store_view *view = job->room.view;
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool is_found = false;
 
-    for (size_t i = 0; is_read && held->has_newer && i < VERSIONS_MAX; i++) {
-        uint64_t cursor = 0;
-        uint64_t last_lsn = 0;
-
-        while (has_found(
-            job, store_verdicts_newer(view, &held->item, &cursor, &next))) {
-            last_lsn = next.lsn;
+    while (has_found(
+        job, store_refs_next(view, verdict, ASSAY_KIND_VERDICT, &lsn, &row))) {
+        if (assay_names_earlier(&row.record, verdict) &&
+            !store_lsn_set_has(&job->undone, lsn) &&
+            has_found(job, store_item_fill(view, &row, false, &item)) &&
+            item.validity.authority != NULL &&
+            assay_id_equal(&item.validity.authority->team, &job->team) &&
+            !is_discarded(job, &item)) {
+            *row_out = row;
+            is_found = true;
         }
-        is_read =
-            has_found(job, store_view_by_lsn(view, last_lsn, &held->row)) &&
-            has_found(job, workflow_check_read(view, held));
     }
-    if (!is_read) {
+    return is_found;
+}
+
+/* A live version that has come of a record, or else a withdrawn one. */
+static bool step_forward(struct import_job *job, struct store_row *row)
+{
+    struct store_row from = *row;
+    struct store_item item;
+    struct store_row next;
+    uint64_t cursor = 0;
+
+    if (!has_found(job, store_item_fill(job->room.view, &from, false, &item)) ||
+        item.validity.authority == NULL) {
+        return false;
+    }
+    while (has_found(
+        job, store_verdicts_newer(job->room.view, &item, &cursor, &next))) {
+        *row = next;
+    }
+    return row->lsn != from.lsn ||
+           (item.is_retracted &&
+            import_known_find_later(job, &from.record.id, row));
+}
+
+static struct import_known *last_after(struct import_job *job,
+                                       struct store_row row)
+{
+    struct assay_id keys[IMPORT_KEY_COUNT];
+    size_t count = 0;
+
+    while (count < VERSIONS_MAX && step_forward(job, &row)) {
+        count++;
+    }
+    job->held.row = row;
+    if (!has_found(job, workflow_check_read(job->room.view, &job->held))) {
         return NULL;
     }
-    import_identity_keys(job, &held->check, keys);
-    struct import_known *known =
-        import_known_first(job, &keys[IMPORT_KEY_CHECK]);
+    import_identity_keys(job, &job->held.check, keys);
+    const struct import_link *link =
+        import_known_links(job, &keys[IMPORT_KEY_CHECK]);
 
-    while (known != NULL &&
-           (known->lsn != held->row.lsn || known->is_reworded)) {
-        known = known->next[IMPORT_KEY_CHECK];
+    while (link != NULL && link->known->lsn != row.lsn) {
+        link = link->next;
     }
-    return known != NULL && known->is_live ? known : NULL;
+    return link != NULL && link->known->is_ours ? link->known : NULL;
 }
 
-static bool is_marked(struct import_job *job, struct store_view *view,
-                      const struct workflow_check *version,
-                      struct store_mark_value *mark_out)
+struct import_known *import_known_last(struct import_job *job,
+                                       struct import_known *version)
 {
-    return find_mark(job, view, &version->check, mark_out) &&
-           assay_id_equal(&mark_out->record, &version->row.record.id);
+    struct store_row row;
+
+    if (version->last == NULL &&
+        has_found(job, store_view_by_lsn(job->room.view, version->lsn, &row))) {
+        version->last = last_after(job, row);
+    }
+    return version->last != NULL ? version->last : version;
 }
 
-/* Finds the mark of the last imported version before job->held. */
-static bool find_earlier_mark(struct import_job *job, struct store_view *view,
-                              struct store_mark_value *mark_out)
+struct import_known *import_known_after(struct import_job *job,
+                                        const struct assay_id *record)
 {
-    struct import_versions versions = import_known_versions(job);
-    struct workflow_check version = {.row = job->held.row};
+    struct store_row row;
 
-    while (import_known_step_back(job, view, &versions, &version)) {
-        if (is_marked(job, view, &version, mark_out)) {
-            return true;
+    return has_found(job, store_view_by_id(job->room.view, record, &row))
+               ? last_after(job, row)
+               : NULL;
+}
+
+struct assay_id import_known_first_version(struct import_job *job)
+{
+    struct store_row first = job->held.row;
+    const struct assay_id *id;
+    struct store_row row;
+
+    for (size_t at = 0;
+         (id = assay_next_earlier(&job->held.row.record, &at)) != NULL;) {
+        if (has_found(job, store_view_by_id(job->room.view, id, &row)) &&
+            row.lsn < first.lsn) {
+            first = row;
         }
     }
-    return false;
+    return first.record.id;
 }
 
-bool import_known_is_last_import(struct import_job *job,
-                                 struct store_view *view)
+struct store_row import_known_original(struct import_job *job,
+                                       const struct store_row *row)
 {
-    struct store_mark_value mark;
+    struct store_row original = *row;
+    struct store_row earlier;
+    const struct assay_id *id;
 
-    return is_marked(job, view, &job->held, &mark);
+    while ((id = assay_record_about(&original.record, ASSAY_REL_EDITED_FROM)) !=
+               NULL &&
+           has_found(job, store_view_by_id(job->room.view, id, &earlier))) {
+        original = earlier;
+    }
+    return original;
 }
 
-bool import_known_is_from_file(struct import_job *job, struct store_view *view,
-                               const struct import_entry *entry)
+static const struct import_range *range_of(struct import_job *job,
+                                           const struct store_row *row)
 {
-    struct store_mark_value mark;
-    const bool has_mark =
-        is_marked(job, view, &job->held, &mark) ||
-        (entry->difference == NULL && find_earlier_mark(job, view, &mark));
+    const struct import_range *ranges = system_array_items(&job->imports);
+    const struct store_row original = import_known_original(job, row);
+    const uint64_t seq = original.record.payload.seq;
 
-    return has_mark && memcmp(mark.origin, job->inputs[entry->row->file].origin,
-                              sizeof(mark.origin)) == 0;
+    for (size_t i = 0; i < job->imports.len / sizeof(*ranges); i++) {
+        if (ranges[i].log_lsn == original.log_lsn &&
+            ranges[i].first_seq <= seq && seq <= ranges[i].last_seq) {
+            return &ranges[i];
+        }
+    }
+    return NULL;
 }
 
-bool import_known_is_erased(struct import_job *job, struct store_view *view,
-                            const struct import_entry *entry)
+bool import_known_is_imported(struct import_job *job,
+                              const struct store_row *row)
+{
+    return range_of(job, row) != NULL;
+}
+
+bool import_known_came_alike(struct import_job *job,
+                             const struct store_row *row)
+{
+    const struct import_range *range = range_of(job, row);
+
+    return range != NULL && range->is_of_site == job->is_site;
+}
+
+void import_known_find_mark(struct import_job *job, struct import_entry *entry)
 {
     const struct assay_bytes cell =
         assay_bytes_of(fmt_table_cell(&job->table, entry->row, FMT_FIELD_URL));
     struct fmt_check check = entry->check;
-    struct store_mark_value mark;
-    struct store_log log;
 
     /* An old mark was made with the password that the cell may have. */
     check.texts[FMT_CHECK_URL] = cell;
-    return (find_mark(job, view, &entry->check, &mark) ||
-            (fmt_url_has_user(cell) && find_mark(job, view, &check, &mark))) &&
-           has_found(job,
-                     store_view_by_id(view, &mark.record, &job->held.row)) &&
-           has_found(
-               job, store_log_find(
-                        view, assay_record_log(&job->held.row.record), &log)) &&
+    entry->row_key = entry->keys[IMPORT_KEY_CHECK];
+    entry->has_mark =
+        has_found(job, store_import_find_mark(job->room.view, &entry->row_key,
+                                              &entry->mark)) ||
+        find_mark(job, &entry->check, &entry->mark) ||
+        (fmt_url_has_user(cell) && find_mark(job, &check, &entry->mark));
+}
+
+bool import_known_is_erased(struct import_job *job,
+                            const struct import_entry *entry)
+{
+    struct store_view *view = job->room.view;
+    struct store_row *row = &job->held.row;
+    struct store_log log;
+
+    return entry->has_mark &&
+           has_found(job, store_view_by_id(view, &entry->mark.record, row)) &&
+           has_found(job, store_log_find(view, assay_record_log(&row->record),
+                                         &log)) &&
            assay_id_equal(&log.team, &job->team) &&
            !has_found(job, workflow_check_read(view, &job->held));
+}
+
+bool import_known_has_origin(const struct import_job *job,
+                             const struct import_entry *entry,
+                             const struct store_mark_value *mark)
+{
+    return memcmp(mark->origin, job->inputs[entry->row->file].origin,
+                  sizeof(mark->origin)) == 0;
+}
+
+static bool is_marked(struct import_job *job, const struct import_entry *entry,
+                      const struct workflow_check *version,
+                      struct store_mark_value *mark_out)
+{
+    const struct assay_id id =
+        import_known_original(job, &version->row).record.id;
+
+    *mark_out = entry->mark;
+    return (entry->has_mark && assay_id_equal(&mark_out->record, &id)) ||
+           (find_mark(job, &version->check, mark_out) &&
+            assay_id_equal(&mark_out->record, &id));
+}
+
+bool import_known_is_from_source(struct import_job *job,
+                                 const struct import_entry *entry)
+{
+    struct store_mark_value mark;
+
+    if (is_marked(job, entry, &job->held, &mark)) {
+        return import_known_has_origin(job, entry, &mark);
+    }
+    struct import_versions versions = import_known_versions(job);
+    struct workflow_check version = {.row = job->held.row};
+
+    while (import_known_step_back(job, &versions, &version)) {
+        if (is_marked(job, entry, &version, &mark)) {
+            return import_known_has_origin(job, entry, &mark);
+        }
+    }
+    return entry->has_mark &&
+           assay_names_earlier(&job->held.row.record, &entry->mark.record) &&
+           import_known_has_origin(job, entry, &entry->mark);
 }
 
 static enum import_source_state source_on(struct import_job *job,
@@ -461,11 +653,11 @@ static enum import_source_state source_on(struct import_job *job,
 }
 
 enum import_source_state
-import_known_source(struct import_job *job, struct store_view *view,
-                    const struct assay_id *claim,
+import_known_source(struct import_job *job, const struct assay_id *claim,
                     const struct fmt_check_source *given,
                     struct assay_id *id_out)
 {
+    struct store_view *view = job->room.view;
     enum import_source_state state = source_on(job, view, claim, given, id_out);
     struct store_wordings wordings;
 

@@ -10,19 +10,33 @@
 #include "job.h"
 
 /* Puts the known checks into the job's slots. */
-void import_known_find(struct import_job *job, struct store_view *view);
+void import_known_find(struct import_job *job);
 
-/* The newest with a key; the others follow by next. */
-struct import_known *import_known_first(const struct import_job *job,
-                                        const struct assay_id *key);
+/* The versions with a key. Other teams have only IMPORT_KEY_CHECK. */
+const struct import_link *import_known_links(const struct import_job *job,
+                                             const struct assay_id *key);
 
-/* The same for the team's replaced verdicts, by an address or a wording. */
-struct import_known *import_known_first_replaced(const struct import_job *job,
-                                                 const struct assay_id *key);
+/* The team's newest live check with a key; or NULL. */
+struct import_known *import_known_live(const struct import_job *job,
+                                       const struct assay_id *key);
 
-/* Reads one into job->held; false after an error. */
-bool import_known_read(struct import_job *job, struct store_view *view,
+/* Reads one into job->held, with the current wording; false after an error. */
+bool import_known_read(struct import_job *job,
                        const struct import_known *known);
+
+/* The last version of a check. job->held may be another afterwards. */
+struct import_known *import_known_last(struct import_job *job,
+                                       struct import_known *version);
+
+/* The same from a record, which may be erased; NULL if no version is left. */
+struct import_known *import_known_after(struct import_job *job,
+                                        const struct assay_id *record);
+
+/* The team's last version after a verdict, also if it is withdrawn, but not if
+ * its import was taken back. */
+bool import_known_find_later(struct import_job *job,
+                             const struct assay_id *verdict,
+                             struct store_row *row_out);
 
 /* A walk through the versions before a check's current one. */
 struct import_versions {
@@ -37,27 +51,41 @@ struct import_versions import_known_versions(const struct import_job *job);
 
 /* Reads the next of them, the newest first; false at the end. version has the
  * last one that was read. */
-bool import_known_step_back(struct import_job *job, struct store_view *view,
+bool import_known_step_back(struct import_job *job,
                             struct import_versions *versions,
                             struct workflow_check *version);
 
-/* The live version that has come of a replaced one; or NULL. */
-struct import_known *import_known_newest(struct import_job *job,
-                                         struct store_view *view,
-                                         const struct import_known *replaced);
+/* The oldest verdict that the one in job->held names, or else itself. */
+struct assay_id import_known_first_version(struct import_job *job);
 
-/* Whether job->held is the last version of its check that an import wrote. */
-bool import_known_is_last_import(struct import_job *job,
-                                 struct store_view *view);
+/* The record itself, or the one of which a black-out has made it a copy. */
+struct store_row import_known_original(struct import_job *job,
+                                       const struct store_row *row);
 
-/* Whether the check in job->held was last imported from the file that has the
- * row. It may have been edited since. */
-bool import_known_is_from_file(struct import_job *job, struct store_view *view,
-                               const struct import_entry *entry);
+/* Whether an import has signed that original. */
+bool import_known_is_imported(struct import_job *job,
+                              const struct store_row *row);
 
-/* Whether a check came in before, and its words were erased since. */
-bool import_known_is_erased(struct import_job *job, struct store_view *view,
+/* The same, but of a website if this one is, and else of files. */
+bool import_known_came_alike(struct import_job *job,
+                             const struct store_row *row);
+
+/* Sets the row's mark, if it has one. */
+void import_known_find_mark(struct import_job *job, struct import_entry *entry);
+
+/* Whether the row's mark is of a check of the team whose words are erased.
+ * job->held may be another afterwards. */
+bool import_known_is_erased(struct import_job *job,
                             const struct import_entry *entry);
+
+bool import_known_has_origin(const struct import_job *job,
+                             const struct import_entry *entry,
+                             const struct store_mark_value *mark);
+
+/* Whether the check in job->held was last imported from the file or website
+ * that has the row. It may have been edited since. */
+bool import_known_is_from_source(struct import_job *job,
+                                 const struct import_entry *entry);
 
 enum import_source_state {
     IMPORT_SOURCE_NEW,
@@ -68,8 +96,7 @@ enum import_source_state {
 
 /* Looks for the source with an address among those of a claim. */
 enum import_source_state
-import_known_source(struct import_job *job, struct store_view *view,
-                    const struct assay_id *claim,
+import_known_source(struct import_job *job, const struct assay_id *claim,
                     const struct fmt_check_source *given,
                     struct assay_id *id_out);
 

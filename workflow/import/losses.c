@@ -1,113 +1,108 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "losses.h"
 
-#include "../signed_article.h"
-#include "change.h"
+#include "compare.h"
 #include "identity.h"
 #include "known_checks.h"
+#include "last_signed.h"
+#include "notes.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
-#include "signed_pages.h"
+#include "protocol/record/earlier.h"
 #include "store/captures/captures.h"
-#include "store/log.h"
+#include "store/refs.h"
+#include "withdrawals.h"
 
-/* Goes through the versions of the check in job->held, from the last. */
-struct search {
-    struct import_job *job;
-    struct import_entry *entry;
-    struct store_row version;
-    const struct import_entry *review; /* In that version's copy. */
-    /* What the page lacks, and all later versions have had: */
-    bool seeks_speaker;
-    bool seeks_appearance[ASSAY_LIST_MAX];
-};
-
-static void add_loss(const struct search *search, struct import_loss loss)
+static void add_loss(struct import_job *job, struct import_entry *entry,
+                     struct import_loss loss)
 {
-    struct import_loss **link = &search->entry->difference->losses;
+    struct import_loss **link = &entry->difference.losses;
 
     for (; *link != NULL; link = &(*link)->next) {
         if (loss.is_source && assay_id_equal(&(*link)->source, &loss.source)) {
             return;
         }
     }
-    *link = fmt_table_alloc(&search->job->table, 1, sizeof(**link));
+    *link = fmt_table_alloc(&job->table, 1, sizeof(**link));
     if (*link != NULL) {
-        loss.text = import_job_keep(search->job, loss.text);
-        loss.version = search->version.record.id;
+        loss.text = import_job_keep(job, loss.text);
         **link = loss;
     }
 }
 
-/* A row whose cell is unchanged already has the speaker of its check. */
-static bool names_speaker(const struct import_job *job,
-                          const struct import_entry *entry,
-                          const struct import_entry *review)
+/* A sheet may have been saved under another name. Then a cell counts as emptied
+ * only if other rows use its column. */
+static bool may_lose(const struct import_job *job,
+                     const struct import_entry *entry, enum fmt_field field)
 {
-    const bool is_unchanged =
-        strcmp(fmt_table_cell(&job->table, entry->row, FMT_FIELD_SPEAKER),
-               fmt_table_cell(&job->table, review->row, FMT_FIELD_SPEAKER)) ==
-        0;
+    const char *const *names = entry->row->names;
 
-    return (is_unchanged ? review : entry)->check.texts[FMT_CHECK_SPEAKER].len >
-           0;
+    if (names == NULL) {
+        return entry->change->is_strict;
+    }
+    return names[field][0] != '\0' &&
+           (entry->change->is_strict || (job->used_columns & 1U << field) != 0);
 }
 
-static void find_speaker(struct search *search)
+/* Finds the version that has brought the speaker, or else a place. Returns
+ * whether an import like this one has signed it, and not a person. */
+static bool find_first_with(struct import_job *job,
+                            const struct assay_bytes *place,
+                            struct assay_id *id_out)
 {
-    const struct assay_bytes held =
-        search->job->held.check.texts[FMT_CHECK_SPEAKER];
+    const struct assay_bytes speaker = job->held.check.texts[FMT_CHECK_SPEAKER];
+    struct import_versions versions = import_known_versions(job);
+    struct workflow_check version = {.row = job->held.row};
+    struct store_row first = job->held.row;
+    bool is_of_verdict = !versions.is_reworded;
+    bool has = true;
 
-    if (search->seeks_speaker && held.len > 0 &&
-        import_identity_same_text(
-            search->job, held,
-            search->review->check.texts[FMT_CHECK_SPEAKER])) {
-        add_loss(search, (struct import_loss){.part = "speaker", .text = held});
-        search->seeks_speaker = false;
+    while (has && import_known_step_back(job, &versions, &version)) {
+        has = place != NULL
+                  ? import_list_has(&version.check.appearances, *place, true)
+                  : assay_bytes_equal(version.check.texts[FMT_CHECK_SPEAKER],
+                                      speaker);
+        first = has ? version.row : first;
+        is_of_verdict |= has;
+    }
+    *id_out = import_known_original(job, &first).record.id;
+    return is_of_verdict && import_known_came_alike(job, &first);
+}
+
+/* In a file, a claim that is written anew has no speaker to lose. */
+static void find_speaker(struct import_job *job, struct import_entry *entry)
+{
+    struct import_change *change = entry->change;
+    struct import_loss loss = {
+        .part = "speaker", .text = job->held.check.texts[FMT_CHECK_SPEAKER]};
+
+    if (loss.text.len > 0 && entry->check.texts[FMT_CHECK_SPEAKER].len == 0 &&
+        !entry->has_no_speaker && (job->is_site || !entry->is_unrelated) &&
+        may_lose(job, entry, FMT_FIELD_SPEAKER) &&
+        (find_first_with(job, NULL, &loss.record) ||
+         (change->had_speaker && change->is_strict))) {
+        add_loss(job, entry, loss);
+        change->lost |= IMPORT_SPEAKER;
     }
 }
 
-static bool lacks(const struct fmt_check_texts *list, struct assay_bytes url)
-{
-    return import_change_has_more(&(struct fmt_check_texts){&url, 1}, list,
-                                  true);
-}
-
-static void find_appearances(struct search *search)
-{
-    const struct fmt_check_texts *held = &search->job->held.check.appearances;
-
-    for (size_t i = 0; i < held->count; i++) {
-        if (search->seeks_appearance[i] &&
-            !lacks(&search->review->check.appearances, held->items[i])) {
-            add_loss(search, (struct import_loss){.part = "appearance",
-                                                  .text = held->items[i]});
-            search->seeks_appearance[i] = false;
-        }
-    }
-}
-
-static void join_appearances(struct import_job *job, struct import_entry *entry,
-                             const struct import_entry *review)
+/* A file's cell that still has some places drops the others as a minor edit. */
+static void find_appearances(struct import_job *job, struct import_entry *entry)
 {
     const struct fmt_check_texts *held = &job->held.check.appearances;
-    const struct fmt_check_texts *now = &entry->check.appearances;
-    struct fmt_check_texts all = {
-        fmt_table_alloc(&job->table, ASSAY_LIST_MAX, sizeof(*all.items)), 0};
+    const struct fmt_check_texts *row = &entry->check.appearances;
 
-    if (all.items == NULL) {
-        return;
-    }
-    for (size_t i = 0; i < held->count; i++) {
-        all.items[all.count++] = import_job_keep(job, held->items[i]);
-    }
-    for (size_t i = 0; i < now->count && all.count < ASSAY_LIST_MAX; i++) {
-        if (lacks(&review->check.appearances, now->items[i]) &&
-            lacks(&all, now->items[i])) {
-            all.items[all.count++] = now->items[i];
+    for (size_t i = 0; i < held->count && (job->is_site || row->count == 0);
+         i++) {
+        struct import_loss loss = {.part = "appearance",
+                                   .text = held->items[i]};
+
+        if (!import_list_has(row, loss.text, true) &&
+            may_lose(job, entry, FMT_FIELD_APPEARANCES) &&
+            find_first_with(job, &loss.text, &loss.record)) {
+            add_loss(job, entry, loss);
         }
     }
-    entry->check.appearances = all;
 }
 
 static bool is_cited(const struct import_entry *entry, struct assay_bytes url)
@@ -135,7 +130,8 @@ static bool is_in_page(struct import_job *job, const struct import_entry *entry,
     struct assay_bytes page;
     bool is_found = false;
 
-    if (store_captures_read(job->room.ledger,
+    if (saved == NULL ||
+        store_captures_read(job->room.ledger,
                             saved->parts[CAPTURE_DOCUMENT].sha256,
                             &page) != ASSAY_OK) {
         return false;
@@ -149,103 +145,71 @@ static bool is_in_page(struct import_job *job, const struct import_entry *entry,
     return is_found;
 }
 
-/* A source with a note, a title or a saved copy is somebody's own work. */
-static bool is_as_imported(const struct import_job *job,
-                           const struct assay_id *id,
-                           const struct fmt_check_source *given)
+static bool read_link(const struct store_row *row,
+                      struct assay_source *source_out)
 {
-    struct assay_source source;
-    struct store_log log;
-    struct store_row row;
-
-    return store_view_by_id(job->room.view, id, &row) == ASSAY_OK &&
-           row.record.body.data != NULL &&
-           assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
-           !source.place.has_capture && source.title.len == 0 &&
-           assay_bytes_equal(source.note, given->note) &&
-           store_log_find(job->room.view, assay_record_log(&row.record),
-                          &log) == ASSAY_OK &&
-           assay_id_equal(&log.team, &job->team);
+    return row->record.body.data != NULL &&
+           assay_source_read(row->record.body, source_out, NULL) == ASSAY_OK &&
+           !source_out->place.has_capture && source_out->title.len == 0 &&
+           source_out->check.desk.data == NULL;
 }
 
-/* An earlier version answers only for the sources that it cites. */
-static void lose_source(const struct search *search,
-                        const struct fmt_check_source *given)
+/* An import that is taken back signs a source anew, so the one that is lost may
+ * be another. With a note, a title or a saved copy, it is somebody's own work.
+ */
+static void look_at_source(struct import_job *job, struct import_entry *entry,
+                           const struct store_row *row)
 {
-    struct import_job *job = search->job;
-    const struct assay_record *version = &search->version.record;
-    const bool is_last = search->version.lsn == job->held.row.lsn;
-    const struct assay_id *on = assay_record_about(version, ASSAY_REL_ON);
+    const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
     struct import_loss loss = {
-        .part = "source", .text = given->url, .is_source = true};
-    enum import_source_state state = import_known_source(
-        job, job->room.view, &job->held.claim_id, given, &loss.source);
+        .part = "source", .is_source = true, .record = row->record.id};
+    struct assay_source imported;
+    struct assay_source source;
+    struct store_row held;
 
-    if (state == IMPORT_SOURCE_NEW && on != NULL) {
-        state =
-            import_known_source(job, job->room.view, on, given, &loss.source);
+    if (on == NULL || !read_link(row, &imported) ||
+        is_cited(entry, imported.place.url) ||
+        !import_known_came_alike(job, row) ||
+        is_in_page(job, entry, imported.place.url)) {
+        return;
     }
-    if (state == IMPORT_SOURCE_HELD &&
-        is_as_imported(job, &loss.source, given) &&
-        (is_last ||
-         assay_record_names(version, ASSAY_REL_CITES, &loss.source))) {
-        add_loss(search, loss);
-    }
-}
-
-static void find_sources(const struct search *search)
-{
-    const struct import_entry *review = search->review;
-    struct assay_bytes links = assay_bytes_of(review->row->links);
-
-    for (size_t i = 0; i < review->check.source_count; i++) {
-        if (!is_cited(search->entry, review->check.sources[i].url)) {
-            lose_source(search, &review->check.sources[i]);
-        }
-    }
-    while (links.len > 0) {
-        const struct assay_bytes url = assay_ascii_line(&links);
-
-        if (url.len > 0 && !is_cited(search->entry, url) &&
-            !is_in_page(search->job, search->entry, url)) {
-            lose_source(search, &(struct fmt_check_source){.url = url});
-        }
+    loss.text = imported.place.url;
+    if (import_known_source(job, on,
+                            &(struct fmt_check_source){.url = loss.text},
+                            &loss.source) == IMPORT_SOURCE_HELD &&
+        store_view_by_id(job->room.view, &loss.source, &held) == ASSAY_OK &&
+        read_link(&held, &source) &&
+        assay_bytes_equal(source.note, imported.note)) {
+        add_loss(job, entry, loss);
     }
 }
 
-/* What the check has and this version lacks was added by hand afterwards. */
-static bool step_back(struct search *search)
+/* A verdict may cite the sources of its claim's earlier wordings. */
+static void find_sources(struct import_job *job, struct import_entry *entry)
 {
-    struct store_view *view = search->job->room.view;
-    const struct fmt_check *held = &search->job->held.check;
-    const struct assay_id *on =
-        assay_record_about(&search->version.record, ASSAY_REL_ON);
-    struct assay_bytes urls[ASSAY_LIST_MAX];
-    struct fmt_check_texts places = {urls, 0};
-    struct assay_claim claim;
+    const struct assay_record *verdict = &job->held.row.record;
     struct store_row row;
+    uint64_t cursor = 0;
 
-    if (on == NULL || store_view_by_id(view, on, &row) != ASSAY_OK ||
-        row.record.body.data == NULL ||
-        assay_claim_read(row.record.body, &claim, NULL) != ASSAY_OK) {
-        return false;
+    for (size_t i = 0; i < verdict->payload.about_count; i++) {
+        if (verdict->payload.about[i].relation == ASSAY_REL_CITES &&
+            import_job_has_found(
+                job, store_view_by_id(job->room.view,
+                                      &verdict->payload.about[i].id, &row))) {
+            look_at_source(job, entry, &row);
+        }
     }
-    for (size_t i = 0; i < claim.place_count; i++) {
-        urls[places.count] = workflow_check_address(view, &claim.places[i]);
-        places.count += urls[places.count].len > 0;
+    while (assay_has_earlier(verdict) &&
+           import_job_has_found(
+               job, store_refs_next(job->room.view, &job->held.claim_id,
+                                    ASSAY_KIND_SOURCE, &cursor, &row))) {
+        look_at_source(job, entry, &row);
     }
-    for (size_t i = 0; i < held->appearances.count; i++) {
-        search->seeks_appearance[i] &=
-            !lacks(&places, held->appearances.items[i]);
-    }
-    search->seeks_speaker &=
-        assay_bytes_equal(claim.speaker, held->texts[FMT_CHECK_SPEAKER]);
-    return workflow_article_step_back(view, &search->version);
 }
 
 static bool is_lost(const struct import_entry *entry, struct assay_bytes text)
 {
-    const struct import_loss *loss = entry->difference->losses;
+    const struct import_loss *loss = entry->difference.losses;
 
     while (loss != NULL &&
            (loss->is_source || !assay_bytes_equal(loss->text, text))) {
@@ -254,32 +218,16 @@ static bool is_lost(const struct import_entry *entry, struct assay_bytes text)
     return loss != NULL;
 }
 
-void import_losses_find(struct import_job *job, struct import_entry *entry,
-                        const struct import_entry *review)
+void import_losses_find(struct import_job *job, struct import_entry *entry)
 {
-    const struct fmt_check_texts *held = &job->held.check.appearances;
-    struct search search = {.job = job,
-                            .entry = entry,
-                            .version = job->held.row,
-                            .seeks_speaker =
-                                !entry->has_no_speaker &&
-                                !names_speaker(job, entry, review)};
-    size_t count = 0;
-
-    for (size_t i = 0; i < held->count; i++) {
-        search.seeks_appearance[i] =
-            lacks(&entry->check.appearances, held->items[i]);
+    if (entry->row->is_bare) {
+        return;
     }
-    do {
-        search.review = import_signed_review_in(job, entry->difference->pair,
-                                                &search.version.record);
-        if (search.review != NULL) {
-            find_speaker(&search);
-            find_sources(&search);
-            find_appearances(&search);
-        }
-    } while (++count < WORKFLOW_ARTICLE_VERSIONS_MAX && step_back(&search));
-    join_appearances(job, entry, review);
+    find_speaker(job, entry);
+    if (may_lose(job, entry, FMT_FIELD_SOURCES)) {
+        find_sources(job, entry);
+    }
+    find_appearances(job, entry);
 }
 
 void import_losses_apply(struct import_job *job, struct import_entry *entry)
@@ -302,24 +250,107 @@ void import_losses_apply(struct import_job *job, struct import_entry *entry)
     import_identity_keys(job, &entry->check, entry->keys);
 }
 
-uint32_t import_losses_code(const struct import_entry *entry)
+uint32_t import_losses_code(const struct import_entry *entry, bool with_cells)
 {
-    uint8_t hash[ASSAY_HASH_SIZE];
     struct assay_hasher hasher;
 
     assay_hasher_init(&hasher);
-    for (size_t i = 0; i < entry->row->count; i++) {
+    for (size_t i = 0; with_cells && i < entry->row->count; i++) {
         if (assay_bytes_of(entry->row->cells[i]).len > 0) {
             assay_hasher_add(&hasher, assay_bytes_of(entry->row->cells[i]));
         }
     }
-    for (const struct import_loss *loss = entry->difference->losses;
+    for (const struct import_loss *loss = entry->difference.losses;
          loss != NULL; loss = loss->next) {
+        const struct assay_id *record =
+            with_cells ? &entry->record : &loss->record;
+
         assay_hasher_add(&hasher, loss->text);
-        assay_hasher_add(
-            &hasher, (struct assay_bytes){loss->version.hash, ASSAY_ID_SIZE});
+        assay_hasher_add(&hasher,
+                         (struct assay_bytes){record->hash, ASSAY_ID_SIZE});
     }
-    assay_hasher_end(&hasher, hash);
-    return (uint32_t)hash[0] << 24 | (uint32_t)hash[1] << 16 |
-           (uint32_t)hash[2] << 8 | hash[3];
+    return import_code_end(&hasher);
+}
+
+/* An answer outlasts changes to other cells. Released versions asked under a
+ * code of all of them. */
+static uint32_t question_code(const struct fmt_dictionary *answers,
+                              const struct import_entry *entry)
+{
+    const uint32_t former = import_losses_code(entry, true);
+
+    return import_code_answer(answers, former) != IMPORT_ANSWER_OPEN
+               ? former
+               : import_losses_code(entry, false);
+}
+
+/* Moves a row's losses to a part of their own. NULL if memory ran out. */
+static struct import_entry *split_removal(struct import_job *job,
+                                          struct import_entry *entry)
+{
+    struct import_entry *removal = import_entry_split(job, entry);
+
+    if (removal == NULL) {
+        return NULL;
+    }
+    if (import_entry_is(entry, IMPORT_DIFFERENCE_MOVED) &&
+        import_known_read(job, entry->known)) {
+        import_compare_keep_earlier(job, removal);
+        import_notes_choose(job, removal);
+    }
+    removal->difference.kind = IMPORT_DIFFERENCE_REMOVED;
+    import_losses_apply(job, removal);
+    entry->difference.losses = NULL;
+    return removal;
+}
+
+/* An accepted removal is signed in one version with the rest of its row. */
+static void settle_removal(struct import_job *job, struct import_entry *entry)
+{
+    struct import_entry *removal = entry->next_part;
+
+    import_questions_hold(removal);
+    import_withdrawals_check_role(job, removal);
+    if (import_entry_is_written(removal)) {
+        struct import_asked *questions = entry->questions;
+
+        *entry = *removal;
+        entry->questions = questions;
+    } else if (removal->status == IMPORT_ROW_STATUS_REFUSED) {
+        import_entry_add_remark(job, entry, removal->remark);
+    }
+}
+
+void import_losses_ask(struct import_job *job)
+{
+    const size_t count = job->table.row_count;
+    struct fmt_dictionary answers =
+        import_row_answers(job, IMPORT_DOUBT_REMOVED);
+    struct import_group group = import_group_for(job);
+
+    group.codes = fmt_table_alloc(&job->table, count, sizeof(*group.codes));
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        struct import_entry *entry = &job->entries[i];
+
+        if (import_entry_is_written(entry) &&
+            entry->difference.losses != NULL &&
+            !import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
+            group.codes[group.count] = question_code(&answers, entry);
+            group.entries[group.count++] =
+                import_entry_is(entry, IMPORT_DIFFERENCE_REMOVED)
+                    ? entry
+                    : split_removal(job, entry);
+        }
+    }
+    fmt_dictionary_clear(&answers);
+    if (!(job->is_forced && job->is_site) && import_job_goes_on(job)) {
+        (void)import_group_ask(job, IMPORT_DOUBT_REMOVED, &group);
+    }
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        const struct import_entry *part = job->entries[i].next_part;
+
+        if (part != NULL && part->difference.losses != NULL) {
+            settle_removal(job, &job->entries[i]);
+        }
+    }
 }

@@ -20,11 +20,9 @@
 
 #include "cells.h"
 #include "formats/url/archives.h"
+#include "formats/url/nearness.h"
 #include "identity.h"
 #include "protocol/reading/ascii.h"
-
-/* How near an address is to those that the desk calls its own. */
-enum nearness { ELSEWHERE, ON_THE_HOST, INSIDE };
 
 /* What shows that a file given with --own is a collection. No single row does.
  */
@@ -34,75 +32,16 @@ struct survey {
     bool names_desks; /* Rows without a site name more than one. */
 };
 
-/* A site that many desks share. */
-static bool is_platform(struct assay_bytes url)
-{
-    static const char *const sites[] = {
-        "facebook.com", "m.facebook.com",  "instagram.com",
-        "twitter.com",  "x.com",           "t.me",
-        "youtube.com",  "tiktok.com",      "medium.com",
-        "linkedin.com", "vk.com",          "threads.net",
-        "bsky.app",     "sites.google.com"};
-    const struct assay_bytes site = fmt_url_site(url);
-
-    for (size_t i = 0; i < sizeof(sites) / sizeof(sites[0]); i++) {
-        if (assay_ascii_is(site, sites[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The value of "id", as in facebook.com/profile.php?id=7. */
-static struct assay_bytes account_of(struct assay_bytes url)
-{
-    struct assay_bytes query = fmt_url_split(url).query;
-
-    while (query.len > 0) {
-        struct assay_bytes pair = fmt_url_cut(&query, "&");
-
-        if (fmt_url_skip(&pair, "id=")) {
-            return pair;
-        }
-    }
-    return ASSAY_BYTES_NONE;
-}
-
-static enum nearness nearness_to(struct assay_bytes url, struct assay_bytes own)
-{
-    const struct assay_bytes path = fmt_url_split(url).path;
-    struct assay_bytes folder = fmt_url_split(own).path;
-
-    if (!fmt_url_is_same_site(url, own)) {
-        return ELSEWHERE;
-    }
-    if (is_platform(url) &&
-        (folder.len == 0 ||
-         !assay_bytes_equal(account_of(url), account_of(own)))) {
-        return ON_THE_HOST;
-    }
-    folder.len -= folder.len > 0 && folder.data[folder.len - 1] == '/';
-    for (size_t i = 0; i < folder.len; i++) {
-        if (assay_ascii_lower(assay_ascii_at(path, i)) !=
-            assay_ascii_lower(folder.data[i])) {
-            return ON_THE_HOST;
-        }
-    }
-    return folder.len == 0 || path.len == folder.len ||
-                   path.data[folder.len] == '/'
-               ? INSIDE
-               : ON_THE_HOST;
-}
-
-static enum nearness nearness_of(const struct import_job *job,
-                                 const struct assay_profile *profile,
-                                 struct assay_bytes url)
+static enum fmt_url_nearness nearness_of(const struct import_job *job,
+                                         const struct assay_profile *profile,
+                                         struct assay_bytes url)
 {
     struct assay_bytes sites = assay_buffer_bytes(&job->map.own_sites);
-    enum nearness best = nearness_to(url, profile->url);
+    enum fmt_url_nearness best = fmt_url_nearness_to(url, profile->url);
 
-    while (best != INSIDE && sites.len > 0) {
-        const enum nearness next = nearness_to(url, assay_ascii_line(&sites));
+    while (best != FMT_URL_INSIDE && sites.len > 0) {
+        const enum fmt_url_nearness next =
+            fmt_url_nearness_to(url, assay_ascii_line(&sites));
 
         best = next > best ? next : best;
     }
@@ -260,7 +199,7 @@ static bool leads_away(const struct import_job *job,
                        const struct assay_profile *profile,
                        const struct import_entry *entry, struct assay_bytes url)
 {
-    return url.len > 0 && nearness_of(job, profile, url) != INSIDE &&
+    return url.len > 0 && nearness_of(job, profile, url) != FMT_URL_INSIDE &&
            !fmt_url_is_same_site(url, page_of(job, entry));
 }
 
@@ -279,7 +218,7 @@ static bool is_embedded(struct import_job *job,
     if (leads_away(job, profile, entry, entry->check.texts[FMT_CHECK_URL])) {
         return true;
     }
-    if (home.len > 0 && !is_platform(home)) {
+    if (home.len > 0 && !fmt_url_is_platform(home)) {
         return leads_away(job, profile, entry, home) &&
                !import_identity_same_text(job, name, profile->name);
     }
@@ -295,7 +234,7 @@ static bool lacks_proof(struct import_job *job,
 
     return (has_own_address(entry) || desk_without_site(entry).len > 0) &&
            !import_cells_are_exact(job, entry) &&
-           nearness_of(job, profile, texts[FMT_CHECK_URL]) != INSIDE &&
+           nearness_of(job, profile, texts[FMT_CHECK_URL]) != FMT_URL_INSIDE &&
            !import_identity_same_text(job, texts[FMT_CHECK_DESK],
                                       profile->name);
 }
@@ -317,7 +256,8 @@ static bool is_of_neighbour(const struct import_job *job,
 {
     const struct assay_bytes *texts = entry->check.texts;
 
-    return nearness_of(job, profile, texts[FMT_CHECK_URL]) == ON_THE_HOST &&
+    return nearness_of(job, profile, texts[FMT_CHECK_URL]) ==
+               FMT_URL_ON_THE_HOST &&
            !is_our_name(profile, texts[FMT_CHECK_DESK]);
 }
 
@@ -326,7 +266,8 @@ static bool has_row_inside(const struct import_job *job,
 {
     for (size_t i = 0; i < job->table.row_count; i++) {
         if (nearness_of(job, profile,
-                        job->entries[i].check.texts[FMT_CHECK_URL]) == INSIDE) {
+                        job->entries[i].check.texts[FMT_CHECK_URL]) ==
+            FMT_URL_INSIDE) {
             return true;
         }
     }
@@ -386,6 +327,13 @@ static const char *list_sites(struct import_job *job,
     return list;
 }
 
+bool import_own_names(const struct import_job *job,
+                      const struct assay_profile *profile,
+                      struct assay_bytes url)
+{
+    return nearness_of(job, profile, url) != FMT_URL_ELSEWHERE;
+}
+
 bool import_own_is_said(const struct import_job *job,
                         const struct assay_profile *profile,
                         const struct import_entry *entry)
@@ -394,8 +342,9 @@ bool import_own_is_said(const struct import_job *job,
 
     return (job->map.is_own ||
             nearness_of(job, profile, entry->check.texts[FMT_CHECK_URL]) !=
-                ELSEWHERE ||
-            (page.len > 0 && nearness_of(job, profile, page) == INSIDE)) &&
+                FMT_URL_ELSEWHERE ||
+            (page.len > 0 &&
+             nearness_of(job, profile, page) == FMT_URL_INSIDE)) &&
            strcmp(fmt_table_cell(&job->table, entry->row, FMT_FIELD_RECORD),
                   "evidence") != 0;
 }
@@ -427,7 +376,8 @@ void import_own_doubt(struct import_job *job,
             (!job->map.is_own || is_of_collection(&survey, entry) ||
              import_row_is_declined(&answers, entry))) {
             group.pasts[group.count] =
-                took_host && !is_platform(entry->check.texts[FMT_CHECK_URL])
+                took_host &&
+                        !fmt_url_is_platform(entry->check.texts[FMT_CHECK_URL])
                     ? IMPORT_PAST_UNASKED
                     : IMPORT_PAST_IN_GROUP;
         } else if (!is_embedded(job, profile, entry) &&

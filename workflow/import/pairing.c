@@ -1,136 +1,197 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * A check has moved if its old page redirects to the new one or names it as
- * canonical. It has also moved if the old page is not found, and the new one
- * has the same claim, and the same rating or date.
- *
- * A check from a sheet, or one that was written by hand, belongs to the page at
- * its address. One that was withdrawn by hand, hidden, taken down or erased
- * stays out.
- */
 #include "pairing.h"
 
 #include "articles.h"
 #include "compare.h"
-#include "differences.h"
 #include "identity.h"
 #include "known_checks.h"
 #include "removed_checks.h"
 #include "signed_pages.h"
 
-/* Checks of a page whose words are compared with those of one row. */
+/* Checks whose words are compared with those of one row. */
 #define CANDIDATES_MAX 64
 
 /* In the order in which they are tried. */
 enum rule {
-    /* Among the checks with the row's wording: */
     SAME_CHECK,
     SAME_PAGE,
     REDIRECTED,
-    ELSEWHERE,
-    /* Among the checks of its page, and of those that redirect there: */
-    OTHER_VERSION,
+    EARLIER_VERSION,
+    MARKED,     /* Its words may be erased, but not its mark. */
+    MOVED_PAGE, /* The same claim on a page that is gone. */
     CLOSE_WORDING,
     RELATED_WORDING,
     ONLY_ONE,
+    MOVED_ROW, /* The same claim under another address, or none. */
+    LEFT_OVER, /* Any check of its place that has no row. */
+    MOVED_AND_RENAMED,
+    MENDED_ELSEWHERE,
     RULE_COUNT
 };
 
 struct search {
     struct import_job *job;
-    struct store_view *view;
-    struct import_entry *entry;
-    struct import_page *page;
     enum rule rule;
+    size_t paired_count;
+    size_t unpaired_count;
+
+    struct import_entry *entry;
+    struct import_page
+        *page; /* NULL for a file, and for another desk's check. */
+    struct import_known *found;
+    size_t count;
+    bool has_rival;
+    bool has_live; /* Among the checks without a row that were looked at. */
 };
 
-static bool may_be_same_speaker(const struct search *search,
-                                const struct import_signed *check)
+static struct assay_bytes held_text(const struct search *search,
+                                    enum fmt_check_text text)
 {
-    return import_known_read(search->job, search->view, check->known) &&
-           !import_change_of(search->job, search->view, search->entry, false)
-                .of_speaker;
+    return search->job->held.check.texts[text];
 }
 
-/* A rumour that is checked again on another day, with another result, is
- * another check. */
-static bool is_same_check(const struct search *search,
-                          struct import_signed *check)
+static bool may_be_speaker(const struct search *search)
 {
-    const struct import_entry *review =
-        import_signed_review(search->job, check);
-    const struct fmt_check *now = &search->entry->check;
-    const struct fmt_check *then = &search->job->held.check;
-    const struct assay_bytes date = now->texts[FMT_CHECK_PUBLISHED];
+    const struct assay_bytes row =
+        search->entry->check.texts[FMT_CHECK_SPEAKER];
+    const struct assay_bytes held = held_text(search, FMT_CHECK_SPEAKER);
 
-    return may_be_same_speaker(search, check) &&
-           (then->rating == now->rating ||
-            (date.len > 0 &&
-             assay_bytes_equal(date, then->texts[FMT_CHECK_PUBLISHED])) ||
-            (review != NULL &&
-             assay_bytes_equal(review->check.texts[FMT_CHECK_WORD],
-                               now->texts[FMT_CHECK_WORD])));
+    return row.len == 0 || held.len == 0 ||
+           import_identity_same_text(
+               search->job, import_removed_bar(search->job, row), held) ||
+           import_identity_same_text(search->job, row, held);
 }
 
-/* Whether a check of another page, or of none, is this page's now. */
-static bool has_come_here(const struct search *search,
-                          struct import_signed *check, bool has_address)
+static bool is_same_day(const struct search *search)
 {
-    const struct import_page *from = check->page;
-
-    if (!search->entry->check.is_verdict ||
-        search->entry->status == IMPORT_ROW_STATUS_SKIPPED) {
-        return false;
-    }
-    if (from == NULL) {
-        return check->state == IMPORT_SIGNED_LIVE &&
-               may_be_same_speaker(search, check);
-    }
-    if (has_address && (!check->has_copy || check->named == search->page ||
-                        !fmt_url_is_same_site(from->url, search->page->url))) {
-        return true;
-    }
-    return check->state == IMPORT_SIGNED_GONE ||
-           (from->absence != NULL && is_same_check(search, check));
+    return assay_bytes_equal(search->entry->check.texts[FMT_CHECK_PUBLISHED],
+                             held_text(search, FMT_CHECK_PUBLISHED));
 }
 
-static bool fits_as_worded(const struct search *search,
-                           struct import_signed *check)
+static enum import_likeness likeness_of(const struct search *search,
+                                        const struct import_known *version)
+{
+    struct import_job *job = search->job;
+    struct assay_bytes claim = search->entry->check.texts[FMT_CHECK_CLAIM];
+
+    if (version->removal == IMPORT_BLACKED_OUT) {
+        claim = import_removed_bar(job, claim);
+    }
+    return import_known_read(job, version)
+               ? import_identity_likeness(job, claim,
+                                          held_text(search, FMT_CHECK_CLAIM))
+               : IMPORT_UNRELATED;
+}
+
+/* Leaves the check in job->held. */
+static bool is_from_source(const struct search *search,
+                           const struct import_known *check)
+{
+    return import_known_read(search->job, check) &&
+           (check->has_copy ||
+            (search->page == NULL && search->job->is_forced) ||
+            import_known_is_from_source(search->job, search->entry));
+}
+
+static bool is_here(const struct search *search,
+                    const struct import_known *check)
+{
+    return search->page == NULL ||
+           (check->page != NULL && (check->page == search->page ||
+                                    check->page->moved_to == search->page));
+}
+
+static bool fits_exactly(const struct search *search,
+                         const struct import_known *check)
 {
     const bool has_address = assay_id_equal(
         &check->address, &search->entry->keys[IMPORT_KEY_ADDRESS]);
 
-    if (search->rule == ELSEWHERE) {
-        return has_come_here(search, check, has_address);
+    if (search->page == NULL || !check->is_verdict) {
+        return search->page == NULL || has_address;
     }
     if (search->rule == REDIRECTED) {
-        return check->page != NULL && check->page->moved_to == search->page;
+        return is_here(search, check);
     }
     return check->page == search->page &&
            (has_address || search->rule == SAME_PAGE);
 }
 
-static struct import_signed *find_worded(const struct search *search)
+/* A rumour that is checked again on another day, with another result, is
+ * another check. */
+static bool is_same_check(const struct search *search,
+                          const struct import_known *check)
 {
-    struct import_signed *found = NULL;
+    struct import_job *job = search->job;
+    const struct fmt_check *now = &search->entry->check;
+    const struct import_entry *signed_row =
+        import_signed_row(job, check, &job->held.row.record, false);
 
-    for (struct import_signed *check =
-             import_signed_first(search->job, search->entry);
-         check != NULL; check = check->next_worded) {
-        if (check->entry == NULL &&
-            (found == NULL || check->state < found->state) &&
-            fits_as_worded(search, check)) {
-            found = check;
-        }
+    return may_be_speaker(search) &&
+           (job->held.check.rating == now->rating || is_same_day(search) ||
+            (signed_row != NULL &&
+             assay_bytes_equal(signed_row->check.texts[FMT_CHECK_WORD],
+                               now->texts[FMT_CHECK_WORD])));
+}
+
+static bool is_on_other_site(const struct search *search,
+                             const struct import_known *check)
+{
+    return search->page != NULL && check->page != NULL &&
+           !fmt_url_is_same_site(check->page->url, search->page->url);
+}
+
+/* Whether a check of another page, or of none, is this page's now. */
+static bool has_come_here(const struct search *search,
+                          const struct import_known *check)
+{
+    if (!check->is_verdict || !import_known_read(search->job, check) ||
+        search->entry->status == IMPORT_ROW_STATUS_SKIPPED) {
+        return false;
     }
-    return found;
+    if (check->page == NULL) {
+        return check->state == IMPORT_LIVE && may_be_speaker(search);
+    }
+    if (assay_id_equal(&check->address,
+                       &search->entry->keys[IMPORT_KEY_ADDRESS]) &&
+        (!check->has_copy || check->named == search->page ||
+         is_on_other_site(search, check))) {
+        return true;
+    }
+    return check->state == IMPORT_GONE ||
+           ((check->page->absence != NULL || is_on_other_site(search, check)) &&
+            is_same_check(search, check));
+}
+
+/* One claim may be checked twice, so more has to speak for a new address. */
+static bool has_new_address(const struct search *search,
+                            const struct import_known *version,
+                            const struct import_known *check)
+{
+    const struct fmt_check *row = &search->entry->check;
+    const bool is_ours = is_from_source(search, check);
+    const bool is_read = import_known_read(search->job, version);
+    const struct assay_bytes url = held_text(search, FMT_CHECK_URL);
+
+    if (!is_read || row->is_verdict != check->is_verdict ||
+        (!is_ours && version->state != IMPORT_LIVE)) {
+        return false;
+    }
+    if (row->texts[FMT_CHECK_URL].len == 0 || url.len == 0) {
+        return row->is_verdict && (is_ours || may_be_speaker(search));
+    }
+    return is_ours &&
+           (search->rule == MOVED_AND_RENAMED || may_be_speaker(search)) &&
+           is_same_day(search) &&
+           (row->is_verdict ||
+            fmt_url_is_same_site(url, row->texts[FMT_CHECK_URL]));
 }
 
 /* Whether the page has one review, and had one check. */
-static bool is_only_one(const struct search *search,
-                        const struct import_signed *check)
+static bool is_alone_on_page(const struct search *search,
+                             const struct import_known *check)
 {
-    for (const struct import_signed *other = check->page->checks; other != NULL;
+    for (const struct import_known *other = check->page->checks; other != NULL;
          other = other->next_on_page) {
         if (other != check && other->state <= check->state) {
             return false;
@@ -139,135 +200,393 @@ static bool is_only_one(const struct search *search,
     return search->page->row_count == 1;
 }
 
-static bool has_new_wording(const struct search *search,
-                            const struct import_signed *check)
-{
-    return check->reworded != NULL &&
-           assay_id_equal(&check->new_wording,
-                          &search->entry->keys[IMPORT_KEY_WORDING]);
-}
-
-static bool fits_reworded(const struct search *search,
-                          struct import_signed *check)
+/* An article without markup has only its place to go by. */
+static bool fits_blank(const struct search *search,
+                       const struct import_known *check)
 {
     struct import_job *job = search->job;
-    const struct assay_bytes claim =
-        search->entry->check.texts[FMT_CHECK_CLAIM];
-    const bool is_own = check->page == search->page;
 
-    if (import_article_is_blank(search->entry)) {
-        return search->rule == ONLY_ONE && is_only_one(search, check) &&
-               (!is_own || check->state == IMPORT_SIGNED_GONE ||
-                (check->state == IMPORT_SIGNED_LIVE &&
-                 import_signed_bare(job, check) != NULL));
-    }
-    if (search->rule == OTHER_VERSION) {
-        return has_new_wording(search, check) ||
-               import_signed_had_claim(job, check, claim);
-    }
-    /* Bars have changed the claim, and the copy is erased. The row stays out.
-     */
-    if (search->rule == ONLY_ONE &&
-        check->known->removal == IMPORT_BLACKED_OUT) {
-        return true;
-    }
-    if (search->rule != CLOSE_WORDING &&
-        (!check->has_copy || check->state == IMPORT_SIGNED_WITHDRAWN)) {
-        return false;
-    }
+    return search->rule == ONLY_ONE && search->page != NULL &&
+           is_alone_on_page(search, check) && import_known_read(job, check) &&
+           (check->page != search->page || check->state == IMPORT_GONE ||
+            (check->state == IMPORT_LIVE &&
+             import_signed_row(job, check, &job->held.row.record, true) !=
+                 NULL));
+}
+
+/* One article may check several claims. A file of refused rows is never whole.
+ */
+static bool fits_reworded(const struct search *search,
+                          const struct import_known *version,
+                          const struct import_known *check)
+{
+    const bool is_ours = is_from_source(search, check);
+    const bool is_removed =
+        check->state >= IMPORT_WITHDRAWN || check->removal != 0;
+
     if (search->rule == ONLY_ONE) {
-        return is_own && check->state == IMPORT_SIGNED_LIVE &&
-               is_only_one(search, check);
+        return is_ours && check->state == IMPORT_LIVE &&
+               (search->page == NULL || (check->page == search->page &&
+                                         is_alone_on_page(search, check)));
     }
-    const enum import_likeness least =
-        search->rule == CLOSE_WORDING ? IMPORT_CLOSE : IMPORT_RELATED;
-    return import_known_read(job, search->view, check->known) &&
-           import_identity_likeness(
-               job, claim, job->held.check.texts[FMT_CHECK_CLAIM]) >= least;
+    if (search->rule == LEFT_OVER) {
+        return (is_ours || check->removal == IMPORT_BLACKED_OUT) &&
+               (search->page == NULL || is_removed);
+    }
+    return (is_ours ||
+            (may_be_speaker(search) &&
+             search->job->table.columns[FMT_FIELD_REFUSAL] == 0) ||
+            search->page != NULL) &&
+           likeness_of(search, version) >=
+               (search->rule == CLOSE_WORDING ? IMPORT_CLOSE : IMPORT_RELATED);
+}
+
+/* Both the words and the address are others, or there is no address. A file
+ * that has known rows is likely to be whole, so less likeness counts. */
+static bool is_mended_elsewhere(const struct search *search,
+                                const struct import_known *check)
+{
+    const struct fmt_check *row = &search->entry->check;
+
+    if (search->page != NULL) {
+        return is_on_other_site(search, check) &&
+               assay_bytes_equal(fmt_url_split(check->page->url).path,
+                                 fmt_url_split(search->page->url).path) &&
+               likeness_of(search, check) >= IMPORT_CLOSE;
+    }
+    const bool is_whole = search->paired_count > 0 &&
+                          row->texts[FMT_CHECK_SPEAKER].len > 0 &&
+                          row->texts[FMT_CHECK_PUBLISHED].len > 0;
+
+    return !search->job->is_site && !search->job->is_forced &&
+           row->is_verdict == check->is_verdict &&
+           !assay_id_equal(&check->wording,
+                           &search->entry->keys[IMPORT_KEY_WORDING]) &&
+           is_from_source(search, check) && may_be_speaker(search) &&
+           (row->texts[FMT_CHECK_URL].len == 0 ||
+            (is_same_day(search) &&
+             fmt_url_is_same_site(row->texts[FMT_CHECK_URL],
+                                  held_text(search, FMT_CHECK_URL)))) &&
+           (likeness_of(search, check) >= IMPORT_CLOSE ||
+            (is_whole && is_same_day(search) &&
+             likeness_of(search, check) == IMPORT_RELATED));
+}
+
+static bool fits(const struct search *search,
+                 const struct import_known *version,
+                 const struct import_known *check)
+{
+    if (import_article_is_blank(search->entry)) {
+        return fits_blank(search, check);
+    }
+    switch (search->rule) {
+    case SAME_CHECK:
+    case SAME_PAGE:
+    case REDIRECTED:
+        return fits_exactly(search, check);
+    case EARLIER_VERSION:
+        return is_here(search, check);
+    case MARKED:
+        return is_here(search, check) || check->removal != 0;
+    case MOVED_PAGE:
+        return version == check && has_come_here(search, check);
+    case MOVED_ROW:
+    case MOVED_AND_RENAMED:
+        return has_new_address(search, version, check);
+    case MENDED_ELSEWHERE:
+        return is_mended_elsewhere(search, check);
+    case CLOSE_WORDING:
+    case RELATED_WORDING:
+    case ONLY_ONE:
+    case LEFT_OVER:
+    case RULE_COUNT:
+        break;
+    }
+    return fits_reworded(search, version, check);
+}
+
+static void consider(struct search *search, struct import_known *version)
+{
+    const struct import_known *found = search->found;
+
+    if (version == NULL || !version->is_ours ||
+        (search->rule <= REDIRECTED && version->state == IMPORT_REPLACED)) {
+        return;
+    }
+    struct import_known *check = import_known_last(search->job, version);
+
+    if (check->entry != NULL || check == found ||
+        search->count >= CANDIDATES_MAX) {
+        return;
+    }
+    search->count += search->rule > MOVED_PAGE;
+    search->has_live |= check->state == IMPORT_LIVE;
+    if (!fits(search, version, check)) {
+        return;
+    }
+    if (found == NULL || check->state < found->state ||
+        (check->state == found->state &&
+         check->is_verdict > found->is_verdict)) {
+        search->found = check;
+        search->has_rival = false;
+    } else {
+        search->has_rival |= check->state == found->state;
+    }
+}
+
+static void consider_key(struct search *search, enum import_key key)
+{
+    for (const struct import_link *link =
+             import_known_links(search->job, &search->entry->keys[key]);
+         link != NULL && search->count < CANDIDATES_MAX; link = link->next) {
+        consider(search, link->known);
+    }
 }
 
 /* A redirect to an article that has checks of its own is no move. */
-static struct import_signed *find_reworded(const struct search *search)
+static void consider_place(struct search *search)
 {
     const struct import_page *page = search->page;
-    struct import_signed *found = NULL;
-    size_t count = 0;
 
+    if (page == NULL && search->entry->check.texts[FMT_CHECK_URL].len > 0) {
+        consider_key(search, IMPORT_KEY_ADDRESS);
+    }
     for (; page != NULL;
          page = search->page->checks == NULL ? page->next_former : NULL) {
-        for (struct import_signed *check = page->checks; check != NULL;
+        for (struct import_known *check = page->checks; check != NULL;
              check = check->next_on_page) {
-            if (check->entry == NULL &&
-                (found == NULL || check->state < found->state) &&
-                count++ < CANDIDATES_MAX && fits_reworded(search, check)) {
-                found = check;
-            }
+            consider(search, check);
         }
     }
-    return found;
 }
 
-/* A row that is refused or skipped only keeps its check from being withdrawn.
- */
-static void pair(const struct search *search, struct import_signed *check)
+/* Many rows without a check are new ones, and not worth this search. */
+static void consider_all(struct search *search)
+{
+    for (struct import_known *check = search->job->checks;
+         check != NULL && search->unpaired_count <= CANDIDATES_MAX &&
+         search->count < CANDIDATES_MAX;
+         check = check->next) {
+        if (search->page == NULL || is_on_other_site(search, check)) {
+            consider(search, check);
+        }
+    }
+}
+
+static void consider_mark(struct search *search)
 {
     struct import_job *job = search->job;
     struct import_entry *entry = search->entry;
 
+    if (!import_known_is_erased(job, entry)) {
+        return;
+    }
+    consider(search, import_known_after(job, &entry->mark.record));
+    if (search->found == NULL && !job->is_forced &&
+        entry->status == IMPORT_ROW_STATUS_NEW) {
+        import_compare_keep_out(job, entry);
+    }
+}
+
+static void look(struct search *search)
+{
+    const enum rule rule = search->rule;
+    const bool is_page = search->page != NULL;
+
+    if (rule == SAME_CHECK || rule == EARLIER_VERSION) {
+        consider_key(search, is_page ? IMPORT_KEY_WORDING : IMPORT_KEY_CHECK);
+    } else if (rule == MARKED) {
+        consider_mark(search);
+    } else if (rule <= MOVED_PAGE || rule == MOVED_ROW ||
+               rule == MOVED_AND_RENAMED) {
+        if (is_page == (rule <= MOVED_PAGE)) {
+            consider_key(search, IMPORT_KEY_WORDING);
+        }
+    } else if (rule == MENDED_ELSEWHERE) {
+        consider_all(search);
+    } else {
+        consider_place(search);
+    }
+}
+
+static enum import_pairing pairing_of(const struct search *search)
+{
+    const struct import_known *check = search->found;
+
+    if (search->rule == MOVED_PAGE) {
+        return is_on_other_site(search, check) &&
+                       check->page->absence == NULL &&
+                       !assay_id_equal(&check->address,
+                                       &search->entry->keys[IMPORT_KEY_ADDRESS])
+                   ? IMPORT_PAIR_BY_MOVE
+                   : IMPORT_PAIR_SURE;
+    }
+    if (search->rule == MOVED_ROW || search->rule == MOVED_AND_RENAMED) {
+        return search->has_rival || search->rule != MOVED_ROW
+                   ? IMPORT_PAIR_BY_MOVE
+                   : IMPORT_PAIR_SURE;
+    }
+    return search->rule < CLOSE_WORDING ||
+                   (search->rule <= ONLY_ONE && !search->has_rival &&
+                    is_from_source(search, check))
+               ? IMPORT_PAIR_SURE
+               : IMPORT_PAIR_BY_WORDS;
+}
+
+/* A row that is refused or skipped only keeps its check from being withdrawn,
+ * or from being taken for another row's. */
+static void pair(struct search *search)
+{
+    struct import_entry *entry = search->entry;
+    struct import_known *check = search->found;
+
     check->entry = entry;
-    check->known->is_matched = true;
-    entry->difference->pair = check;
-    entry->difference->is_pair_sure =
-        check->has_copy &&
-        (search->rule <= CLOSE_WORDING ||
-         (check->page == search->page && is_only_one(search, check)));
+    entry->pair = check;
+    entry->pairing = pairing_of(search);
+    search->paired_count++;
+    search->unpaired_count--;
     if (import_answer_for(entry, IMPORT_DOUBT_UNMARKED) == IMPORT_ANSWER_SKIP) {
         entry->status = IMPORT_ROW_STATUS_NEW;
     }
-    if (entry->status != IMPORT_ROW_STATUS_NEW || !entry->check.is_verdict) {
+    if (entry->status != IMPORT_ROW_STATUS_NEW) {
         return;
     }
-    if (check->state == IMPORT_SIGNED_WITHDRAWN) {
-        if (!job->is_forced) {
-            import_compare_keep_out(entry);
-        }
+    if (check->state < IMPORT_WITHDRAWN) {
+        entry->known = check;
         return;
     }
-    entry->known =
-        has_new_wording(search, check) ? check->reworded : check->known;
-    if (check->known->removal == IMPORT_COVERED) {
-        import_removed_keep_out(job, entry);
-    } else if (import_known_read(job, search->view, entry->known)) {
-        import_difference_keep_edits(job, entry);
+    if (search->rule > MARKED) {
+        entry->trail =
+            assay_id_equal(&check->wording, &entry->keys[IMPORT_KEY_WORDING])
+                ? 1U << IMPORT_KEY_ADDRESS
+                : 1U << IMPORT_KEY_WORDING;
+    }
+    if (search->job->is_forced) {
+        entry->pair = NULL;
+    } else if (search->rule <= CLOSE_WORDING ||
+               entry->trail == 1U << IMPORT_KEY_ADDRESS) {
+        import_compare_keep_out(search->job, entry);
+    } else {
+        entry->obstacle = IMPORT_RESEMBLES;
     }
 }
 
 static bool seeks_pair(const struct import_entry *entry)
 {
-    return entry->difference->pair == NULL &&
-           entry->status != IMPORT_ROW_STATUS_HERE &&
+    return entry->pair == NULL && entry->status != IMPORT_ROW_STATUS_HERE &&
            entry->status != IMPORT_ROW_STATUS_REPEATED &&
+           entry->status != IMPORT_ROW_STATUS_KEPT_OUT &&
            import_answer_for(entry, IMPORT_DOUBT_ADDRESS) != IMPORT_ANSWER_SKIP;
 }
 
-void import_pairing_find(struct import_job *job, struct store_view *view)
+static void begin(struct search *search, struct import_entry *entry)
 {
-    struct search search = {.job = job, .view = view};
+    search->entry = entry;
+    search->page = search->job->is_site && entry->check.is_verdict
+                       ? import_page_of(search->job, entry->row)
+                       : NULL;
+    search->found = NULL;
+    search->count = 0;
+    search->has_rival = false;
+    search->has_live = false;
+}
 
-    for (; job->is_site && search.rule < RULE_COUNT; search.rule++) {
-        for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
+/* Words that are only related tell little while another row or check of the
+ * place could be meant. */
+static void doubt_related(struct search *search, struct import_entry *entry)
+{
+    const struct import_slot *slot =
+        import_job_slot(search->job, &entry->keys[IMPORT_KEY_ADDRESS]);
+
+    begin(search, entry);
+    search->rule = RELATED_WORDING;
+    consider_place(search);
+    if (search->has_live || (slot != NULL && slot->unpaired_count > 0)) {
+        entry->pairing = IMPORT_PAIR_BY_WORDS;
+    }
+}
+
+/* Another desk has signed it itself, or somebody has typed the article's. */
+static bool is_there(const struct import_job *job,
+                     const struct import_entry *entry)
+{
+    const struct import_link *link =
+        import_known_links(job, &entry->keys[IMPORT_KEY_CHECK]);
+
+    if (import_article_is_blank(entry)) {
+        return import_known_live(job, &entry->keys[IMPORT_KEY_ADDRESS]) != NULL;
+    }
+    while (link != NULL && link->known->is_ours) {
+        link = link->next;
+    }
+    return link != NULL && !entry->check.is_verdict;
+}
+
+/* An earlier version of a check that has another row. On a website, the check
+ * may have left the address to a new article. */
+static bool is_left_behind(struct import_job *job,
+                           const struct import_entry *entry)
+{
+    const struct import_link *link =
+        import_known_links(job, &entry->keys[IMPORT_KEY_CHECK]);
+
+    if (link == NULL || !link->known->is_ours || job->is_forced) {
+        return false;
+    }
+    const struct import_known *last = import_known_last(job, link->known);
+
+    return !last->has_copy || last->page == import_page_of(job, entry->row);
+}
+
+static void count_row(struct import_job *job, struct import_entry *entry)
+{
+    struct import_slot *slot =
+        import_job_slot(job, &entry->keys[IMPORT_KEY_ADDRESS]);
+    const bool is_new =
+        entry->known == NULL && entry->status == IMPORT_ROW_STATUS_NEW;
+
+    if (is_new && is_there(job, entry)) {
+        import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, NULL);
+    } else if (is_new && is_left_behind(job, entry)) {
+        import_compare_keep_out(job, entry);
+    }
+    if (slot != NULL) {
+        slot->row_count++;
+        slot->unpaired_count += is_new;
+    }
+}
+
+void import_pairing_find(struct import_job *job)
+{
+    const size_t count = job->table.row_count;
+    struct search search = {.job = job};
+    struct import_group related = import_group_for(job);
+
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        import_known_find_mark(job, &job->entries[i]);
+        search.unpaired_count += seeks_pair(&job->entries[i]);
+    }
+    for (; search.rule < RULE_COUNT; search.rule++) {
+        for (size_t i = 0;
+             i < count && search.unpaired_count > 0 && import_job_goes_on(job);
              i++) {
-            search.entry = &job->entries[i];
-            search.page = import_page_of(job, search.entry->row);
-            if (search.page == NULL || !seeks_pair(search.entry)) {
+            begin(&search, &job->entries[i]);
+            if (seeks_pair(search.entry)) {
+                look(&search);
+            }
+            if (search.found == NULL) {
                 continue;
             }
-            struct import_signed *check = search.rule < OTHER_VERSION
-                                              ? find_worded(&search)
-                                              : find_reworded(&search);
-            if (check != NULL) {
-                pair(&search, check);
+            pair(&search);
+            if (search.rule == RELATED_WORDING || search.rule == ONLY_ONE) {
+                related.entries[related.count++] = search.entry;
             }
         }
+    }
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        count_row(job, &job->entries[i]);
+    }
+    for (size_t i = 0; i < related.count; i++) {
+        doubt_related(&search, related.entries[i]);
     }
 }

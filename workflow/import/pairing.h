@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * pairing.h - finds the check that each review of a website was signed as.
+ * pairing.h - finds the known check that each row is.
  *
- * The fetched page identifies the article. So a review is paired only with a
- * check of its own page, of a page that redirects there, or of one that is
- * gone. The rules run from the surest to the weakest, each over all rows, so
- * that a guess never takes a check from a row that is certain. differences.h
- * then compares each pair, and withdrawals.h asks about the checks that are
- * left.
+ * A row is looked for at its place: the fetched page, with the pages that
+ * redirect there, or else the row's address. The rules run from the surest to
+ * the weakest, each over all rows, so that a guess never takes a check from a
+ * row that is certain. A guess is kept, too, and rewrites.h asks about it: a
+ * row is new only if no check could be it.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_PAIRING_H
 #define ASSAY_WORKFLOW_IMPORT_PAIRING_H
 
 #include "job.h"
 
-/* Sets the known check of the rows that have one. Does nothing for files. */
-void import_pairing_find(struct import_job *job, struct store_view *view);
+/* Sets the pair of the rows that have one. Keeps out those of checks that were
+ * erased or withdrawn by hand. */
+void import_pairing_find(struct import_job *job);
 
 #endif

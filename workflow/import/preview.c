@@ -27,7 +27,8 @@ static void add_checks(struct import_job *job, bool are_changed,
         const struct import_entry *entry = &job->entries[i];
 
         if (is_proposed(entry) && (entry->earlier != NULL) == are_changed &&
-            seen++ * wanted >= shown * total) {
+            (seen++ * wanted >= shown * total ||
+             entry->difference.kind >= IMPORT_DIFFERENCE_REMOVED)) {
             preview->checks[preview->check_count++] = entry;
             shown++;
         }
@@ -110,9 +111,6 @@ static void find_date(const struct import_job *job,
 static void add_difference(struct assay_hasher *hasher,
                            const struct import_difference *difference)
 {
-    if (difference == NULL) {
-        return;
-    }
     const uint8_t kind[] = {(uint8_t)difference->kind, difference->is_update};
     assay_hasher_add(hasher, (struct assay_bytes){kind, sizeof(kind)});
     if (difference->note.len > 0) {
@@ -131,7 +129,7 @@ static void make_digest(const struct import_job *job,
         if (import_entry_is_written(&job->entries[i])) {
             import_identity_of_entry(&job->entries[i], hash);
             assay_hasher_add(&hasher, (struct assay_bytes){hash, sizeof(hash)});
-            add_difference(&hasher, job->entries[i].difference);
+            add_difference(&hasher, &job->entries[i].difference);
         }
     }
     assay_hasher_end(&hasher, digest_out);

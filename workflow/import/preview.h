@@ -17,7 +17,8 @@ struct import_speaker {
 
 /* Of the rows that are written or wait. The table has the memory. */
 struct import_preview {
-    /* The changed ones first. Of a file, a few from all over it. */
+    /* The changed ones first. Of a file, a few from all over it, and all that
+     * take something back. */
     const struct import_entry **checks;
     size_t check_count;
     struct import_speaker speakers[IMPORT_SPEAKERS_MAX]; /* The commonest. */

@@ -43,6 +43,11 @@ static const struct {
     [IMPORT_DOUBT_SHEET] = {"sheet", TAKES(IMPORT) | TAKES(DROP) | TAKES(MIXED),
                             false},
     [IMPORT_DOUBT_CLAIMS] = {"claims", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_CONFLICT] = {"conflict", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_BLOCKED] = {"blocked", 0, false},
+    [IMPORT_DOUBT_RESEMBLES] = {"resembles", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_OLDER] = {"older", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_MOVED] = {"moved", TAKES(IMPORT) | TAKES(ADD), false},
 };
 
 /* Whoever kept such a map has seen how its columns are read. */
@@ -62,6 +67,12 @@ static bool was_unasked(const struct import_job *job,
            group->pasts[index] == IMPORT_PAST_UNASKED &&
            fmt_dictionary_find(&job->map.columns,
                                assay_bytes_of(group->column)) != 0;
+}
+
+static uint32_t code_of_hash(const uint8_t hash[ASSAY_HASH_SIZE])
+{
+    return (uint32_t)hash[0] << 24 | (uint32_t)hash[1] << 16 |
+           (uint32_t)hash[2] << 8 | hash[3];
 }
 
 static const char *said_about(const struct import_job *job, const char *key)
@@ -398,8 +409,15 @@ uint32_t import_entry_code(const struct import_entry *entry)
     uint8_t hash[ASSAY_HASH_SIZE];
 
     import_identity_of_entry(entry, hash);
-    return (uint32_t)hash[0] << 24 | (uint32_t)hash[1] << 16 |
-           (uint32_t)hash[2] << 8 | hash[3];
+    return code_of_hash(hash);
+}
+
+uint32_t import_code_end(struct assay_hasher *hasher)
+{
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    assay_hasher_end(hasher, hash);
+    return code_of_hash(hash);
 }
 
 struct import_question *import_group_ask(struct import_job *job,
@@ -472,24 +490,39 @@ struct fmt_dictionary import_row_answers(struct import_job *job,
     return answers;
 }
 
+enum import_answer import_code_answer(const struct fmt_dictionary *answers,
+                                      uint32_t code)
+{
+    char text[CODE_LEN + 1];
+
+    (void)snprintf(text, sizeof(text), "%08x", (unsigned)code);
+    return (enum import_answer)fmt_dictionary_find(answers,
+                                                   assay_bytes_of(text));
+}
+
 bool import_row_is_declined(const struct fmt_dictionary *answers,
                             const struct import_entry *entry)
 {
-    char code[CODE_LEN + 1];
-
-    if (answers->entries == NULL) {
-        return false;
-    }
-    (void)snprintf(code, sizeof(code), "%08x",
-                   (unsigned)import_entry_code(entry));
-    return fmt_dictionary_find(answers, assay_bytes_of(code)) >
-           IMPORT_ANSWER_IMPORT;
+    return answers->entries != NULL &&
+           import_code_answer(answers, import_entry_code(entry)) >
+               IMPORT_ANSWER_IMPORT;
 }
 
 bool import_entry_is_asked(const struct import_entry *entry,
                            enum import_doubt doubt)
 {
     return find_asked(entry, doubt) != NULL;
+}
+
+void import_entry_drop_question(struct import_entry *entry,
+                                enum import_doubt doubt)
+{
+    struct import_asked **link = &entry->questions;
+
+    while (*link != NULL && (*link)->question->doubt != doubt) {
+        link = &(*link)->next_of_entry;
+    }
+    *link = *link != NULL ? (*link)->next_of_entry : NULL;
 }
 
 enum import_answer import_answer_for(const struct import_entry *entry,

@@ -19,6 +19,7 @@
 #define ASSAY_WORKFLOW_IMPORT_QUESTIONS_H
 
 #include "formats/tables/table.h"
+#include "protocol/hash.h"
 #include "protocol/kinds/verdict.h"
 
 /* Each status and each set of columns has a question of its own. */
@@ -55,6 +56,11 @@ enum import_doubt {
     IMPORT_DOUBT_UNRATED,   /* An article's rating is unknown. */
     IMPORT_DOUBT_SHEET,     /* Nobody has confirmed what its columns hold. */
     IMPORT_DOUBT_CLAIMS,    /* The rows are of a sheet that is mixed. */
+    IMPORT_DOUBT_CONFLICT,  /* The check was edited here, too. */
+    IMPORT_DOUBT_BLOCKED,   /* Something else has to be settled first. */
+    IMPORT_DOUBT_RESEMBLES, /* The rows may be checks that were removed. */
+    IMPORT_DOUBT_OLDER,     /* A page is older than the one that was signed. */
+    IMPORT_DOUBT_MOVED,     /* Checks may have moved, or be further ones. */
     IMPORT_DOUBT_COUNT
 };
 
@@ -169,6 +175,7 @@ struct import_group {
 struct import_group import_group_for(struct import_job *job);
 
 uint32_t import_entry_code(const struct import_entry *entry);
+uint32_t import_code_end(struct assay_hasher *hasher);
 
 /* Asks about each row, and skips those with that answer. Other answers are for
  * the caller to follow. At most once for a doubt; NULL if there are no rows. */
@@ -187,6 +194,9 @@ void import_asked_follow(struct import_asked *asked);
 struct fmt_dictionary import_row_answers(struct import_job *job,
                                          enum import_doubt doubt);
 
+enum import_answer import_code_answer(const struct fmt_dictionary *answers,
+                                      uint32_t code);
+
 /* Whether the row has one of those, other than import. A doubt that depends on
  * the rest of the file must keep such a row, or the answer would be lost. */
 bool import_row_is_declined(const struct fmt_dictionary *answers,
@@ -194,6 +204,9 @@ bool import_row_is_declined(const struct fmt_dictionary *answers,
 
 bool import_entry_is_asked(const struct import_entry *entry,
                            enum import_doubt doubt);
+
+void import_entry_drop_question(struct import_entry *entry,
+                                enum import_doubt doubt);
 
 /* IMPORT_ANSWER_OPEN also if the row wasn't asked about. */
 enum import_answer import_answer_for(const struct import_entry *entry,

@@ -2,6 +2,7 @@
 #include "reasons.h"
 
 #include "cells.h"
+#include "fields.h"
 #include "formats/input/reasons.h"
 #include "identity.h"
 #include "protocol/reading/ascii.h"
@@ -220,13 +221,6 @@ static bool is_first_paragraph(struct assay_bytes title,
             assay_ascii_has(text, title.len, EMPTY_LINE));
 }
 
-/* Then the row's reasons are whole: what they lack is gone. */
-static bool has_page_edited(const struct import_entry *entry)
-{
-    return import_entry_has_edited(entry, FMT_FIELD_TITLE) ||
-           import_entry_has_edited(entry, FMT_FIELD_RATIONALE);
-}
-
 static bool has_held_reasons(struct import_job *job,
                              const struct import_entry *entry)
 {
@@ -342,7 +336,53 @@ void import_reasons_retitle(struct import_job *job, struct import_entry *entry,
                                  text.len);
     }
     entry->body = import_job_keep(job, text);
+    entry->has_whole_reasons = true;
     import_reasons_make(job, entry);
+}
+
+void import_reasons_keep_headline(struct import_job *job,
+                                  struct import_entry *entry)
+{
+    entry->title = ASSAY_BYTES_NONE;
+    entry->headline =
+        import_job_keep(job, job->held.check.texts[FMT_CHECK_HEADLINE]);
+    import_reasons_make(job, entry);
+}
+
+void import_reasons_keep(struct import_job *job, struct import_entry *entry)
+{
+    take_held(job, entry, FMT_CHECK_HEADLINE);
+    take_held(job, entry, FMT_CHECK_RATIONALE);
+    take_held(job, entry, FMT_CHECK_FORMAT);
+    entry->keeps_layout = true;
+}
+
+bool import_reasons_have_body(struct import_job *job,
+                              const struct import_entry *entry)
+{
+    const struct assay_bytes held = held_rationale(job);
+
+    return is_body(job, held, entry->body) ||
+           (job->held.check.texts[FMT_CHECK_HEADLINE].len == 0 &&
+            is_body(job, without_title(held), entry->body));
+}
+
+unsigned import_reasons_parts(const struct fmt_check *check)
+{
+    const struct fmt_check text = {.texts[FMT_CHECK_RATIONALE] =
+                                       check->texts[FMT_CHECK_RATIONALE]};
+
+    return (check->texts[FMT_CHECK_HEADLINE].len > 0 ? IMPORT_TITLE : 0U) |
+           (import_reasons_exist(&text) ? IMPORT_BODY : 0U);
+}
+
+bool import_reasons_differ(const struct import_job *job,
+                           const struct import_entry *entry)
+{
+    const struct fmt_check check = import_reasons_to_sign(entry);
+
+    return (import_fields_differing(&check, &job->held.check) &
+            IMPORT_REASONS) != 0;
 }
 
 struct assay_bytes import_reasons_words(struct import_job *job,
@@ -377,14 +417,14 @@ bool import_reasons_exist(const struct fmt_check *check)
 bool import_reasons_are_new(struct import_job *job,
                             const struct import_entry *entry, bool is_strict)
 {
-    if (has_page_edited(entry)) {
+    if (entry->has_whole_reasons) {
         return !has_held_reasons(job, entry);
     }
     if (!import_reasons_exist(&entry->check) ||
         !import_reasons_exist(&job->held.check)) {
         return import_reasons_exist(&entry->check);
     }
-    /* In a sheet, a title alone never replaces a rationale. */
+    /* A title alone never replaces a rationale. */
     if (entry->body.len == 0) {
         return entry->states_headline &&
                !has_held_text(job, entry, FMT_CHECK_HEADLINE);
@@ -441,7 +481,7 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
                          entry->body.len == 0 &&
                          (import_reasons_exist(held) || entry->title.len == 0);
 
-    if (has_page_edited(entry)) {
+    if (entry->has_whole_reasons) {
         merge_edited(job, entry);
         return;
     }

@@ -30,6 +30,22 @@ bool import_reasons_have_title(const struct import_job *job,
 void import_reasons_retitle(struct import_job *job, struct import_entry *entry,
                             struct assay_bytes old_title);
 
+/* Gives the entry the held headline, or all of the held reasons. */
+void import_reasons_keep_headline(struct import_job *job,
+                                  struct import_entry *entry);
+void import_reasons_keep(struct import_job *job, struct import_entry *entry);
+
+/* Whether the held reasons have the row's text, perhaps below a title. */
+bool import_reasons_have_body(struct import_job *job,
+                              const struct import_entry *entry);
+
+/* Of IMPORT_REASONS (fields.h), those that a check has. */
+unsigned import_reasons_parts(const struct fmt_check *check);
+
+/* Whether the entry would be signed with another headline or rationale. */
+bool import_reasons_differ(const struct import_job *job,
+                           const struct import_entry *entry);
+
 /* Headline and rationale as one text, which lives as long as both the check and
  * the job. */
 struct assay_bytes import_reasons_words(struct import_job *job,
@@ -43,7 +59,7 @@ enum assay_rating import_reasons_rating(struct import_job *job,
 /* Whether a check has more than the sentence that stands in for reasons. */
 bool import_reasons_exist(const struct fmt_check *check);
 
-/* Whether the row has other words. is_strict is as in change.h. */
+/* Whether the row has other words. is_strict is as in fields.h. */
 bool import_reasons_are_new(struct import_job *job,
                             const struct import_entry *entry, bool is_strict);
 

@@ -1,21 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A new or reworded row is kept out if it has the address or the claim of an
- * erased check, also of one that was written by hand. A row that would change a
- * hidden or taken-down check, or has its address or claim, is kept out even
- * with --force.
+ * A row stays out if it has the claim of an erased check, or is the only one at
+ * such a check's address. A row waits if it has the address or claim of a
+ * hidden or taken-down check, even with --force. Without --force, it also waits
+ * if it is only much like a removed check, or has blacked-out words.
  *
- * These rows come in only with --force: one that is much like a hidden or
- * taken-down check; one that would change a check with blacked-out words; and a
- * new one whose address differs from a removed check's only by a #fragment.
+ * A row of a removed check may change step by step. So it leaves a trail: a
+ * mark for each new address or wording, by which the next row is doubtful, too.
  */
 #include "removed_checks.h"
 
 #include "../blackout/warnings.h"
 #include "erasure_marks.h"
+#include "fields.h"
 #include "formats/quote/phrases.h"
 #include "identity.h"
+#include "known_checks.h"
+#include "last_signed.h"
 #include "protocol/kinds/erased_article.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/record/earlier.h"
+#include "reasons.h"
 #include "store/chain/wordings.h"
 #include "store/handle.h"
 #include "store/lists.h"
@@ -28,7 +33,7 @@
  */
 struct import_covered {
     struct import_covered *next;
-    const struct import_known *known;
+    struct import_known *known;
     struct assay_bytes claim;
     enum assay_rating rating;
     bool has_address;
@@ -54,7 +59,7 @@ static unsigned removal_of_erased(struct import_job *job,
 
     (void)store_cover_find_id(&job->room, id, &cover);
     fmt_table_fail(&job->table, job->room.err);
-    return cover.is_taken_down ? IMPORT_COVERED : IMPORT_ERASED;
+    return cover.is_taken_down ? IMPORT_COVERED | IMPORT_ERASED : IMPORT_ERASED;
 }
 
 /* Whether a retraction is the team's, and has done what it asks for. */
@@ -75,8 +80,9 @@ static bool has_erased(struct import_job *job, struct store_row *retraction)
            assay_id_equal(&item.validity.authority->team, &job->team);
 }
 
-void import_removed_begin(struct import_job *job, struct store_view *view)
+void import_removed_begin(struct import_job *job)
 {
+    struct store_view *view = job->room.view;
     const struct store_list_query query = {.list = STORE_LIST_KIND,
                                            .kind = ASSAY_KIND_RETRACT};
     struct store_stats stats;
@@ -84,7 +90,6 @@ void import_removed_begin(struct import_job *job, struct store_view *view)
     struct store_row row;
     uint64_t lsn = 0;
 
-    job->room = store_cover_visibility(view, &job->team);
     job->covered = NULL;
     job->has_removals =
         import_job_has_found(job, store_view_stats(view, &stats)) &&
@@ -121,7 +126,7 @@ static struct assay_id page_of(const struct fmt_check *check)
     return fmt_url_key(fmt_url_cut(&rest, "#"), FMT_URL_CITATION);
 }
 
-static void note_words(struct import_job *job, const struct import_known *known)
+static void note_words(struct import_job *job, struct import_known *known)
 {
     const struct fmt_check *check = &job->held.check;
     struct import_covered *covered =
@@ -154,8 +159,17 @@ static bool covers_later_wordings(struct import_job *job)
     return covers;
 }
 
-unsigned import_removed_note(struct import_job *job,
-                             const struct import_known *known)
+static bool is_barred(const struct workflow_check *held)
+{
+    const struct assay_claim *claim = &held->claim;
+
+    return assay_record_about(&held->row.record, ASSAY_REL_EDITED_FROM) !=
+               NULL ||
+           assay_ascii_find(claim->text, 0, FMT_BAR) < claim->text.len ||
+           assay_ascii_find(claim->speaker, 0, FMT_BAR) < claim->speaker.len;
+}
+
+unsigned import_removed_note(struct import_job *job, struct import_known *known)
 {
     const struct workflow_check *held = &job->held;
     const bool covers_claim =
@@ -175,10 +189,8 @@ unsigned import_removed_note(struct import_job *job,
         if (held->has_newer && !(covers_claim && covers_later_wordings(job))) {
             return removal;
         }
-    } else if (assay_record_about(&held->row.record, ASSAY_REL_EDITED_FROM) !=
-               NULL) {
+    } else if (job->has_removals && is_barred(held)) {
         removal = IMPORT_BLACKED_OUT;
-        job->has_removals = true;
     } else {
         return 0;
     }
@@ -222,7 +234,7 @@ static unsigned removal_like(struct import_job *job,
         has_blacked_out_words(job, check)) {
         return removal;
     }
-    if (covered->known->is_matched) {
+    if (import_known_last(job, covered->known)->entry != NULL) {
         return 0;
     }
     if (covered->has_address && assay_id_equal(page, &covered->page) &&
@@ -276,63 +288,281 @@ static bool is_in_removed_article(struct import_job *job,
     return rest.len > 0 && removal_by(job, &page, IMPORT_MARK_ARTICLE) != 0;
 }
 
+/* An article may have other checks beside an erased one. */
+static unsigned removal_of_article(struct import_job *job,
+                                   const struct import_entry *entry)
+{
+    const unsigned removal =
+        removal_by(job, &entry->check, IMPORT_MARK_ARTICLE);
+    const struct import_slot *slot =
+        import_job_slot(job, &entry->keys[IMPORT_KEY_ADDRESS]);
+
+    if (entry->known != NULL) {
+        return (removal & IMPORT_ERASED) == 0 ? removal & IMPORT_COVERED : 0;
+    }
+    if ((removal & IMPORT_ERASED) != 0) {
+        return slot != NULL && slot->row_count > 1 ? IMPORT_ALIKE : removal;
+    }
+    if (removal == IMPORT_BLACKED_OUT && job->blacked_out.len > 0 &&
+        !has_blacked_out_words(job, &entry->check)) {
+        return 0;
+    }
+    return removal;
+}
+
 static unsigned removals_of(struct import_job *job,
                             const struct import_entry *entry)
 {
     const struct fmt_check *check = &entry->check;
-    const bool has_address = check->texts[FMT_CHECK_URL].len > 0;
     const struct assay_id page = page_of(check);
-    unsigned removals = 0;
+    const bool is_new = entry->known == NULL;
+    const unsigned changed =
+        is_new ? IMPORT_ALL_FIELDS
+               : entry->change->changed & ~entry->change->withheld;
+    unsigned removals = is_new ? 0 : entry->pair->removal & IMPORT_COVERED;
 
-    if (entry->known != NULL) {
-        removals = entry->known->removal;
-    }
     for (const struct import_covered *covered = job->covered;
-         entry->known == NULL && covered != NULL; covered = covered->next) {
+         is_new && covered != NULL; covered = covered->next) {
         removals |= removal_like(job, check, &page, covered);
     }
-    removals |=
-        removal_by(job, check, IMPORT_MARK_ARTICLE) & IMPORT_BLACKED_OUT;
-    if (entry->known != NULL && !has_address &&
-        has_blacked_out_words(job, check)) {
-        removals |= IMPORT_BLACKED_OUT;
-    }
-    if (entry->known != NULL || !has_address) {
+    if ((changed & (IMPORT_CLAIM | IMPORT_FINDING)) != 0 &&
+        (!is_new || check->texts[FMT_CHECK_URL].len == 0)) {
         removals |= removal_by(job, check, IMPORT_MARK_VERSION);
     }
     /* An article may have other checks, whose findings can still change. */
-    if (!entry->keeps_claim) {
-        removals |= removal_by(job, check, IMPORT_MARK_ARTICLE);
-        removals |= removal_by(job, check, IMPORT_MARK_WORDING);
+    if ((changed & IMPORT_CLAIM) != 0) {
+        removals |= removal_of_article(job, entry) |
+                    removal_by(job, check, IMPORT_MARK_WORDING);
     }
-    if (entry->known == NULL && is_in_removed_article(job, check)) {
+    if (is_new && (is_in_removed_article(job, check) ||
+                   job->inputs[entry->row->file].may_be_erased)) {
         removals |= IMPORT_ALIKE;
     }
-    return removals;
+    /* A black-out erases whole records, but only its words must stay out. */
+    return !is_new && entry->hides_page ? removals & ~(unsigned)IMPORT_ERASED
+                                        : removals;
 }
 
-void import_removed_keep_out(struct import_job *job, struct import_entry *entry)
+struct assay_bytes import_removed_bar(struct import_job *job,
+                                      struct assay_bytes text)
 {
-    const unsigned removals = job->has_removals ? removals_of(job, entry) : 0;
+    struct assay_buffer ranges = {0};
+    struct assay_buffer barred = {0};
 
-    if ((removals & IMPORT_COVERED) != 0) {
-        entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
-        entry->remark =
-            "A check with this address or claim is taken down or hidden "
-            "here. To import the row, show that check again first.";
-    } else if ((removals & IMPORT_BLACKED_OUT) != 0 && !job->is_forced) {
-        entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
-        entry->remark = "This row may bring back words that were blacked out. "
-                        "To import it anyway, add --force.";
-    } else if (removals == IMPORT_ALIKE && !job->is_forced) {
-        entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
-        entry->remark = "This claim or address is much like one that is taken "
-                        "down, hidden, erased or blacked out here. If it is "
-                        "another check, add --force.";
-    } else if (removals != 0 && !job->is_forced) {
-        entry->status = IMPORT_ROW_STATUS_KEPT_OUT;
-        entry->remark =
-            "A check with this address or claim was erased here, so the "
-            "row stays out. To import it anyway, add --force.";
+    if (job->blacked_out.len == 0 || job->is_forced) {
+        return text;
+    }
+    fmt_phrases_find(&job->blacked_out, text, &ranges);
+    if (ranges.len > 0) {
+        fmt_phrases_bar(text, &ranges, NULL, &barred);
+        text = import_job_keep(job, assay_buffer_bytes(&barred));
+    }
+    assay_buffer_clear_for(&ranges, &barred);
+    fmt_table_fail(&job->table, assay_buffer_err(&barred));
+    assay_buffer_clear(&barred);
+    return text;
+}
+
+static unsigned fields_as_erased(struct import_job *job,
+                                 const struct import_entry *entry)
+{
+    const struct fmt_check check = import_reasons_to_sign(entry);
+    struct store_row row;
+
+    if (!assay_has_earlier(&job->held.row.record)) {
+        return 0;
+    }
+    if ((removal_by(job, &check, IMPORT_MARK_VERSION) & IMPORT_ERASED) != 0) {
+        return IMPORT_CLAIM | IMPORT_URL | IMPORT_RATING | IMPORT_BODY;
+    }
+    return entry->has_mark &&
+                   import_job_has_found(
+                       job, store_view_by_id(job->room.view,
+                                             &entry->mark.record, &row)) &&
+                   row.is_erased
+               ? IMPORT_CLAIM | IMPORT_URL
+               : 0;
+}
+
+static bool had_blackout(struct import_job *job,
+                         const struct import_entry *entry)
+{
+    const struct assay_id *id;
+    struct store_row row;
+    bool had = is_barred(&job->held) ||
+               (removal_by(job, &entry->check, IMPORT_MARK_ARTICLE) &
+                IMPORT_BLACKED_OUT) != 0;
+
+    for (size_t at = 0; !had && (id = assay_next_earlier(&job->held.row.record,
+                                                         &at)) != NULL;) {
+        had = import_job_has_found(
+                  job, store_view_by_id(job->room.view, id, &row)) &&
+              assay_record_about(&row.record, ASSAY_REL_EDITED_FROM) != NULL;
+    }
+    return had;
+}
+
+static void drop_barred_items(struct import_job *job,
+                              struct fmt_check_texts *list)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < list->count; i++) {
+        if (!fmt_phrases_are_in(&job->blacked_out, list->items[i])) {
+            list->items[count++] = list->items[i];
+        }
+    }
+    list->count = count;
+}
+
+static void drop_barred_lists(struct import_job *job, struct fmt_check *check)
+{
+    size_t count = 0;
+
+    drop_barred_items(job, &check->topics);
+    drop_barred_items(job, &check->appearances);
+    for (size_t i = 0; i < check->source_count; i++) {
+        if (!fmt_phrases_are_in(&job->blacked_out, check->sources[i].url)) {
+            check->sources[count] = check->sources[i];
+            check->sources[count++].note =
+                import_removed_bar(job, check->sources[i].note);
+        }
+    }
+    check->source_count = count;
+}
+
+void import_removed_bar_row(struct import_job *job, struct import_entry *entry)
+{
+    struct assay_bytes *const reasons[] = {&entry->title, &entry->body,
+                                           &entry->headline};
+    const size_t before = job->blacked_out.len;
+
+    if (!job->has_removals || job->is_forced) {
+        return;
+    }
+    entry->as_erased = fields_as_erased(job, entry);
+    if (!had_blackout(job, entry)) {
+        return;
+    }
+    blackout_phrases_of(job->room.view, &job->team, &job->held.row,
+                        &job->blacked_out);
+    entry->hides_page = true;
+    entry->lacks_bars = is_barred(&job->held) && job->blacked_out.len == before;
+    for (size_t i = 0; i < FMT_CHECK_TEXT_COUNT; i++) {
+        entry->check.texts[i] = import_removed_bar(job, entry->check.texts[i]);
+    }
+    for (size_t i = 0; i < sizeof(reasons) / sizeof(reasons[0]); i++) {
+        *reasons[i] = import_removed_bar(job, *reasons[i]);
+    }
+    drop_barred_lists(job, &entry->check);
+}
+
+/* A row that has changed since an earlier version of its check was erased may
+ * still have some of those words. */
+static bool may_have_erased_words(struct import_job *job,
+                                  const struct import_entry *entry)
+{
+    return entry->known != NULL && !entry->hides_page &&
+           import_known_is_erased(job, entry);
+}
+
+/* For IMPORT_KEY_CHECK, it is that of all that the row says. */
+static struct assay_id trail_key(const struct import_job *job,
+                                 const struct import_entry *entry,
+                                 enum import_key shared)
+{
+    struct assay_id key = entry->keys[shared];
+
+    if (shared == IMPORT_KEY_CHECK) {
+        import_identity_of_entry(entry, key.hash);
+    }
+    return import_identity_of_trail(&job->team, &key);
+}
+
+static bool is_on_trail(struct import_job *job,
+                        const struct import_entry *entry,
+                        enum import_key shared)
+{
+    const struct assay_id key = trail_key(job, entry, shared);
+    struct store_mark_value mark;
+
+    return import_job_has_found(
+        job, store_import_find_mark(job->room.view, &key, &mark));
+}
+
+void import_removed_tell_once(struct import_job *job,
+                              struct import_entry *entry)
+{
+    if (entry->has_left_out && entry->known == NULL) {
+        entry->has_left_out = !is_on_trail(job, entry, IMPORT_KEY_CHECK);
+        entry->trail |= 1U << IMPORT_KEY_CHECK;
+    }
+}
+
+void import_removed_check_row(struct import_job *job,
+                              struct import_entry *entry)
+{
+    if (entry->known == NULL && !job->is_forced &&
+        (is_on_trail(job, entry, IMPORT_KEY_ADDRESS) ||
+         is_on_trail(job, entry, IMPORT_KEY_WORDING))) {
+        entry->obstacle = IMPORT_RESEMBLES;
+        entry->hides_page = job->has_removals;
+        entry->trail = 1U << IMPORT_KEY_ADDRESS | 1U << IMPORT_KEY_WORDING;
+    }
+    if (!job->has_removals) {
+        return;
+    }
+    const unsigned removals = removals_of(job, entry);
+    const unsigned of_article =
+        removal_by(job, &entry->check, IMPORT_MARK_ARTICLE);
+    const bool stays_out =
+        (removals & IMPORT_ERASED) != 0 && entry->known == NULL;
+
+    if (stays_out && (!job->is_forced || (removals & IMPORT_COVERED) != 0)) {
+        import_entry_decide(
+            entry, IMPORT_ROW_STATUS_KEPT_OUT,
+            (removals & IMPORT_COVERED) != 0
+                ? "A check with this address or claim is taken down and erased "
+                  "here."
+                : "A check with this address or claim was erased here, so the "
+                  "row stays out. To import it anyway, add --force.");
+        entry->has_left_out =
+            !job->is_site &&
+            removal_by(job, &entry->check, IMPORT_MARK_WORDING) == 0;
+        entry->obstacle = IMPORT_NO_OBSTACLE;
+        entry->trail = (of_article & IMPORT_ERASED) != 0
+                           ? 1U << IMPORT_KEY_WORDING
+                           : 1U << IMPORT_KEY_ADDRESS;
+    } else if ((removals & IMPORT_COVERED) != 0) {
+        entry->obstacle = IMPORT_IS_COVERED;
+    } else if (job->is_forced) {
+        return;
+    } else if (removals != 0 || may_have_erased_words(job, entry)) {
+        entry->obstacle =
+            entry->known == NULL ? IMPORT_RESEMBLES : IMPORT_TOUCHES_BARS;
+    }
+    entry->hides_page |=
+        ((removals | of_article) & ~(unsigned)IMPORT_COVERED) != 0;
+    if (entry->known == NULL && removals == 0 &&
+        of_article == IMPORT_BLACKED_OUT) {
+        drop_barred_lists(job, &entry->check);
+    }
+}
+
+void import_removed_mark_trail(struct import_job *job,
+                               const struct import_entry *entry,
+                               const struct import_marker *marker)
+{
+    const bool has_address =
+        fmt_table_cell(&job->table, entry->row, FMT_FIELD_URL)[0] != '\0';
+    const unsigned keys =
+        entry->trail & ~(has_address ? 0 : 1U << IMPORT_KEY_ADDRESS);
+
+    for (enum import_key shared = 0; shared < IMPORT_KEY_COUNT; shared++) {
+        if ((keys & 1U << shared) != 0 && !is_on_trail(job, entry, shared)) {
+            const struct assay_id key = trail_key(job, entry, shared);
+
+            marker->mark(marker->context, &key, &job->team);
+        }
     }
 }

@@ -1,26 +1,42 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * removed_checks.h - keeps out the rows that would bring back a check that is
- * taken down, hidden, erased or blacked out, also in other words. Errors go to
- * the job's table.
+ * removed_checks.h - keeps a row from bringing back a check that is taken down,
+ * hidden, erased or blacked out, also in other words. Errors go to the job's
+ * table.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_REMOVED_CHECKS_H
 #define ASSAY_WORKFLOW_IMPORT_REMOVED_CHECKS_H
 
 #include "job.h"
 
-/* Notes the articles that the team's retractions have erased. The job's room
- * borrows the view while the plan is made. */
-void import_removed_begin(struct import_job *job, struct store_view *view);
+/* Notes the articles that the team's retractions have erased. */
+void import_removed_begin(struct import_job *job);
 
 /* Notes the team's check in job->held if it is taken down, hidden or blacked
  * out, and returns which. known is NULL for a check of an import that was taken
  * back. */
 unsigned import_removed_note(struct import_job *job,
-                             const struct import_known *known);
+                             struct import_known *known);
 
-/* Looks at a row that would be written. */
-void import_removed_keep_out(struct import_job *job,
-                             struct import_entry *entry);
+/* The text with a bar for all words that the team has blacked out. */
+struct assay_bytes import_removed_bar(struct import_job *job,
+                                      struct assay_bytes text);
+
+/* If the check in job->held had a black-out, the row gets its bars, and loses
+ * the links and topics with those words. So the two can be compared. */
+void import_removed_bar_row(struct import_job *job, struct import_entry *entry);
+
+/* Keeps out a row that would be written, or gives it its obstacle. */
+void import_removed_check_row(struct import_job *job,
+                              struct import_entry *entry);
+
+/* A change to the row of a removed check is told by one import only. */
+void import_removed_tell_once(struct import_job *job,
+                              struct import_entry *entry);
+
+/* For a row that is not signed. */
+void import_removed_mark_trail(struct import_job *job,
+                               const struct import_entry *entry,
+                               const struct import_marker *marker);
 
 #endif

@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "rewrites.h"
 
+#include "compare.h"
 #include "identity.h"
 #include "known_checks.h"
+#include "last_signed.h"
+#include "losses.h"
+#include "own_checks.h"
 #include "protocol/reading/ascii.h"
 #include "signed_pages.h"
 #include "telltale_words.h"
@@ -46,29 +50,21 @@ static bool has_other_prefix(struct assay_bytes longer,
 }
 
 /* Whether the row and the check in job->held may well be two claims. */
-static bool is_suspect(struct import_job *job, struct store_view *view,
-                       const struct import_words *words,
+static bool is_suspect(struct import_job *job, const struct import_words *words,
                        struct import_entry *entry)
 {
     const struct assay_bytes claim = entry->check.texts[FMT_CHECK_CLAIM];
     const struct assay_bytes held = job->held.check.texts[FMT_CHECK_CLAIM];
 
-    if (import_identity_same_text(job, claim, held)) {
-        return false;
-    }
     const enum import_likeness likeness =
         import_identity_likeness(job, claim, held);
-    const bool is_of_another_check =
-        import_known_first(job, &entry->keys[IMPORT_KEY_WORDING]) != NULL;
+    const struct import_known *other =
+        import_known_live(job, &entry->keys[IMPORT_KEY_WORDING]);
+    const bool is_of_another_check = other != NULL && other != entry->pair;
 
-    import_rewrites_keep_earlier(job, entry);
+    import_compare_keep_earlier(job, entry);
     entry->is_unrelated = likeness == IMPORT_UNRELATED;
-    const bool is_paired =
-        entry->difference != NULL && entry->difference->pair != NULL;
-    const bool is_sure = is_paired
-                             ? entry->difference->is_pair_sure
-                             : import_known_is_from_file(job, view, entry);
-    if (!is_sure) {
+    if (entry->pairing != IMPORT_PAIR_SURE) {
         return likeness != IMPORT_TYPO || is_rated_otherwise(entry);
     }
     return (!entry->is_unrelated &&
@@ -96,14 +92,17 @@ static bool disagree(struct import_job *job, const struct fmt_check *a,
 }
 
 /* Whether a new article contradicts a signed check or another article. */
-static bool contradicts(struct import_job *job, struct store_view *view,
+static bool contradicts(struct import_job *job,
                         const struct import_entry *entry)
 {
-    for (const struct import_signed *check = import_signed_first(job, entry);
-         check != NULL; check = check->next_worded) {
-        if (check->state == IMPORT_SIGNED_LIVE &&
+    for (const struct import_link *link =
+             import_known_links(job, &entry->keys[IMPORT_KEY_WORDING]);
+         link != NULL; link = link->next) {
+        const struct import_known *check = link->known;
+
+        if (check->state == IMPORT_LIVE && check->is_verdict &&
             (check->entry == NULL || !import_entry_is_written(check->entry)) &&
-            import_known_read(job, view, check->known) &&
+            import_known_read(job, check) &&
             disagree(job, &entry->check, &job->held.check)) {
             return true;
         }
@@ -121,7 +120,7 @@ static bool contradicts(struct import_job *job, struct store_view *view,
     return false;
 }
 
-static bool is_shuffled(struct import_job *job, struct store_view *view,
+static bool is_shuffled(struct import_job *job,
                         const struct import_entry *entry)
 {
     if (entry->status != IMPORT_ROW_STATUS_NEW || entry->is_wording_asked ||
@@ -129,17 +128,17 @@ static bool is_shuffled(struct import_job *job, struct store_view *view,
         return false;
     }
     if (job->is_site) {
-        return entry->known == NULL && contradicts(job, view, entry);
+        return entry->known == NULL && contradicts(job, entry);
     }
     const struct import_known *same_claim =
-        import_known_first(job, &entry->keys[IMPORT_KEY_WORDING]);
-    if (same_claim == NULL || same_claim->is_matched) {
+        import_known_live(job, &entry->keys[IMPORT_KEY_WORDING]);
+    if (same_claim == NULL || same_claim->entry != NULL) {
         return false;
     }
     return entry->check.texts[FMT_CHECK_URL].len > 0
-               ? import_known_first(job, &entry->keys[IMPORT_KEY_ADDRESS]) !=
+               ? import_known_live(job, &entry->keys[IMPORT_KEY_ADDRESS]) !=
                      NULL
-               : import_known_read(job, view, same_claim) &&
+               : import_known_read(job, same_claim) &&
                      job->held.check.rating != entry->check.rating;
 }
 
@@ -152,8 +151,19 @@ static bool doubts_all(const struct import_job *job)
                import_job_count(job, IMPORT_DIFFERENCE_CORRECTED);
 }
 
-void import_rewrites_doubt_wordings(struct import_job *job,
-                                    struct store_view *view)
+static void part_if_added(struct import_entry *entry, enum import_doubt doubt)
+{
+    if (import_answer_for(entry, doubt) == IMPORT_ANSWER_ADD &&
+        entry->known != NULL) {
+        entry->pair->entry = NULL;
+        entry->pair = NULL;
+        entry->known = NULL;
+        entry->earlier = NULL;
+    }
+    entry->is_wording_asked = true;
+}
+
+static void doubt_wordings(struct import_job *job)
 {
     struct import_group group = import_group_for(job);
     struct import_words words;
@@ -166,10 +176,11 @@ void import_rewrites_doubt_wordings(struct import_job *job,
         struct import_entry *entry = &job->entries[i];
 
         if (entry->status != IMPORT_ROW_STATUS_NEW || entry->known == NULL ||
-            !import_known_read(job, view, entry->known)) {
+            (entry->change->changed & IMPORT_CLAIM) == 0 ||
+            !import_known_read(job, entry->known)) {
             continue;
         }
-        const bool is_doubtful = is_suspect(job, view, &words, entry);
+        const bool is_doubtful = is_suspect(job, &words, entry);
         suspect_count += is_doubtful;
         if (is_doubtful || entry->is_unrelated) {
             group.entries[group.count++] = entry;
@@ -182,25 +193,66 @@ void import_rewrites_doubt_wordings(struct import_job *job,
     }
     (void)import_group_ask(job, IMPORT_DOUBT_WORDING, &group);
     for (size_t i = 0; i < group.count; i++) {
-        struct import_entry *entry = group.entries[i];
-
-        if (import_answer_for(entry, IMPORT_DOUBT_WORDING) ==
-            IMPORT_ANSWER_ADD) {
-            entry->known = NULL;
-            entry->earlier = NULL;
-        }
-        entry->is_wording_asked = true;
+        part_if_added(group.entries[i], IMPORT_DOUBT_WORDING);
     }
 }
 
-void import_rewrites_doubt_pairs(struct import_job *job,
-                                 struct store_view *view)
+/* A website that redirects to another domain may have been sold. */
+static bool is_on_unnamed_site(struct import_job *job,
+                               const struct assay_profile *profile,
+                               const struct import_entry *entry)
+{
+    const struct assay_bytes page =
+        assay_bytes_of(job->table.files[entry->row->file].name);
+    const struct import_known *check =
+        entry->pair != NULL ? entry->pair : job->checks;
+
+    if (fmt_url_is_same_site(page, job->site_url) ||
+        import_own_names(job, profile, page)) {
+        return false;
+    }
+    if (entry->pair != NULL) {
+        return check->page != NULL &&
+               !fmt_url_is_same_site(check->page->url, page);
+    }
+    while (check != NULL &&
+           !(check->has_copy && check->state == IMPORT_LIVE &&
+             check->page != NULL &&
+             fmt_url_is_same_site(check->page->url, job->site_url))) {
+        check = check->next;
+    }
+    return check != NULL;
+}
+
+static void doubt_moves(struct import_job *job,
+                        const struct assay_profile *profile)
 {
     struct import_group group = import_group_for(job);
 
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
-        if (is_shuffled(job, view, &job->entries[i])) {
+        struct import_entry *entry = &job->entries[i];
+
+        if (entry->status == IMPORT_ROW_STATUS_NEW &&
+            ((entry->known != NULL && entry->pairing == IMPORT_PAIR_BY_MOVE) ||
+             (job->is_site && entry->check.is_verdict &&
+              is_on_unnamed_site(job, profile, entry)))) {
+            group.entries[group.count++] = entry;
+        }
+    }
+    (void)import_group_ask(job, IMPORT_DOUBT_MOVED, &group);
+    for (size_t i = 0; i < group.count; i++) {
+        part_if_added(group.entries[i], IMPORT_DOUBT_MOVED);
+    }
+}
+
+static void doubt_shuffled(struct import_job *job)
+{
+    struct import_group group = import_group_for(job);
+
+    for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
+         i++) {
+        if (is_shuffled(job, &job->entries[i])) {
             group.entries[group.count++] = &job->entries[i];
         }
     }
@@ -211,7 +263,7 @@ void import_rewrites_doubt_pairs(struct import_job *job,
     (void)import_group_ask(job, IMPORT_DOUBT_SHUFFLED, &group);
 }
 
-void import_rewrites_doubt_number(struct import_job *job)
+static void doubt_number(struct import_job *job)
 {
     struct import_group group = import_group_for(job);
     const bool is_upset = doubts_all(job);
@@ -235,17 +287,81 @@ void import_rewrites_doubt_number(struct import_job *job)
     (void)import_group_ask(job, IMPORT_DOUBT_CHANGES, &group);
 }
 
-void import_rewrites_keep_earlier(struct import_job *job,
-                                  struct import_entry *entry)
+/* Without markup, a notice that the page is not found looks like a new title.
+ */
+static uint64_t find_retitled(struct import_job *job,
+                              const struct import_entry *entry)
 {
-    const struct fmt_check *held = &job->held.check;
-    struct fmt_table *table = &job->table;
+    const bool is_doubtful =
+        !job->is_forced && entry->row->is_bare &&
+        import_entry_is(entry, IMPORT_DIFFERENCE_CORRECTED) &&
+        (entry->change->changed & IMPORT_TITLE) != 0;
 
-    entry->earlier = fmt_table_alloc(table, 1, sizeof(*entry->earlier));
-    if (entry->earlier != NULL) {
-        *entry->earlier = (struct import_earlier){
-            assay_bytes_of(fmt_table_keep(table, held->texts[FMT_CHECK_CLAIM])),
-            assay_bytes_of(fmt_table_keep(table, held->texts[FMT_CHECK_WORD])),
-            held->rating};
+    return is_doubtful ? entry->known->lsn : 0;
+}
+
+static uint64_t find_withdrawn(struct import_job *job,
+                               const struct import_entry *entry)
+{
+    (void)job;
+    return import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)
+               ? entry->known->lsn
+               : 0;
+}
+
+/* A cache may serve a page as it was before a correction. */
+static uint64_t find_newer(struct import_job *job,
+                           const struct import_entry *entry)
+{
+    const struct import_entry *copy =
+        entry->known != NULL && job->is_site &&
+                import_known_read(job, entry->known)
+            ? import_signed_row(job, entry->pair, &job->held.row.record,
+                                entry->row->is_bare)
+            : NULL;
+
+    return copy != NULL && entry->row->modified_s != 0 &&
+                   entry->row->modified_s < copy->row->modified_s
+               ? entry->known->lsn
+               : 0;
+}
+
+/* Asks about each row for which find gives the LSN of a verdict. */
+static void ask_about(struct import_job *job, enum import_doubt doubt,
+                      uint64_t (*find)(struct import_job *job,
+                                       const struct import_entry *entry))
+{
+    const size_t count = job->table.row_count;
+    struct import_group group = import_group_for(job);
+
+    group.codes = fmt_table_alloc(&job->table, count, sizeof(uint32_t));
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        struct import_entry *entry = &job->entries[i];
+        const uint64_t lsn =
+            import_entry_is_written(entry) ? find(job, entry) : 0;
+
+        if (lsn != 0) {
+            group.codes[group.count] =
+                import_signed_code(job, lsn) ^ import_losses_code(entry, true);
+            group.entries[group.count++] = entry;
+        }
     }
+    (void)import_group_ask(job, doubt, &group);
+}
+
+void import_rewrites_doubt_pairs(struct import_job *job,
+                                 const struct assay_profile *profile)
+{
+    doubt_wordings(job);
+    doubt_moves(job, profile);
+}
+
+void import_rewrites_doubt_changes(struct import_job *job)
+{
+    doubt_shuffled(job);
+    doubt_number(job);
+    ask_about(job, IMPORT_DOUBT_UNDONE, import_pages_find_undone);
+    ask_about(job, IMPORT_DOUBT_RETITLED, find_retitled);
+    ask_about(job, IMPORT_DOUBT_OLDER, find_newer);
+    ask_about(job, IMPORT_DOUBT_RESTORED, find_withdrawn);
 }

@@ -4,9 +4,8 @@
 #include "../signed_article.h"
 #include "cells.h"
 #include "identity.h"
+#include "known_checks.h"
 #include "protocol/record/earlier.h"
-#include "store/log.h"
-#include "store/refs.h"
 
 /* Redirects that were seen on different visits can form a circle. */
 #define HOPS_MAX 8
@@ -19,48 +18,11 @@ struct import_copy {
     const struct import_entry *bare; /* Of a page without markup; else NULL. */
 };
 
-/* The team's last version after a verdict, also if it is withdrawn, but not if
- * its import was taken back. */
-static bool find_later(struct import_job *job, const struct assay_id *verdict,
-                       struct store_row *row_out)
-{
-    struct store_view *view = job->room.view;
-    struct store_log log;
-    struct store_row row;
-    uint64_t lsn = 0;
-    bool is_found = false;
-
-    while (import_job_has_found(
-        job, store_refs_next(view, verdict, ASSAY_KIND_VERDICT, &lsn, &row))) {
-        if (assay_names_earlier(&row.record, verdict) &&
-            !store_lsn_set_has(&job->undone, lsn) &&
-            import_job_has_found(
-                job,
-                store_log_find(view, assay_record_log(&row.record), &log)) &&
-            assay_id_equal(&log.team, &job->team)) {
-            *row_out = row;
-            is_found = true;
-        }
-    }
-    return is_found;
-}
-
-static enum import_signed_state state_of(const struct workflow_check *held)
-{
-    if (!held->is_withdrawn) {
-        return IMPORT_SIGNED_LIVE;
-    }
-    return workflow_article_has_dropped(&held->item) &&
-                   !held->is_claim_withdrawn
-               ? IMPORT_SIGNED_GONE
-               : IMPORT_SIGNED_WITHDRAWN;
-}
-
 static size_t count_checks(const struct import_page *page)
 {
     size_t count = 0;
 
-    for (const struct import_signed *check = page->checks; check != NULL;
+    for (const struct import_known *check = page->checks; check != NULL;
          check = check->next_on_page) {
         count++;
     }
@@ -77,22 +39,6 @@ static void follow_redirects(struct import_job *job, struct import_page *from)
     if (to != NULL) {
         import_page_forward(from, to);
     }
-}
-
-static bool is_on_claim(struct import_job *job,
-                        const struct assay_record *verdict,
-                        struct assay_bytes text)
-{
-    const struct assay_id *on = assay_record_about(verdict, ASSAY_REL_ON);
-    struct assay_claim claim;
-    struct store_row row;
-
-    return on != NULL &&
-           import_job_has_found(job,
-                                store_view_by_id(job->room.view, on, &row)) &&
-           row.record.body.data != NULL &&
-           assay_claim_read(row.record.body, &claim, NULL) == ASSAY_OK &&
-           import_identity_same_text(job, claim.text, text);
 }
 
 /* Gives a row of a copy the columns and the memory of the job's table. */
@@ -119,6 +65,7 @@ static const struct fmt_row *adopt(struct fmt_table *table,
         .is_bare = from->is_bare,
         .page_title = fmt_table_keep(table, assay_bytes_of(from->page_title)),
         .page_date = fmt_table_keep(table, assay_bytes_of(from->page_date)),
+        .modified_s = from->modified_s,
         .page_language =
             fmt_table_keep(table, assay_bytes_of(from->page_language)),
         .page_url = fmt_table_keep(table, assay_bytes_of(from->page_url)),
@@ -159,8 +106,31 @@ static void read_copy(struct import_job *job,
     fmt_table_clear(&copy);
 }
 
+/* Whether any version of a check has a review's claim. */
+static bool had_claim(struct import_job *job, const struct import_known *check,
+                      const struct import_entry *review)
+{
+    const struct import_link *link =
+        import_known_links(job, &review->keys[IMPORT_KEY_WORDING]);
+    struct store_row last;
+    struct store_row row;
+    bool had = false;
+
+    (void)import_job_has_found(
+        job, store_view_by_lsn(job->room.view, check->lsn, &last));
+    for (; !had && link != NULL && job->table.err == ASSAY_OK;
+         link = link->next) {
+        had = import_job_has_found(
+                  job,
+                  store_view_by_lsn(job->room.view, link->known->lsn, &row)) &&
+              (row.lsn == last.lsn ||
+               assay_names_earlier(&last.record, &row.record.id));
+    }
+    return had;
+}
+
 static const struct import_entry *find_review(struct import_job *job,
-                                              const struct import_signed *check,
+                                              const struct import_known *check,
                                               const struct import_copy *read)
 {
     const struct import_entry *found = NULL;
@@ -175,10 +145,8 @@ static const struct import_entry *find_review(struct import_job *job,
         }
     }
     for (size_t i = 0; found == NULL && i < read->review_count; i++) {
-        if (import_signed_had_claim(
-                job, check, read->reviews[i].check.texts[FMT_CHECK_CLAIM])) {
-            found = &read->reviews[i];
-        }
+        found =
+            had_claim(job, check, &read->reviews[i]) ? &read->reviews[i] : NULL;
     }
     return found;
 }
@@ -205,44 +173,24 @@ static const struct import_copy *copy_of(struct import_job *job,
     return *link;
 }
 
-void import_pages_add(struct import_job *job, struct import_known *known,
-                      const struct assay_id *wording)
+void import_pages_add(struct import_job *job, struct import_known *known)
 {
     const struct workflow_check *held = &job->held;
-    const struct assay_bytes url = held->check.texts[FMT_CHECK_URL];
     const struct workflow_article article =
         workflow_article_of(job->room.view, &held->row.record);
-    struct import_page *page = import_page_at(job, article.url);
     struct store_row later;
 
-    if (known->is_reworded) {
-        if (page != NULL && page->checks != NULL) {
-            page->checks->reworded = known;
-            page->checks->new_wording = *wording;
-        }
+    if (!known->is_verdict) {
         return;
     }
-    const bool has_later = find_later(job, &held->row.record.id, &later);
-    struct import_signed *check =
-        fmt_table_alloc(&job->table, 1, sizeof(*check));
-    struct import_slot *slot = import_job_slot(job, wording);
-    if (check == NULL || slot == NULL || (has_later && !known->is_live)) {
-        return;
-    }
-    *check =
-        (struct import_signed){.known = known,
-                               .wording = *wording,
-                               .address = fmt_url_key(url, FMT_URL_CITATION),
-                               .named = import_page_at(job, url),
-                               .page = page,
-                               .state = state_of(held),
-                               .has_copy = article.has_copy,
-                               .is_revived = has_later,
-                               .next_worded = slot->worded};
-    slot->worded = check;
-    if (page != NULL) {
-        check->next_on_page = page->checks;
-        page->checks = check;
+    known->page = import_page_at(job, article.url);
+    known->named = import_page_at(job, held->check.texts[FMT_CHECK_URL]);
+    known->has_copy = article.has_copy;
+    known->is_revived =
+        import_known_find_later(job, &held->row.record.id, &later);
+    if (known->page != NULL) {
+        known->next_on_page = known->page->checks;
+        known->page->checks = known;
     }
 }
 
@@ -361,91 +309,17 @@ void import_page_forward(struct import_page *from, struct import_page *to)
     }
 }
 
-struct import_signed *import_signed_first(const struct import_job *job,
-                                          const struct import_entry *entry)
+const struct import_entry *import_signed_row(struct import_job *job,
+                                             const struct import_known *check,
+                                             const struct assay_record *version,
+                                             bool is_bare)
 {
-    const struct import_slot *slot = (struct import_slot *)assay_id_table_find(
-        job->slots, &entry->keys[IMPORT_KEY_WORDING]);
+    const struct import_copy *copy = check->has_copy && check->page != NULL
+                                         ? copy_of(job, check->page, version)
+                                         : NULL;
 
-    return slot != NULL ? slot->worded : NULL;
-}
-
-bool import_signed_had_claim(struct import_job *job,
-                             const struct import_signed *check,
-                             struct assay_bytes claim)
-{
-    struct assay_verdict body;
-    struct store_row last;
-    struct store_row row;
-    size_t index = 0;
-
-    if (!import_job_has_found(
-            job, store_view_by_lsn(job->room.view, check->known->lsn, &last))) {
-        return false;
+    if (copy == NULL) {
+        return NULL;
     }
-    bool had = is_on_claim(job, &last.record, claim);
-    while (!had && workflow_article_next_version(job->room.view, &last.record,
-                                                 &index, &row, &body)) {
-        had = is_on_claim(job, &row.record, claim);
-    }
-    return had;
-}
-
-const struct import_entry *import_signed_review(struct import_job *job,
-                                                struct import_signed *check)
-{
-    struct store_row row;
-
-    if (check->is_copy_read || !check->has_copy || check->page == NULL ||
-        !import_job_has_found(
-            job, store_view_by_lsn(job->room.view, check->known->lsn, &row))) {
-        return check->review;
-    }
-    check->is_copy_read = true;
-    const struct import_copy *copy = copy_of(job, check->page, &row.record);
-    if (copy != NULL) {
-        check->review = find_review(job, check, copy);
-        check->bare = copy->bare;
-    }
-    return check->review;
-}
-
-const struct import_entry *import_signed_bare(struct import_job *job,
-                                              struct import_signed *check)
-{
-    (void)import_signed_review(job, check);
-    return check->bare;
-}
-
-const struct import_entry *
-import_signed_review_in(struct import_job *job,
-                        const struct import_signed *check,
-                        const struct assay_record *version)
-{
-    const struct import_copy *copy = copy_of(job, check->page, version);
-
-    return copy != NULL ? find_review(job, check, copy) : NULL;
-}
-
-bool import_pages_has_moved(struct import_job *job,
-                            const struct import_entry *entry,
-                            const struct import_known *earlier)
-{
-    struct store_item item;
-    struct store_row row;
-    struct store_row last;
-
-    if (!job->is_site ||
-        !import_job_has_found(
-            job, store_view_by_lsn(job->room.view, earlier->lsn, &row)) ||
-        !find_later(job, &row.record.id, &last) ||
-        !import_job_has_found(
-            job, store_item_fill(job->room.view, &last, false, &item)) ||
-        item.is_retracted) {
-        return false;
-    }
-    const struct workflow_article article =
-        workflow_article_of(job->room.view, &last.record);
-    return article.has_copy &&
-           import_page_at(job, article.url) != import_page_of(job, entry->row);
+    return is_bare ? copy->bare : find_review(job, check, copy);
 }

@@ -9,32 +9,6 @@
 
 #include "job.h"
 
-enum import_signed_state {
-    IMPORT_SIGNED_LIVE,
-    IMPORT_SIGNED_GONE,     /* Withdrawn because it had left the website. */
-    IMPORT_SIGNED_WITHDRAWN /* By hand. */
-};
-
-/* The last version of a check. */
-struct import_signed {
-    struct import_known *known;
-    struct import_known *reworded; /* The same by a newer wording; or NULL. */
-    struct assay_id wording;
-    struct assay_id new_wording;
-    struct assay_id address;   /* The key of the verdict's own address. */
-    struct import_page *named; /* The page at that address; or NULL. */
-    struct import_page *page;  /* NULL if it has none. */
-    enum import_signed_state state;
-    bool has_copy;
-    bool is_revived; /* It counts since a later version was withdrawn. */
-    struct import_signed *next_on_page;
-    struct import_signed *next_worded;
-    struct import_entry *entry; /* The row that stands for it; or NULL. */
-    bool is_copy_read;
-    const struct import_entry *review;
-    const struct import_entry *bare; /* In its place, if it had no markup. */
-};
-
 /* A verdict whose import was taken back. */
 struct import_undone {
     struct import_undone *next;
@@ -45,7 +19,7 @@ struct import_undone {
 
 struct import_page {
     struct assay_bytes url; /* Lent by the view, unless it is fetched. */
-    struct import_signed *checks;
+    struct import_known *checks;
     size_t first_row; /* If it was fetched. */
     size_t row_count;
     const struct import_absence *absence; /* Or NULL. */
@@ -55,9 +29,8 @@ struct import_page {
     struct import_copy *copies; /* Those read; its checks often share one. */
 };
 
-/* Notes the verdict in job->held, which no other replaces. */
-void import_pages_add(struct import_job *job, struct import_known *known,
-                      const struct assay_id *wording);
+/* Notes the check in job->held, which no other replaces. */
+void import_pages_add(struct import_job *job, struct import_known *known);
 
 /* The same for one whose import was taken back. */
 void import_pages_add_undone(struct import_job *job);
@@ -84,34 +57,12 @@ struct import_page *import_page_of(struct import_job *job,
 /* Notes that a page has become another address of a fetched one. */
 void import_page_forward(struct import_page *from, struct import_page *to);
 
-/* The first check with a row's wording; the others follow by next_worded. */
-struct import_signed *import_signed_first(const struct import_job *job,
-                                          const struct import_entry *entry);
-
-/* Whether any version of a check has this claim. */
-bool import_signed_had_claim(struct import_job *job,
-                             const struct import_signed *check,
-                             struct assay_bytes claim);
-
-/* The review that a check was signed from, as cells.h reads it in the saved
- * copy. NULL without a readable copy that has markup. */
-const struct import_entry *import_signed_review(struct import_job *job,
-                                                struct import_signed *check);
-
-/* The row of a copy without markup, whose check somebody has typed; or NULL. */
-const struct import_entry *import_signed_bare(struct import_job *job,
-                                              struct import_signed *check);
-
-/* The review in any version of a check that has a page. */
-const struct import_entry *
-import_signed_review_in(struct import_job *job,
-                        const struct import_signed *check,
-                        const struct assay_record *version);
-
-/* Whether an earlier version of a row was replaced from another page, so that
- * it doesn't keep the row out. */
-bool import_pages_has_moved(struct import_job *job,
-                            const struct import_entry *entry,
-                            const struct import_known *earlier);
+/* The row that a version of a check was signed from, as cells.h reads it in the
+ * saved copy; NULL without a readable one. With is_bare, that of a copy without
+ * markup, whose check somebody has typed. */
+const struct import_entry *import_signed_row(struct import_job *job,
+                                             const struct import_known *check,
+                                             const struct assay_record *version,
+                                             bool is_bare);
 
 #endif

@@ -75,6 +75,11 @@ static const char *const lists[IMPORT_WORDS_COUNT] = {
         "in Arbeit|offen|unveröffentlicht|brouillon|en cours|borrador|"
         "pendiente|revisión|rascunho|pendente|andamento|revisão|bozza|concept|"
         "szkic|taslak|draf|черновик|чернетка|مسودة|मसौदा|草稿|下書き",
+    [IMPORT_WORDS_WITHDRAWN] =
+        "retracted|withdrawn|removed|deleted|trash|trashed|pulled|taken down|"
+        "zurückgezogen|gelöscht|retiré|retirée|supprimé|retirado|retirada|"
+        "eliminado|removido|ritirato|ingetrokken|wycofany|staženo|отозвано|"
+        "撤回",
     [IMPORT_WORDS_DRAFTS] =
         "draft|drafts|do not publish|"
         "unpublished|in progress|pending|to do|todo|ideas|private|"

@@ -22,6 +22,7 @@ enum import_word_list {
     IMPORT_WORDS_ANONYMOUS,  /* In a speaker: "social media" */
     IMPORT_WORDS_FINISHED,   /* A status. */
     IMPORT_WORDS_UNFINISHED, /* In a status. */
+    IMPORT_WORDS_WITHDRAWN,  /* Likewise: "Retracted" */
     IMPORT_WORDS_DRAFTS,     /* In the name of a sheet or a column. */
     IMPORT_WORDS_COUNT
 };

@@ -3,20 +3,32 @@
 
 #include "cells.h"
 #include "known_checks.h"
+#include "last_signed.h"
 #include "reasons.h"
 
 /* The check that it changes may have been signed with this very word. */
-static bool lacks_rating(struct import_job *job, struct store_view *view,
-                         const struct import_entry *entry)
+static bool lacks_rating(struct import_job *job, struct import_entry *entry)
 {
     if (entry->status != IMPORT_ROW_STATUS_NEW || !entry->check.is_verdict ||
         entry->check.rating != 0 || entry->row->is_bare ||
         entry->check.texts[FMT_CHECK_WORD].len == 0) {
         return false;
     }
-    return entry->known == NULL ||
-           !import_known_read(job, view, entry->known) ||
-           import_reasons_rating(job, entry) == 0;
+    if (entry->known == NULL || !import_known_read(job, entry->known)) {
+        return true;
+    }
+    struct import_change *change = entry->change;
+
+    if (import_reasons_rating(job, entry) != 0 ||
+        (change->changed & (IMPORT_CLAIM | IMPORT_RATING | IMPORT_BODY)) == 0) {
+        return false;
+    }
+    /* The sentence is both the rating and the beginning of the reasons. */
+    change->changed |= IMPORT_RATING | IMPORT_BODY;
+    change->old &= ~change->changed;
+    change->written &= ~change->changed;
+    entry->has_whole_reasons = true;
+    return true;
 }
 
 static void rate(struct import_job *job, const struct assay_profile *profile,
@@ -30,7 +42,7 @@ static void rate(struct import_job *job, const struct assay_profile *profile,
     entry->is_rating_given = true;
 }
 
-void import_unrated_doubt(struct import_job *job, struct store_view *view,
+void import_unrated_doubt(struct import_job *job,
                           const struct assay_profile *profile)
 {
     if (!job->is_site) {
@@ -40,7 +52,7 @@ void import_unrated_doubt(struct import_job *job, struct store_view *view,
 
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
-        if (lacks_rating(job, view, &job->entries[i])) {
+        if (lacks_rating(job, &job->entries[i])) {
             group.entries[group.count++] = &job->entries[i];
         }
     }

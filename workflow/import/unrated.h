@@ -11,7 +11,7 @@
 
 /* After pairing.h, so that an unchanged finding has the rating of its check.
  * Does nothing for files. */
-void import_unrated_doubt(struct import_job *job, struct store_view *view,
+void import_unrated_doubt(struct import_job *job,
                           const struct assay_profile *profile);
 
 #endif

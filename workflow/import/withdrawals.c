@@ -8,47 +8,52 @@
 
 #include "../signed_article.h"
 #include "known_checks.h"
+#include "protocol/record/earlier.h"
 #include "protocol/rules/holding.h"
 #include "signed_pages.h"
 #include "store/desk/stage.h"
 #include "store/publish/reach.h"
 
-static bool has_no_row(const struct import_signed *check)
+/* Makes a row stand for the withdrawal of a check. A draft by hand may name an
+ * article that is not out yet. */
+static bool withdraw(struct import_job *job, struct import_entry *entry,
+                     struct import_known *check)
 {
-    return check->state == IMPORT_SIGNED_LIVE &&
-           check->known->removal != IMPORT_COVERED &&
-           (check->entry == NULL ||
-            import_answer_for(check->entry, IMPORT_DOUBT_WORDING) ==
-                IMPORT_ANSWER_ADD);
-}
-
-/* A draft by hand may name an article that is not out yet. */
-static void add_row(struct import_job *job, struct store_view *view,
-                    struct import_signed *check, size_t file)
-{
-    struct fmt_table *table = &job->table;
-    struct import_entry *entry = &job->entries[table->row_count];
-
-    if (!import_known_read(job, view, check->known) ||
-        !(job->held.is_public || check->has_copy)) {
-        return;
+    if (check->state != IMPORT_LIVE || check->removal == IMPORT_COVERED ||
+        !import_known_read(job, check) ||
+        !(job->held.is_public || check->has_copy ||
+          assay_has_earlier(&job->held.row.record) ||
+          import_known_is_imported(job, &job->held.row))) {
+        return false;
     }
-    fmt_table_add(
-        table, &(struct fmt_row){.file = file,
-                                 .number = table->files[file].row_count + 1});
-    if (table->err != ASSAY_OK) {
-        return;
-    }
-    job->withdrawal_count++;
+    *entry =
+        (struct import_entry){.row = entry->row,
+                              .hides_page = entry->hides_page,
+                              .check.rating = job->held.check.rating,
+                              .check.is_verdict = check->is_verdict,
+                              .status = IMPORT_ROW_STATUS_CHANGED,
+                              .difference.kind = IMPORT_DIFFERENCE_WITHDRAWN,
+                              .pair = check,
+                              .known = check,
+                              .record = job->held.row.record.id};
     for (size_t i = 0; i < FMT_CHECK_TEXT_COUNT; i++) {
         entry->check.texts[i] = import_job_keep(job, job->held.check.texts[i]);
     }
-    entry->check.rating = job->held.check.rating;
-    entry->check.is_verdict = true;
-    entry->status = IMPORT_ROW_STATUS_CHANGED;
-    entry->known = check->known;
-    entry->difference->kind = IMPORT_DIFFERENCE_WITHDRAWN;
     check->entry = entry;
+    return true;
+}
+
+static void add_row(struct import_job *job, struct import_known *check,
+                    size_t file)
+{
+    struct fmt_table *table = &job->table;
+
+    if (withdraw(job, &job->entries[table->row_count], check)) {
+        fmt_table_add(table, &(struct fmt_row){
+                                 .file = file,
+                                 .number = table->files[file].row_count + 1});
+        job->withdrawal_count += table->err == ASSAY_OK;
+    }
 }
 
 /* A review that can't be read may be the missing one. */
@@ -61,7 +66,7 @@ static bool is_read_whole(const struct import_job *job,
 
         if (job->table.rows[i].is_bare ||
             (entry->status == IMPORT_ROW_STATUS_REFUSED &&
-             entry->difference->pair == NULL)) {
+             entry->pair == NULL)) {
             return false;
         }
     }
@@ -69,9 +74,12 @@ static bool is_read_whole(const struct import_job *job,
 }
 
 /* Released versions have signed teasers from the pages that showed them. */
-static bool was_own_review(struct import_job *job, struct import_signed *check)
+static bool was_own_review(struct import_job *job, struct import_known *check)
 {
-    const struct import_entry *review = import_signed_review(job, check);
+    const struct import_entry *review =
+        import_known_read(job, check)
+            ? import_signed_row(job, check, &job->held.row.record, false)
+            : NULL;
 
     return review != NULL &&
            (check->named == NULL || check->named == check->page ||
@@ -79,14 +87,14 @@ static bool was_own_review(struct import_job *job, struct import_signed *check)
                 import_page_at(job, assay_bytes_of(review->row->page_url)));
 }
 
-static void add_page(struct import_job *job, struct store_view *view,
-                     const struct import_page *page, size_t file)
+static void add_page(struct import_job *job, const struct import_page *page,
+                     size_t file)
 {
-    for (struct import_signed *check = page->checks; check != NULL;
+    for (struct import_known *check = page->checks; check != NULL;
          check = check->next_on_page) {
-        if (has_no_row(check) &&
+        if (check->entry == NULL &&
             (page->absence != NULL || was_own_review(job, check))) {
-            add_row(job, view, check, file);
+            add_row(job, check, file);
         }
     }
 }
@@ -100,9 +108,9 @@ static bool is_among(const struct assay_id *id, const struct assay_id *ids,
     return count > 0;
 }
 
-static bool may_retract(struct import_job *job, struct store_view *view,
-                        const struct assay_id *id)
+static bool may_retract(struct import_job *job, const struct assay_id *id)
 {
+    struct store_view *view = job->room.view;
     const struct assay_about on = {ASSAY_REL_ON, *id};
     const struct store_new_record retraction = {ASSAY_KIND_RETRACT, &on, 1,
                                                 job->does_team_hold};
@@ -120,19 +128,16 @@ static bool may_retract(struct import_job *job, struct store_view *view,
            assay_validity_may_retract(&job->signer, &row.record, stage.author);
 }
 
-void import_withdrawals_propose(struct import_job *job, struct store_view *view)
+static void add_pages(struct import_job *job)
 {
-    struct fmt_table *table = &job->table;
+    const struct fmt_table *table = &job->table;
     const size_t read_count = table->row_count;
 
-    if (!job->is_site) {
-        return;
-    }
     for (size_t i = 0; i < read_count && import_job_goes_on(job); i++) {
         const struct import_page *page = import_page_of(job, &table->rows[i]);
 
         if (page != NULL && page->first_row == i && is_read_whole(job, page)) {
-            add_page(job, view, page, table->rows[i].file);
+            add_page(job, page, table->rows[i].file);
         }
     }
     for (size_t i = 0; i < job->absence_count && import_job_goes_on(job); i++) {
@@ -141,25 +146,63 @@ void import_withdrawals_propose(struct import_job *job, struct store_view *view)
             import_page_at(job, assay_bytes_of(absence->url));
 
         if (absence->is_gone && page != NULL && page->absence != NULL) {
-            add_page(job, view, page, absence->file);
+            add_page(job, page, absence->file);
         }
     }
-    struct import_group group = import_group_for(job);
-    group.codes = fmt_table_alloc(table, table->row_count, sizeof(uint32_t));
     for (size_t i = 0; i < table->row_count && table->err == ASSAY_OK; i++) {
-        job->entries[i].row = &table->rows[i]; /* The rows may have moved. */
-        if (i >= read_count) {
-            group.codes[group.count] =
-                import_signed_code(job, job->entries[i].known->lsn);
-            group.entries[group.count++] = &job->entries[i];
+        /* The rows may have moved. */
+        for (struct import_entry *part = &job->entries[i]; part != NULL;
+             part = part->next_part) {
+            part->row = &table->rows[i];
+        }
+    }
+}
+
+/* A row stays in its file, so its answer has to outlast edits by hand. */
+static uint32_t code_of(struct import_job *job,
+                        const struct import_known *check)
+{
+    bool has_version = !job->is_site && import_known_read(job, check);
+    struct import_versions versions = import_known_versions(job);
+
+    while (has_version && !import_known_is_imported(job, &job->held.row)) {
+        has_version = import_known_step_back(job, &versions, &job->held);
+    }
+    return import_signed_code(
+        job, has_version ? import_known_original(job, &job->held.row).lsn
+                         : check->lsn);
+}
+
+/* Another desk's sheet doesn't withdraw our verdict. */
+void import_withdrawals_propose(struct import_job *job)
+{
+    if (job->is_site) {
+        add_pages(job);
+    }
+    struct import_group group = import_group_for(job);
+
+    group.codes =
+        fmt_table_alloc(&job->table, job->table.row_count, sizeof(uint32_t));
+    for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
+         i++) {
+        struct import_entry *entry = &job->entries[i];
+
+        if (entry->is_withdrawn && entry->pair != NULL &&
+            entry->pair->is_verdict <= entry->check.is_verdict) {
+            (void)withdraw(job, entry, entry->pair);
+        }
+        if (import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN)) {
+            group.codes[group.count] = code_of(job, entry->known);
+            group.entries[group.count++] = entry;
         }
     }
     (void)import_group_ask(job, IMPORT_DOUBT_GONE, &group);
 }
 
-size_t import_withdrawals_list(struct import_job *job, struct store_view *view,
+size_t import_withdrawals_list(struct import_job *job,
                                struct assay_id ids_out[ASSAY_LIST_MAX + 1])
 {
+    struct store_view *view = job->room.view;
     struct assay_verdict body;
     struct store_item item;
     struct store_row newer;
@@ -188,26 +231,25 @@ size_t import_withdrawals_list(struct import_job *job, struct store_view *view,
 }
 
 void import_withdrawals_check_role(struct import_job *job,
-                                   struct store_view *view,
                                    struct import_entry *entry)
 {
     struct assay_id ids[ASSAY_LIST_MAX + 1];
     size_t count = 0;
     bool may = true;
 
-    if (entry->difference == NULL || !import_entry_is_written(entry)) {
+    if (!import_entry_is_written(entry)) {
         return;
     }
     if (import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN) &&
-        import_known_read(job, view, entry->known)) {
-        count = import_withdrawals_list(job, view, ids);
+        import_known_read(job, entry->known)) {
+        count = import_withdrawals_list(job, ids);
     }
     for (size_t i = 0; i < count; i++) {
-        may &= may_retract(job, view, &ids[i]);
+        may &= may_retract(job, &ids[i]);
     }
-    for (const struct import_loss *loss = entry->difference->losses;
+    for (const struct import_loss *loss = entry->difference.losses;
          loss != NULL; loss = loss->next) {
-        may &= !loss->is_source || may_retract(job, view, &loss->source);
+        may &= !loss->is_source || may_retract(job, &loss->source);
     }
     if (!may) {
         import_entry_refuse(entry, "Only an editor can withdraw this check or "

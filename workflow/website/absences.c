@@ -71,7 +71,7 @@ static bool has_pulled_all(struct website_run *run)
               " WHERE misses < 2 ORDER BY id LIMIT 1 OFFSET ?",
               i))) != 0;
          i++) {
-        are_unlisted = i < REPLACED_MAX && website_is_unlisted(run, key);
+        are_unlisted = i < REPLACED_MAX && website_is_unlisted(run->site, key);
     }
     return are_unlisted;
 }

@@ -88,6 +88,9 @@ static void read_twins(struct website_run *run)
          i++) {
         website_read_article(run, website_signed_twin(run, claim));
     }
+    if (claim != 0 && website_goes_on(run)) {
+        website_read_elsewhere(run, claim);
+    }
     run->new_claim = 0;
 }
 

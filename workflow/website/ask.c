@@ -53,6 +53,7 @@ struct asking {
     struct website_run *run;
     const struct website_request *request;
     size_t hop_count;
+    bool has_left; /* An article has redirected to another site. */
     enum website_outcome refusal; /* Why a hop was not made. */
 };
 
@@ -465,7 +466,7 @@ static bool may_ask_robots(void *context, const char *url)
 static void fetch_robots(struct website_run *run, struct website_origin *origin)
 {
     struct website_request request = {.size_max = ROBOTS_SIZE_MAX};
-    struct asking asking = {run, &request, 0, WEBSITE_UNASKED};
+    struct asking asking = {run, &request, 0, false, WEBSITE_UNASKED};
     struct website_answer answer = {.url = NULL};
 
     (void)snprintf(request.url, sizeof(request.url), "%s/robots.txt",
@@ -546,10 +547,13 @@ static bool may_ask(void *context, const char *url)
 {
     struct asking *asking = context;
 
-    if (asking->request->is_article && !website_is_own(asking->run, url)) {
-        (void)website_trouble(asking->run, WEBSITE_NO_ARTICLES,
-                              "%s redirects to another website.",
-                              asking->request->url);
+    const struct website_request *request = asking->request;
+
+    asking->has_left |= request->is_article &&
+                        !website_is_own(asking->run, url) &&
+                        !fmt_url_is_same_site(assay_bytes_of(url),
+                                              assay_bytes_of(request->url));
+    if (asking->has_left && !request->may_leave) {
         asking->refusal = WEBSITE_MISSING;
         return false;
     }
@@ -562,9 +566,15 @@ enum website_outcome website_ask(struct website_run *run,
                                  const struct website_request *request,
                                  struct website_answer *answer)
 {
-    struct asking asking = {run, request, 0, WEBSITE_UNASKED};
-    const enum website_outcome outcome = fetch(&asking, may_ask, answer);
+    struct asking asking = {run, request, 0, false, WEBSITE_UNASKED};
+    enum website_outcome outcome = fetch(&asking, may_ask, answer);
 
+    if (asking.has_left && outcome >= WEBSITE_MISSING &&
+        outcome <= WEBSITE_FAILED) {
+        (void)website_trouble(run, WEBSITE_NO_ARTICLES,
+                              "%s redirects to another website.", request->url);
+        outcome = WEBSITE_MISSING;
+    }
     if (outcome == WEBSITE_GOT || outcome == WEBSITE_SAME) {
         run->failure_count = 0;
         run->answer_count++;

@@ -80,7 +80,8 @@ struct website_request {
     struct website_validators validators; /* Of the copy that was read. */
     size_t size_max;                      /* Unpacked. */
     bool is_article;                      /* It must stay on the site. */
-    bool is_sheet; /* The download of a person's own spreadsheet. */
+    bool may_leave; /* Unless it has a check, whose website may have moved. */
+    bool is_sheet;  /* The download of a person's own spreadsheet. */
 };
 
 /* All from WEBSITE_MISSING to WEBSITE_FAILED come with the run's last trouble.

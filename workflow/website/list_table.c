@@ -409,10 +409,10 @@ void website_entries_end(struct website_entries *entries)
     search_sql_end(run->sql);
 }
 
-bool website_is_unlisted(struct website_run *run, uint64_t key)
+bool website_is_unlisted(struct website *site, uint64_t key)
 {
     struct search_statement *row = search_sql_begin(
-        run->sql,
+        &site->sql,
         "SELECT count(*) > 0 AND NOT total(instr(CAST(keys AS BLOB),"
         " CAST(? AS BLOB))) FROM listed",
         NULL, 0);

@@ -74,6 +74,6 @@ void website_entries_end(struct website_entries *entries);
 
 /* Whether no sitemap or feed named the article with this key when it was last
  * read. False for a website that has neither. */
-bool website_is_unlisted(struct website_run *run, uint64_t key);
+bool website_is_unlisted(struct website *site, uint64_t key);
 
 #endif

@@ -89,6 +89,7 @@ static bool load(struct website_run *run, uint64_t id, struct article *article)
         article->extras = search_sql_number(row, 11);
         article->visit = search_sql_number(row, 12);
         article->is_signed = search_sql_number(row, 13) != 0;
+        request->may_leave = article->is_signed;
         article->is_absent = search_sql_number(row, 14) != 0;
         article->moved_to = search_sql_number(row, 15);
         article->texts = search_sql_number(row, 16);
@@ -382,16 +383,39 @@ static bool is_only_watched(const struct keeping *keeping,
            (article->print == 0 || article->print == keeping->reading->print);
 }
 
+/* A cache may have given an old copy: one that is older than the signed one, or
+ * has been kept for a while and lacks the change that a list has announced. */
+static bool may_be_cached(const struct keeping *keeping,
+                          const struct website_signed *checks, bool is_new)
+{
+    uint64_t age_s = 0;
+
+    return keeping->article->failures == 0 &&
+           (is_new ? checks->is_newer
+                   : keeping->article->due == WEBSITE_DUE_CHANGED &&
+                         fmt_http_number(
+                             fmt_http_field(keeping->answer->head, "age"),
+                             &age_s) &&
+                         age_s > 0);
+}
+
 static void take_page(struct keeping *keeping,
                       const struct website_signed *checks)
 {
-    if (is_only_watched(keeping, checks)) {
+    const bool is_new = is_news(keeping, checks);
+
+    if (may_be_cached(keeping, checks, is_new)) {
+        SEARCH_SQL_RUN(keeping->run->sql,
+                       "UPDATE articles SET visit = ?, failures = 1, due "
+                       "= " WEBSITE_SQL_DUE_CHANGED " WHERE id = ?",
+                       keeping->run->number, keeping->article->id);
+    } else if (is_only_watched(keeping, checks)) {
         pass_over(keeping, false);
         SEARCH_SQL_RUN(keeping->run->sql,
                        "UPDATE articles SET due = " WEBSITE_SQL_DUE_OLD
                        ", etag = NULL, modified = NULL WHERE id = ?",
                        keeping->article->id);
-    } else if (!is_news(keeping, checks)) {
+    } else if (!is_new) {
         pass_over(keeping, false);
     } else if (keeping->reading->review_count == 0 && !checks->was_withdrawn &&
                checks->copy_count == 0) {
@@ -438,7 +462,7 @@ static struct website_signed checks_of(const struct keeping *keeping)
 }
 
 /* Whether another page has come in the article's place: a notice that it is not
- * found, a login form, or the front page. */
+ * found, a login form, a password's form, or the front page. */
 static bool is_replaced(const struct keeping *keeping,
                         const struct website_signed *checks)
 {
@@ -447,6 +471,9 @@ static bool is_replaced(const struct keeping *keeping,
 
     if (!is_page(keeping->answer)) {
         return article->had_markup || has_left || !article->is_signed;
+    }
+    if (keeping->reading->has_password) {
+        return true;
     }
     return keeping->reading->review_count == 0 &&
            (article->had_markup ||
@@ -647,5 +674,38 @@ void website_read_article(struct website_run *run, uint64_t id)
     website_refusals_count(run, outcome);
     run->report.read_count += outcome != WEBSITE_UNASKED;
     run->reread_count += outcome != WEBSITE_UNASKED && article.had_markup;
+    website_answer_clear(&answer);
+}
+
+void website_read_elsewhere(struct website_run *run, uint64_t claim)
+{
+    struct website_request request = {.size_max = WEBSITE_PAGE_SIZE_MAX,
+                                      .is_article = true};
+    struct search_statement *row = SEARCH_SQL(
+        run->sql, "DELETE FROM elsewhere WHERE claim = ? RETURNING url", claim);
+    struct website_answer answer = {.url = NULL};
+    const unsigned failure_count = run->failure_count;
+
+    if (search_sql_next(row)) {
+        website_column(row, 0, request.url, sizeof(request.url));
+    }
+    search_sql_end(run->sql);
+    if (request.url[0] != '\0' &&
+        website_ask(run, &request, &answer) == WEBSITE_GOT &&
+        website_is_own(run, answer.url)) {
+        const uint64_t old = website_articles_add(run, request.url, 0);
+
+        SEARCH_SQL_RUN(run->sql,
+                       "UPDATE articles SET due = " WEBSITE_SQL_NOT_DUE
+                       " WHERE id = ?",
+                       old);
+        SEARCH_SQL_RUN(
+            run->sql,
+            "INSERT OR REPLACE INTO absent (article, moved_to, sign, missed) "
+            "VALUES (?, ?, 0, ?)",
+            old, website_article_id(run->site, assay_bytes_of(answer.url)),
+            run->number);
+    }
+    run->failure_count = failure_count;
     website_answer_clear(&answer);
 }

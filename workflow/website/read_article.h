@@ -11,4 +11,8 @@
 /* Does nothing for an unknown id, or one that this visit has read. */
 void website_read_article(struct website_run *run, uint64_t id);
 
+/* If a claim was signed from another domain, notes whether that page redirects
+ * to this website. */
+void website_read_elsewhere(struct website_run *run, uint64_t claim);
+
 #endif

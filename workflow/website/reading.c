@@ -136,6 +136,10 @@ struct website_reading website_read_table(const struct fmt_table *table,
             add_extras(&reading, table, row);
             reading.review_count++;
         }
+        reading.has_password |= row->has_password;
+        reading.modified_s = row->modified_s > reading.modified_s
+                                 ? row->modified_s
+                                 : reading.modified_s;
         add_row(&hasher, row);
         add_texts(&texts, table, row);
         reading.has_own_review |= is_own;

@@ -12,9 +12,11 @@
 struct website_reading {
     uint64_t print; /* Of the markup. 0: the page is damaged. */
     uint64_t published_s;
+    uint64_t modified_s;
     size_t review_count;
     bool has_own_review; /* One names the page as its address. */
     bool is_challenge;   /* It reads like a firewall's or maintenance page. */
+    bool has_password;
     uint64_t title;
     uint64_t claim; /* Of its own first review. */
     /* The prints that released versions have stored leave these out: */

@@ -14,8 +14,7 @@ static bool has_found(struct website *site, enum assay_err err)
            err == ASSAY_OK;
 }
 
-/* An absent article has to be missed once more. */
-static void reopen(struct website *site, uint64_t article)
+void website_reopen_article(struct website *site, uint64_t article)
 {
     SEARCH_SQL_RUN(
         &site->sql,
@@ -41,7 +40,7 @@ static void reopen_import(struct website *site, struct store_view *view,
             &site->sql, "SELECT article FROM signed WHERE lsn = ?", row.lsn));
 
         if (article != 0 && workflow_article_of(view, &row.record).has_copy) {
-            reopen(site, article);
+            website_reopen_article(site, article);
         }
     }
 }
@@ -68,6 +67,14 @@ void website_reopen_undone(struct website *site, struct store_view *view)
         }
         website_fact_set(site, WEBSITE_FACT_RETRACTED_LSN, lsn);
     }
+}
+
+enum assay_err website_postpone(struct website *site, const char *url)
+{
+    const enum assay_err err = website_settle(site, url);
+
+    website_reopen_article(site, website_article_id(site, assay_bytes_of(url)));
+    return err == ASSAY_OK ? site->sql.err : err;
 }
 
 enum assay_err website_decline(struct website *site, const char *url,
@@ -113,7 +120,7 @@ enum assay_err website_reopen(struct website *site, website_accepts_fn accepts,
 
     while ((article = next_accepted(site, article, accepts, context)) != 0) {
         search_sql_script(&site->sql, "BEGIN IMMEDIATE");
-        reopen(site, article);
+        website_reopen_article(site, article);
         search_sql_end(&site->sql);
     }
     return site->sql.err;

@@ -13,6 +13,9 @@
 /* In place of an article's print, so that its page counts as news. */
 #define WEBSITE_REOPENED 1
 
+/* An absent article has to be missed once more. */
+void website_reopen_article(struct website *site, uint64_t article);
+
 /* Follows the retractions since the last visit. Inside a transaction, once the
  * table signed is up to date. */
 void website_reopen_undone(struct website *site, struct store_view *view);

@@ -77,12 +77,22 @@ static bool is_watched(const struct website_run *run, const char *url)
 {
     const struct fmt_url parts = fmt_url_split(assay_bytes_of(url));
 
-    if (run->form == WEBSITE_IS_ARTICLE) {
-        return search_sql_value(
-                   SEARCH_SQL(run->sql, "SELECT 1 FROM articles WHERE key = ?",
-                              website_key(assay_bytes_of(url)))) != 0;
+    return (run->form != WEBSITE_IS_ARTICLE && website_is_own(run, url) &&
+            parts.path.len + parts.query.len > 0) ||
+           website_article_id(run->site, assay_bytes_of(url)) != 0;
+}
+
+/* The website may have moved here from another domain. */
+static void note_elsewhere(const struct reader *reader, const char *url)
+{
+    if (url != NULL) {
+        struct search_statement *add = SEARCH_SQL(
+            reader->run->sql, "INSERT OR REPLACE INTO elsewhere VALUES (?, ?)",
+            website_text_print(reader->held->claim.text));
+
+        search_sql_bind(add, 2, assay_bytes_of(url));
+        (void)search_sql_next(add);
     }
-    return website_is_own(run, url) && parts.path.len + parts.query.len > 0;
 }
 
 static void index_check(const struct reader *reader)
@@ -100,7 +110,11 @@ static void index_check(const struct reader *reader)
     }
     (void)snprintf(link, sizeof(link), "%.*s", (int)page.len,
                    (const char *)page.data);
-    if (!website_resolve(run->site->url, link, url) || !is_watched(run, url)) {
+    if (!website_resolve(run->site->url, link, url)) {
+        return;
+    }
+    if (!is_watched(run, url)) {
+        note_elsewhere(reader, article.has_copy ? url : NULL);
         return;
     }
     if (article.has_copy) {
@@ -119,6 +133,12 @@ static void index_check(const struct reader *reader)
                    "INSERT OR REPLACE INTO signed"
                    " SELECT ?, id, ? FROM articles WHERE key = ?",
                    held->row.lsn, website_text_print(held->claim.text), key);
+    /* Released versions settled the pages of such checks unread. */
+    if (website_fact(run->site, WEBSITE_FACT_HAS_REOPENED) == 0 &&
+        !held->has_newer && workflow_check_was_removed(reader->view, held)) {
+        website_reopen_article(
+            run->site, website_article_id(run->site, assay_bytes_of(url)));
+    }
 }
 
 /* A repair can give the records other numbers. */
@@ -161,6 +181,7 @@ static bool index_some(const struct reader *reader)
         website_fact_set(reader->run->site, WEBSITE_FACT_SIGNED_ID, id);
     }
     if (count < BATCH_MAX) {
+        website_fact_set(reader->run->site, WEBSITE_FACT_HAS_REOPENED, 1);
         website_reopen_undone(reader->run->site, reader->view);
     }
     return count == BATCH_MAX;
@@ -183,6 +204,8 @@ static void compare_copy(const struct reader *reader,
             copy.print == page->print && copy.texts == page->texts;
         found->has_same_texts |= copy.texts == page->texts;
         found->readable_count++;
+        found->is_newer |=
+            page->modified_s != 0 && page->modified_s < copy.modified_s;
         found->had_markup |= copy.review_count > 0;
         found->has_same_title |= copy.title == page->title;
         found->is_taken_back |= website_reading_takes_back(page, &copy);
@@ -244,6 +267,9 @@ void website_signed_update(struct website_run *run)
     struct reader reader;
     bool has_more = true;
 
+    if (website_fact(run->site, WEBSITE_FACT_HAS_REOPENED) == 0) {
+        website_fact_set(run->site, WEBSITE_FACT_SIGNED_LSN, 0);
+    }
     while (has_more && website_goes_on(run)) {
         search_sql_script(run->sql, "BEGIN IMMEDIATE");
         has_more = open_reader(run, &reader) && index_some(&reader);
@@ -255,7 +281,7 @@ void website_signed_update(struct website_run *run)
 void website_signed_forget(struct website *site)
 {
     search_sql_script(&site->sql,
-                      "DELETE FROM signed;"
+                      "DELETE FROM signed; DELETE FROM elsewhere;"
                       "UPDATE articles SET is_signed = 0 WHERE is_signed");
     website_fact_set(site, WEBSITE_FACT_SIGNED_LSN, 0);
 }

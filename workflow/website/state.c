@@ -54,6 +54,9 @@ static const char additions[] =
     "CREATE TABLE IF NOT EXISTS sought (article INTEGER PRIMARY KEY);"
     "CREATE TABLE IF NOT EXISTS declined (article INTEGER, question,"
     " PRIMARY KEY (article, question)) WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS elsewhere (claim INTEGER PRIMARY KEY, url);"
+    "CREATE INDEX IF NOT EXISTS forgotten ON articles (published_s) WHERE url "
+    "IS NULL;"
     "CREATE TABLE IF NOT EXISTS listed (list INTEGER PRIMARY KEY, keys);"
     "CREATE TABLE IF NOT EXISTS feed_entries (key "
     "INTEGER PRIMARY KEY, date, language)";
@@ -211,6 +214,12 @@ uint64_t website_key(struct assay_bytes url)
     const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
 
     return website_print(key.hash);
+}
+
+uint64_t website_article_id(struct website *site, struct assay_bytes url)
+{
+    return search_sql_value(SEARCH_SQL(
+        &site->sql, "SELECT id FROM articles WHERE key = ?", website_key(url)));
 }
 
 uint64_t website_fact(struct website *site, enum website_fact fact)

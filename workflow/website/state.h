@@ -74,7 +74,8 @@ enum website_fact {
     WEBSITE_FACT_ABSENCES,      /* Counts those that have become pending. */
     WEBSITE_FACT_RETRACTED_LSN, /* The last retraction that was followed. */
     WEBSITE_FACT_WATCHED_S,     /* These two are catch_up.c's. */
-    WEBSITE_FACT_SOUGHT_ID
+    WEBSITE_FACT_SOUGHT_ID,
+    WEBSITE_FACT_HAS_REOPENED /* See signed_checks.c. */
 };
 
 struct website {
@@ -112,6 +113,9 @@ uint64_t website_now_s(void);
 
 /* The number under which the tables have an address. */
 uint64_t website_key(struct assay_bytes url);
+
+/* 0 if the address is not known. */
+uint64_t website_article_id(struct website *site, struct assay_bytes url);
 
 /* 63 bits of a hash, and never 0. */
 uint64_t website_print(const uint8_t hash[ASSAY_HASH_SIZE]);

@@ -7,6 +7,7 @@
  */
 #include "tidy.h"
 
+#include "formats/url/compare.h"
 #include "protocol/kinds/verdict.h"
 #include "signed_checks.h"
 #include "state.h"
@@ -35,8 +36,9 @@ struct tidying {
     struct assay_id team;
     uint64_t now_s;
     struct store_teams desks;
-    const struct assay_id *measured; /* The team whose size is wanted. */
+    const struct assay_id *measured; /* The team that is asked about. */
     uint64_t size;
+    struct assay_buffer *gone;
 };
 
 static enum assay_err each_site(struct tidying *tidying,
@@ -394,4 +396,39 @@ uint64_t website_unsigned_size(struct store_ledger *ledger,
 
     (void)each_site(&tidying, measure);
     return tidying.size;
+}
+
+static enum assay_err list_gone(struct tidying *tidying)
+{
+    struct website site = {.ledger = tidying->ledger};
+
+    if (!assay_id_equal(&tidying->team, tidying->measured)) {
+        return ASSAY_OK;
+    }
+    if (website_state_open(&site, tidying->parent, tidying->name) == ASSAY_OK) {
+        struct search_statement *row = search_sql_begin(
+            &site.sql,
+            "SELECT url FROM absent CROSS JOIN articles ON id = article"
+            " WHERE misses >= 2 AND moved_to = 0 AND url NOT NULL",
+            NULL, 0);
+
+        while (search_sql_next(row)) {
+            const struct assay_id key =
+                fmt_url_key(search_sql_bytes(row, 0), FMT_URL_PAGE);
+
+            assay_buffer_add(tidying->gone,
+                             (struct assay_bytes){key.hash, ASSAY_ID_SIZE});
+        }
+        search_sql_end(&site.sql);
+    }
+    website_state_close(&site);
+    return ASSAY_OK;
+}
+
+void website_list_gone(struct store_ledger *ledger, const struct assay_id *team,
+                       struct assay_buffer *keys)
+{
+    struct tidying tidying = {.ledger = ledger, .measured = team, .gone = keys};
+
+    (void)each_site(&tidying, list_gone);
 }

@@ -7,6 +7,7 @@
 #ifndef ASSAY_WORKFLOW_WEBSITE_TIDY_H
 #define ASSAY_WORKFLOW_WEBSITE_TIDY_H
 
+#include "protocol/buffer.h"
 #include "store/ledger.h"
 
 /*
@@ -25,6 +26,11 @@ enum assay_err website_prune(struct store_ledger *ledger, uint64_t now_s);
  * replaced pages, and spreadsheets. Leaves out a state that can't be read. */
 uint64_t website_unsigned_size(struct store_ledger *ledger,
                                const struct assay_id *team);
+
+/* Adds the fmt_url_key of each page that a team's visits have found to be gone,
+ * and not moved. Leaves out a state that can't be read. A view may be open. */
+void website_list_gone(struct store_ledger *ledger, const struct assay_id *team,
+                       struct assay_buffer *keys);
 
 /* For the first visit: earlier erasures have left nothing in its state. */
 struct website;

@@ -53,6 +53,7 @@ static void begin(struct website_run *run)
                      run->options->takes_archive);
     if (run->number == 1) {
         website_fact_set(site, WEBSITE_FACT_FIRST_S, run->now_s);
+        website_fact_set(site, WEBSITE_FACT_HAS_REOPENED, 1);
         website_note_erasures(site);
     }
 }

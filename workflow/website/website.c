@@ -3,6 +3,7 @@
 
 #include "../capture/page_title.h"
 #include "absences.h"
+#include "list_table.h"
 #include "protocol/key.h"
 #include "protocol/text.h"
 #include "state.h"
@@ -196,6 +197,20 @@ static void ask_again(struct website *site, uint64_t article)
     search_sql_end(&site->sql);
 }
 
+static bool has_erased_twin(struct website *site, uint64_t published_s)
+{
+    uint64_t key = 0;
+
+    do {
+        key = search_sql_value(SEARCH_SQL(
+            &site->sql,
+            "SELECT min(key) FROM articles INDEXED BY forgotten"
+            " WHERE url IS NULL AND published_s = ? AND had_markup AND key > ?",
+            published_s, key));
+    } while (key != 0 && !website_is_unlisted(site, key));
+    return key != 0 && published_s != 0;
+}
+
 enum assay_err website_next_pending(struct website *site,
                                     struct website_cursor *cursor,
                                     struct website_article *article_out)
@@ -210,6 +225,7 @@ enum assay_err website_next_pending(struct website *site,
         const enum assay_err err = load_page(site, &article);
 
         if (err == ASSAY_OK) {
+            article.may_be_erased = has_erased_twin(site, cursor->published_s);
             *article_out = article;
         }
         if (err != ASSAY_E_NOT_FOUND) {

@@ -108,6 +108,9 @@ struct website_article {
     struct capture_saved saved; /* The document and its WARC file, unsigned. */
     bool is_changed;            /* It had other markup before. */
     bool is_backlog;            /* It is old, and has no markup. */
+    /* An article of the same time has left the lists, and its address was
+     * erased. */
+    bool may_be_erased;
     char feed_date[WEBSITE_FEED_TEXT_SIZE]; /* Or "". */
     char feed_language[WEBSITE_FEED_TEXT_SIZE];
 };
@@ -170,6 +173,11 @@ enum assay_err website_settle(struct website *site, const char *url);
 ASSAY_MUST_CHECK
 enum assay_err website_each_absence(struct website *site, bool only_pending,
                                     website_absence_fn visit, void *context);
+
+/* Removes a pending page that must not be kept. The next visit fetches it anew.
+ */
+ASSAY_MUST_CHECK enum assay_err website_postpone(struct website *site,
+                                                 const char *url);
 
 /* The absence is not pending again, unless the article comes back first. */
 ASSAY_MUST_CHECK

@@ -119,11 +119,11 @@ def a_half_changed_finding_is_left_out_and_reported(folder, _):
     desk, claim = imported(folder)
     desk.run("edit", claim, "--rating=mostly-false", "--correction=It is longer.")
     row = {**FIRST, "rationale": "We walked it twice."}
-    check("corrected here" in quietly(desk, row, code=3), "no refusal")
+    check("corrected here" in quietly(desk, row, code=5), "no refusal")
     row["speaker"] = "Ben Ito"
-    check("left out" in quietly(desk, row), "no report")
+    check("corrected here" in quietly(desk, row, code=5), "no report")
     has(desk, {**FIRST, "speaker": "Ben Ito", "rating": "Mostly-False"})
-    check("corrected here" in quietly(desk, row, code=3), "no refusal")
+    check("corrected here" in quietly(desk, row, code=5), "no refusal")
 
 
 def a_rating_does_not_move_to_another_number_or_a_denial(folder, _):
@@ -139,7 +139,7 @@ def a_rating_does_not_move_to_another_number_or_a_denial(folder, _):
         before = exported_rows(desk)
         same(quietly(desk, first), "")
         row = {**first, **change}
-        check("a number or a denial" in quietly(desk, row, code=3), words)
+        check("corrected here" in quietly(desk, row, code=5), words)
         same(exported_rows(desk), before)
         imports(desk, row, "--force", changed=1)
         has(desk, row)
@@ -159,12 +159,13 @@ def a_sheet_that_has_caught_up_can_go_back(folder, _):
         has(desk, FIRST)
 
 
-def a_cell_that_catches_up_too_late_is_reported(folder, _):
+def a_cell_that_catches_up_too_late_is_asked_about(folder, _):
     desk, claim = imported(folder)
     for rating in "true", "mixed":
         desk.run("edit", claim, "--rating", rating, "--correction=We erred.")
-    check("is left out" in quietly(desk, {**FIRST, "rating": "True"}), "no report")
-    same(quietly(desk, {**FIRST, "rating": "True"}), "")
+    row = {**FIRST, "rating": "True"}
+    key = imports(desk, row, waiting=1)["questions"][0]["key"]
+    imports(desk, row, f"--answer={key}=skip", unchanged=1)
     has(desk, {**FIRST, "rating": "Mixed"})
 
 
@@ -175,28 +176,33 @@ def a_bare_rating_does_not_drop_reasons_that_were_written_here(folder, _):
     desk.run("edit", claim, "--headline=It is short", "--rationale=We walked it.", "--update=Why.")
     same(quietly(desk, bare), "")
     row = {**bare, "rating": "True"}
-    check("written here" in quietly(desk, row, code=3), "no refusal")
+    check("corrected here" in quietly(desk, row, code=5), "no refusal")
     row["speaker"] = "Ben Ito"
-    check("left out" in quietly(desk, row), "no report")
+    check("corrected here" in quietly(desk, row, code=5), "no report")
     has(desk, {**row, **ours, "rating": "False"})
     desk.run("edit", claim, "--rating=true", "--correction=We erred.")
     same(quietly(desk, row), "")
     row["rating"] = "False"
-    check("written here" in quietly(desk, row, code=3), "no refusal")
+    check("corrected here" in quietly(desk, row, code=5), "no refusal")
     has(desk, {**row, **ours, "rating": "True"})
     imports(desk, row, "--force", changed=1)
     has(desk, {**row, "rationale": "Imported from the desk's archive."})
 
 
 def a_change_that_stays_out_is_reported(folder, _):
-    for name, *words in (("retract", "--all", "--reason=No."), ("takedown", "--reason=No."),
-                         ("blackout", "--words=walked"), ("blackout", "--words=Ann Lee")):
-        desk, claim = imported(folder, name + words[0][-3:].strip("."))
-        desk.run(name, claim, *words)
+    reasons, rating = {"rationale": "We walked it twice."}, {"rating": "Mostly false"}
+    for name, word, change, code, words in (
+            ("retract", "--all", rating, 0, "is left out"),
+            ("takedown", "--reason=No.", rating, 5, "taken down"),
+            ("takedown", "--reason=Why.", reasons, 5, "taken down"),
+            ("blackout", "--words=walked", reasons, 5, "blacked out"),
+            ("blackout", "--words=Ann Lee", {"rationale": "Ann Lee erred."}, 5, "blacked out")):
+        desk, claim = imported(folder, name + word[-3:].strip("."))
+        desk.run(name, claim, word, *(["--reason=No."] if name == "retract" else []))
         count = desk.json("stats")["records"]
         same((name, quietly(desk, FIRST)), (name, ""))
-        for change in {"rating": "Mostly false"}, {"rationale": "We walked it twice."}:
-            check("is left out" in quietly(desk, {**FIRST, **change}), (name, change))
+        said = quietly(desk, {**FIRST, **change}, code=code)
+        check(words in said and "Ann Lee" not in said and "walked" not in said, said)
         same(desk.json("stats")["records"], count)
 
 
@@ -212,7 +218,7 @@ def a_waiting_edit_is_not_published_by_a_row(folder, _):
     draft = desk.by("ben", "edit", claim, "--speaker=Ben Ito", "--correction=It was Ben.")
     same(quietly(desk, FIRST), "")
     row = {**FIRST, **FIELDS["finding"][2]}
-    check("an edit of its check waits" in quietly(desk, row, code=3), "no refusal")
+    check("an edit of its check waits" in quietly(desk, row, code=5), "no refusal")
     desk.by("desk", "endorse", draft)
     imports(desk, row, "--publish", changed=1)
     has(desk, {**row, "speaker": "Ben Ito"})
@@ -225,7 +231,7 @@ def a_row_does_not_choose_between_two_corrections(folder, _):
     desk.by("desk", "edit", claim, "--rating=mostly-false", "--correction=One.")
     laptop.by("ben", "edit", claim, "--rating=misleading", "--correction=Two.")
     desk.run("import", laptop.export())
-    check("two current versions" in quietly(desk, {**FIRST, "speaker": "Ben Ito"}, code=3),
+    check("two current versions" in quietly(desk, {**FIRST, "speaker": "Ben Ito"}, code=5),
           "no refusal")
 
 
@@ -291,7 +297,7 @@ if __name__ == "__main__":
         a_half_changed_finding_is_left_out_and_reported,
         a_rating_does_not_move_to_another_number_or_a_denial,
         a_sheet_that_has_caught_up_can_go_back,
-        a_cell_that_catches_up_too_late_is_reported,
+        a_cell_that_catches_up_too_late_is_asked_about,
         a_bare_rating_does_not_drop_reasons_that_were_written_here,
         a_change_that_stays_out_is_reported,
         an_older_version_from_another_file_is_reported,

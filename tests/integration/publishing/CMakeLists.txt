@@ -8,6 +8,8 @@ assay_script_test(NAME publishing_joined_notices
   COMMAND "${ASSAY_PYTHON3}" -B joined_notices.py)
 assay_script_test(NAME publishing_lent
   COMMAND "${ASSAY_PYTHON3}" -B lent.py)
+assay_script_test(NAME publishing_reported
+  COMMAND "${ASSAY_PYTHON3}" -B reported.py)
 assay_script_test(NAME publishing_versions
   COMMAND "${ASSAY_PYTHON3}" -B versions.py)
 assay_script_test(NAME publishing_texts

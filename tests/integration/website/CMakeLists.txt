@@ -8,6 +8,7 @@ set(python env "ASSAY_PENDING=$<TARGET_FILE:website_pending>"
 assay_script_test(NAME website_visits COMMAND ${python} visits.py LABELS extra)
 assay_script_test(NAME website_faults COMMAND ${python} faults.py LABELS asan extra)
 assay_script_test(NAME website_signing COMMAND ${python} signing.py)
+assay_script_test(NAME website_approving COMMAND ${python} approving.py)
 assay_script_test(NAME website_articles COMMAND ${python} articles.py)
 assay_script_test(NAME website_differences COMMAND ${python} differences.py
   LABELS extra)

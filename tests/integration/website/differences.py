@@ -108,7 +108,7 @@ def a_new_headline_changes_only_the_headline(desk):
     desk.add_verdict(desk.claim(FERRY), "mixed", "On Sundays.", "--correction", "Too harsh.")
     for path, claim in ("/bridge", BRIDGE), ("/ferry", FERRY):
         desk.put(path, review(claim), title="Not so")
-    desk.signs("corrected")
+    desk.answer(desk.asks("conflict", "corrected", "corrected"), "skip")
     same(desk.public("assay-headline"), {BRIDGE: "Not so", FERRY: ""})
     same(desk.public("rationale"), {BRIDGE: "By hand.", FERRY: "On Sundays."})
     desk.put("/bridge", review(BRIDGE), title="Open as ever")

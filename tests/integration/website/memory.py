@@ -259,19 +259,25 @@ def what_people_have_removed_stays_out(desk):
         desk.signs("new")
         desk.run(words[0], desk.claim(claim), *words[1:])
         desk.pull(path)
-        desk.visit(pending=0)
+        desk.visit(gone_urls=[])
         desk.put(path, review(claim, "True"))
-        same(desk.signs()["kept_out"], 1)
-        desk.rename(path, path + "/2")
-        assert claim not in desk.cron()
-        desk.rests()
+        for _ in range(2):
+            if words[0] != "retract":
+                question = desk.asks("blocked", "corrected")
+                assert claim not in str(question), question
+                desk.answer(question, "skip")
+            assert claim not in desk.cron()
+            desk.signs()
+            if path in desk.site.posts:
+                desk.rename(path, path + "/2")
 
 
 def blacked_out_words_do_not_come_back(desk):
     desk.run("blackout", desk.claim(BRIDGE), "--words", "harbor bridge")
     desk.rename("/bridge", "/b")
-    for _ in range(3):
-        assert "harbor bridge" not in str(desk.signs())
+    assert "harbor bridge" not in str(desk.signs("moved"))
+    desk.rests()
+    same(files_with(desk.path / "captures", "harbor bridge"), [])
     desk.pull("/b")
     desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
     desk.put("/b", review(BRIDGE))

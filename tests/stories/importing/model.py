@@ -209,7 +209,8 @@ class Check:
     def must_be_told(self):
         if self.removal:
             return self.owed() & {"status"} if self.removal == "withdraw" else set()
-        return self.owed() - self.overruled
+        # Readers have nothing of a check that is down, so its withdrawal is asked about later.
+        return self.owed() - self.overruled - ({"status"} if self.is_down else set())
 
     # --- What an import has done
 
@@ -234,7 +235,7 @@ class Check:
             expect(self.owed() <= may_wait, "a change waits without a reason", self.owed())
         else:
             expect(not self.must_be_told(), "a change is dropped in silence", self.must_be_told())
-            self.settle(self.owed())
+            self.settle(self.owed() - ({"status"} if self.is_down else set()))
         self.waits = waits
 
     def judge_row(self, row):

@@ -38,3 +38,5 @@ assay_test(NAME workflow_takedown SOURCES test_takedown.c
 assay_test(NAME workflow_website SOURCES test_website.c
   LIBS assay_test_desks)
 assay_test(NAME website_sheet SOURCES test_sheet.c LIBS assay_workflow)
+assay_test(NAME workflow_waiting_changes SOURCES test_waiting_changes.c
+  LIBS assay_test_desks)

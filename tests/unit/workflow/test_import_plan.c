@@ -25,8 +25,11 @@ static void a_known_row_writes_nothing(void **state)
     const uint64_t lsn = store_view_last_lsn(desk_view(desk));
     assert_string_equal(desk_import(desk, as_false, ""), "here");
     assert_string_equal(import_other_file(desk, as_false), "here");
-    assert_string_equal(desk_import(desk, HEADER FERRY "False,,,,\n", ""),
-                        "here");
+    assert_string_equal(
+        desk_import(desk,
+                    HEADER FERRY "False,,Zoë Marsh,,https://port.example/1\n",
+                    ""),
+        "here");
     assert_int_equal(store_view_last_lsn(desk_view(desk)), lsn);
 }
 

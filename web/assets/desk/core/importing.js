@@ -134,7 +134,10 @@ export const importing = (member) => ({
     const url = input.required("url", input.url("url", typed));
     return JSON.parse((await run(member, "visit", { url })).output);
   },
-  /** @type {(page?: {id?: string, before?: number}) => Promise<Json[]>} */
+  /**
+   * @type {(page?: {id?: string, before?: number, gone?: boolean}) =>
+   *   Promise<Json[]>}
+   */
   imports: async (page = {}) =>
     (await member.call("imports", page)).records.map(checkEntry),
   /** @type {(id: string, watch?: Watch) => Promise<void>} */

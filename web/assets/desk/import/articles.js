@@ -34,7 +34,7 @@ export const withdrawalsIn = ({ checks }) =>
 export function noteField({ get, type }, check) {
   const { difference, url, note } = check;
   const isChange = ["corrected", "removed"].includes(difference);
-  if (!isChange && !note) return false;
+  if (!url || (!isChange && !note)) return false;
   const [asError, asUpdate] = [`note ${url}`, `update ${url}`];
   let text = get(asUpdate) ?? get(asError) ?? note ?? "";
   let checked = Boolean(get(asUpdate) ?? (!get(asError) && check.is_update));
@@ -63,13 +63,15 @@ export function noteField({ get, type }, check) {
 function choices(editing, row) {
   const { key, question, answer, check } = row;
   const words = `website.ask.${question.doubt}`;
+  const { website } = editing.plan;
+  const isOfRow = question.doubt !== "removed" && (!website || website.is_file);
   const yes = question.doubt === "gone" ? "withdraw" : "import";
   /** @param {string} value The empty one leaves the question open. */
   const give = (value) => editing.answer(question, [row], value);
   /** @param {{target: HTMLInputElement}} event */
   const change = ({ target }) => give(target.checked ? yes : "");
   return [
-    say(words),
+    say(isOfRow ? `${words}.row` : words),
     h(
       "div",
       { class: "acts", role: "group", "aria-label": excerpt(check.claim) },

@@ -13,8 +13,10 @@ import { proposal } from "./proposal.js";
 /** @typedef {import("./fields.js").Editing} Editing */
 
 /** @type {(doubt: string, answer: string) => string} */
-const meaning = (doubt, answer) =>
-  t(answer === "skip" ? "import.skip" : `import.doubt.${doubt}.${answer}`);
+function meaning(doubt, answer) {
+  const isUsual = answer === "skip" && !["blocked", "conflict"].includes(doubt);
+  return t(isUsual ? "import.skip" : `import.doubt.${doubt}.${answer}`);
+}
 
 /** @type {(doubt: string, answers: string[]) => [string, string][]} */
 const optionsOf = (doubt, answers) =>
@@ -29,7 +31,7 @@ function shown(doubt, check) {
     ];
   }
   // The reasons may be all that changes.
-  const hasReasons = ["retitled", "changes", "unrated"].includes(doubt);
+  const hasReasons = ["retitled", "changes", "unrated", "conflict", "older"].includes(doubt);
   return [
     proposal(check),
     hasReasons && check.rationale && h("small", "", said(check.rationale)),
@@ -72,9 +74,9 @@ function rowFields(editing, question) {
     optionsOf(doubt, question.answers),
     (answer) => editing.answer(question, rest(), answer),
   );
-  if (rows.length === 1) {
-    const one = list("claims", [shown(doubt, rows[0].check)]);
-    return [say("import.affected", { count: 1 }), one, answers];
+  if (rows.length === 1 || question.answers.length === 1) {
+    const all = list("claims", rows.map(({ check }) => shown(doubt, check)));
+    return [say("import.affected", { count: rows.length }), all, answers];
   }
   const count = rest().length;
   const key = count < rows.length ? "import.for-rest" : "import.for-all";

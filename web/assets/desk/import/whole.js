@@ -16,6 +16,7 @@ import { day, problem, section, t, when } from "../page/words.js";
 import { ensureRecovery } from "../people/recovery.js";
 import { authorOf, badge, claimRow, excerpt } from "../show/finding.js";
 import { waitsFor } from "../work/approve.js";
+import { removeButton } from "../work/withdraw.js";
 import { withProgress } from "./progress.js";
 import { siteLink } from "./proposal.js";
 
@@ -49,6 +50,21 @@ export const importRow = (entry) => [
 const badgeOf = (body) =>
   badge(body?.rating ?? undefined, body?.label ?? body?.desk_word);
 
+/** @param {Json | null} body As above. */
+const articleOf = (body) => body?.review_url ?? body?.place?.url;
+
+/**
+ * The waiting checks whose articles have left the website.
+ * @type {(gone: Json[], step?: (entry: Json) => unknown) => unknown}
+ */
+const goneView = (gone, step) => gone.length > 0 && [
+  h("p", "notice", t("imported.gone")),
+  list("claims", gone.map((entry) => [
+    entry.claim && claimRow(entry.claim, said(articleOf(entry.body))),
+    step && acts(step(entry)),
+  ])),
+];
+
 /** @type {(desk: Session["desk"], entry: Json) => Promise<unknown>} */
 async function checkRow(desk, { claim, body, kind, about }) {
   const replaced = await Promise.all(
@@ -58,7 +74,6 @@ async function checkRow(desk, { claim, body, kind, about }) {
   );
   const [earlier] = replaced.sort((a, b) => b.lsn - a.lsn);
   const speaker = claim?.body?.speaker;
-  const url = body?.review_url ?? body?.place?.url;
   return (
     claim && [
       claimRow(
@@ -72,7 +87,7 @@ async function checkRow(desk, { claim, body, kind, about }) {
         speaker && t("import.said-by", { name: speaker }),
         body?.published && t("import.checked", { date: day(body.published) }),
         kind === "source" && t("import.as-evidence"),
-        siteLink(url),
+        siteLink(articleOf(body)),
       ),
       body?.rationale && prose(excerpt(body.rationale)),
     ]
@@ -122,10 +137,12 @@ function decisions(session, entry) {
   const { id } = entry;
   const approve = async () =>
     (await ensureRecovery(session)) &&
-    confirm("imported.approve", entry, (_, it) => desk.approveImport(id, it));
+    confirm("imported.approve", entry, (_, it) => desk.approveImport(id, it),
+      goneView(await desk.imports({ id, gone: true })));
   const publish = async () =>
     (await ensureRecovery(session)) &&
-    confirm("imported.publish", entry, (_, it) => desk.publishImport(id, it));
+    confirm("imported.publish", entry, (_, it) => desk.publishImport(id, it),
+      goneView(await desk.imports({ id, gone: true })));
   const retract = () =>
     confirm(
       "imported.retract",
@@ -154,9 +171,10 @@ export async function importedScreen(session, id) {
   const { desk } = session;
   const live = await watch(async () => {
     const { waiting } = await desk.overview({ wholeImports: true });
-    return (
-      waiting.find((/** @type {Json} */ it) => it.id === id) ?? desk.record(id)
-    );
+    const entry = waiting.find((/** @type {Json} */ it) => it.id === id);
+    return entry
+      ? { ...entry, gone: await desk.imports({ id, gone: true }) }
+      : desk.record(id);
   });
   if (live.data.kind !== "import") throw problem("not-found");
   return [
@@ -164,6 +182,8 @@ export async function importedScreen(session, id) {
     live.part((entry) => [
       h("p", "intro", byline(said(authorOf(entry)), when(entry.time))),
       h("p", "notice", stateOf(entry)),
+      goneView(entry.gone ?? [], (check) =>
+        removeButton(session, "imported.gone.do", check)),
       decisions(session, entry),
     ]),
     await checkList(session, id),

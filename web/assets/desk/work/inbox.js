@@ -166,6 +166,26 @@ function notArrivedRow(_, { kind, route, delivery }) {
   ];
 }
 
+/** @type {Row} */
+const importWaitsRow = (_, item) => [
+  item.claim || item.route === "today" ? headOf(item) : linkRow(item),
+  h("p", "small", t(`inbox.import-waits.${item.cause}`)),
+  item.source?.name.length > 1 && byline(said(item.source.name)),
+];
+
+/** @type {Row} */
+function reportedRow(session, item) {
+  const { claim, other, cause } = item;
+  const theirs = other && [said(deskOf(other)), " ",
+    cause === "corrected" && ratingIn({ subject: other, claim })];
+  const remove = () => withdraw(session, { id: item.to_remove });
+  return [
+    claim ? headOf(item, theirs) : linkRow(item),
+    h("p", "small", t(`inbox.reported.${cause}`)),
+    acts(quietButton("inbox.reported.do", remove)),
+  ];
+}
+
 /** @type {Record<string, string | undefined>} Those that an editor can see. */
 const CONDITION_SCREENS = {
   "alliance-away": "#partners",
@@ -220,6 +240,7 @@ const ROWS = {
     acts(link("check.judge", `#judge=${item.claim.id}`)),
   ],
   join: joinRow,
+  "import-waits": importWaitsRow,
   report: (session, item) =>
     [headOf(item), item.report && reportRow(session, item.report)],
   objection(session, item) {
@@ -229,6 +250,7 @@ const ROWS = {
       objectionView(session, { record, reason: record.body?.reason }, true),
     ];
   },
+  reported: reportedRow,
   contradiction(_, item) {
     const theirs = item.subject;
     return headOf(item, [said(deskOf(theirs)), " ", ratingIn(item)]);

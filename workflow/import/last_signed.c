@@ -1,0 +1,476 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "last_signed.h"
+
+#include "cells.h"
+#include "identity.h"
+#include "known_checks.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/record/earlier.h"
+#include "reasons.h"
+#include "signed_pages.h"
+#include "store/fact_check/verdicts.h"
+
+/* In the key of a mark, beside or in place of a field's number. */
+enum {
+    OLD_FINDING = 7,
+    OLD_REASONS = 10,
+    WAITED = 0x40,
+    UPGRADED = 0x41,
+    CAUGHT_UP = 0x80
+};
+
+/* A page that no longer has these has removed them. In a file, an empty cell
+ * says nothing, since formats differ in what they have. */
+#define REMOVABLE (IMPORT_REASONS | IMPORT_SAID | IMPORT_TOPICS)
+
+/* Other formats have other ones. */
+#define INCIDENTAL                                                             \
+    (IMPORT_LISTS | IMPORT_CLAIM_LANG | IMPORT_LANG | IMPORT_DESK)
+
+/* A walk from the current version back to the bases. */
+struct walk {
+    struct import_job *job;
+    struct import_entry *entry;
+    struct import_change *change;
+    struct fmt_check current;
+    bool is_only_version;
+    bool has_import; /* The last imported version was reached. */
+    struct assay_id bases[IMPORT_FIELD_BITS];
+    unsigned open; /* Fields whose base is still ahead. */
+
+    unsigned agreeing; /* With the version at hand. */
+    unsigned as_base;
+    unsigned as_between; /* They agree with a version after their base. */
+    unsigned rewritten;  /* Since a saved copy that is their base. */
+    unsigned edited;     /* Here, since their base, */
+    uint64_t erased_lsn; /* Of the last imported version whose text is gone. */
+    unsigned unknown;    /* That version may be their base. */
+    unsigned overtaken;  /* or since a change began to wait. */
+};
+
+static bool find_mark(struct import_job *job, const struct assay_id *version,
+                      unsigned number, struct store_mark_value *mark_out)
+{
+    const struct assay_id key = import_identity_of_base(version, number);
+
+    return import_job_has_found(
+        job, store_import_find_mark(job->room.view, &key, mark_out));
+}
+
+static bool find_field_mark(struct import_job *job,
+                            const struct assay_id *version, unsigned number,
+                            struct store_mark_value *mark_out)
+{
+    const unsigned flag = number & CAUGHT_UP;
+    const unsigned field = 1U << (number - flag);
+
+    return find_mark(job, version, number, mark_out) ||
+           ((field & IMPORT_FINDING) != 0 &&
+            find_mark(job, version, OLD_FINDING | flag, mark_out)) ||
+           ((field & IMPORT_REASONS) != 0 &&
+            find_mark(job, version, OLD_REASONS | flag, mark_out));
+}
+
+/* The fields whose base is the version in job->held. */
+static unsigned find_reached(struct walk *walk, const struct assay_id *id,
+                             bool is_imported)
+{
+    struct import_job *job = walk->job;
+    const bool is_last = is_imported && !walk->has_import;
+    struct store_mark_value mark;
+    unsigned reached = 0;
+
+    walk->has_import |= is_imported;
+    for (unsigned bit = 0; bit < IMPORT_FIELD_BITS; bit++) {
+        if ((walk->open & 1U << bit) == 0) {
+            continue;
+        }
+        if (is_last) {
+            walk->bases[bit] =
+                find_field_mark(job, id, bit, &mark) ? mark.record : *id;
+        }
+        if (find_field_mark(job, id, bit | CAUGHT_UP, &mark) &&
+            import_known_has_origin(job, walk->entry, &mark)) {
+            walk->unknown &= ~(1U << bit);
+            reached |= 1U << bit;
+        } else if (walk->has_import && assay_id_equal(&walk->bases[bit], id)) {
+            reached |= 1U << bit;
+        }
+    }
+    return reached;
+}
+
+static struct fmt_check_texts keep_list(struct import_job *job,
+                                        const struct fmt_check_texts *list)
+{
+    struct fmt_check_texts kept = {NULL, 0};
+
+    if (list->count > 0) {
+        kept.items =
+            fmt_table_alloc(&job->table, list->count, sizeof(*kept.items));
+    }
+    for (; kept.items != NULL && kept.count < list->count; kept.count++) {
+        kept.items[kept.count] = list->items[kept.count];
+    }
+    return kept;
+}
+
+/* A title that doesn't lead is the first paragraph of the reasons. */
+static struct assay_bytes title_of_held(const struct import_job *job,
+                                        const struct import_entry *entry)
+{
+    const struct assay_bytes *texts = job->held.check.texts;
+    const struct assay_bytes text = texts[FMT_CHECK_RATIONALE];
+    const size_t end = assay_ascii_until(text, 0, "\n");
+    const bool is_title =
+        job->table.columns[FMT_FIELD_RATIONALE] == 0 ||
+        (entry->body.len > 0 &&
+         assay_bytes_equal(
+             assay_ascii_trim(assay_ascii_slice(text, end, text.len)),
+             entry->body));
+
+    return texts[FMT_CHECK_HEADLINE].len == 0 && is_title
+               ? assay_ascii_slice(text, 0, end)
+               : texts[FMT_CHECK_HEADLINE];
+}
+
+/* Until an earlier one is found, the version in job->held is the base. */
+static void keep_bases(const struct walk *walk, const struct import_entry *copy)
+{
+    struct import_job *job = walk->job;
+    struct import_change *change = walk->change;
+    const struct fmt_check *base =
+        copy != NULL ? &copy->check : &job->held.check;
+
+    for (unsigned bit = 0; bit < IMPORT_FIELD_BITS; bit++) {
+        if ((walk->open & 1U << bit) != 0) {
+            change->lsns[bit] = job->held.row.lsn;
+        }
+    }
+    if ((walk->open & IMPORT_RATING) != 0) {
+        change->copy = copy;
+    }
+    if ((walk->open & IMPORT_TITLE) != 0) {
+        change->title =
+            copy != NULL ? copy->title : title_of_held(job, walk->entry);
+    }
+    if ((walk->open & IMPORT_SPEAKER) != 0) {
+        change->had_speaker = base->texts[FMT_CHECK_SPEAKER].len > 0;
+    }
+    if ((walk->open & IMPORT_TOPICS) != 0) {
+        change->topics = keep_list(job, &base->topics);
+    }
+    if ((walk->open & IMPORT_PLACES) != 0) {
+        change->places = keep_list(job, &base->appearances);
+    }
+}
+
+static unsigned mix(unsigned fields, unsigned others, unsigned mask)
+{
+    return (fields & ~mask) | (others & mask);
+}
+
+/* A row whose mark is of a blacked-out version has its address and claim. */
+static unsigned agreeing_with(const struct walk *walk,
+                              const struct assay_id *id)
+{
+    const struct import_entry *entry = walk->entry;
+    const unsigned fields =
+        import_fields_agreeing(walk->job, entry, walk->change->is_strict);
+
+    return entry->hides_page && entry->has_mark &&
+                   assay_id_equal(&entry->mark.record, id)
+               ? fields | IMPORT_CLAIM | IMPORT_URL
+               : fields;
+}
+
+/* A copy doesn't show what the map or a question has made of a row. */
+static void compare_with_copy(struct walk *walk,
+                              const struct import_entry *copy)
+{
+    unsigned fields = walk->open & ~(unsigned)IMPORT_URL;
+
+    if (walk->entry->row->is_bare) {
+        fields &= ~(unsigned)(IMPORT_CLAIM | IMPORT_RATING);
+    }
+    const unsigned rewritten =
+        import_fields_rewritten(walk->job, walk->entry, copy) & fields;
+
+    walk->rewritten |= rewritten;
+    walk->as_base = mix(walk->as_base, ~rewritten, fields);
+}
+
+/* A wording without a verdict can't be a base. */
+static void visit(struct walk *walk, bool may_be_base)
+{
+    struct import_job *job = walk->job;
+    const struct import_entry *entry = walk->entry;
+    const struct store_row *row = &job->held.row;
+    const struct store_row original = import_known_original(job, row);
+    const struct assay_id id = original.record.id;
+    const unsigned edited =
+        import_fields_differing(&walk->current, &job->held.check);
+    const bool is_imported = may_be_base &&
+                             (!walk->is_only_version || job->is_site) &&
+                             import_known_is_imported(job, row);
+    const struct import_entry *copy =
+        is_imported && !entry->hides_page
+            ? import_signed_row(job, entry->pair, &row->record,
+                                entry->row->is_bare)
+            : NULL;
+    struct store_mark_value mark;
+
+    if (edited != 0 && !walk->has_import &&
+        find_mark(job, &id, WAITED, &mark) &&
+        import_known_has_origin(job, entry, &mark)) {
+        walk->overtaken |= edited;
+    }
+    const bool is_unknown = walk->erased_lsn != 0 &&
+                            (!is_imported || original.lsn < walk->erased_lsn);
+
+    walk->unknown =
+        mix(walk->unknown, is_unknown ? IMPORT_ALL_FIELDS : 0, walk->open);
+    const unsigned reached = may_be_base && !walk->is_only_version
+                                 ? find_reached(walk, &id, is_imported)
+                                 : 0;
+
+    walk->as_between |= walk->as_base & walk->open;
+    walk->agreeing = agreeing_with(walk, &id);
+    walk->as_base = mix(walk->as_base, walk->agreeing, walk->open);
+    walk->edited = mix(walk->edited, edited, walk->open);
+    walk->rewritten &= ~walk->open;
+    if (copy != NULL) {
+        compare_with_copy(walk, copy);
+    }
+    keep_bases(walk, copy);
+    walk->open &= ~reached;
+}
+
+static uint64_t find_erased(struct import_job *job)
+{
+    const struct assay_id *id;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    for (size_t at = 0;
+         job->has_removals &&
+         (id = assay_next_earlier(&job->held.row.record, &at)) != NULL;) {
+        if (import_job_has_found(job,
+                                 store_view_by_id(job->room.view, id, &row)) &&
+            row.is_erased && import_known_is_imported(job, &row)) {
+            const uint64_t original = import_known_original(job, &row).lsn;
+
+            lsn = original > lsn ? original : lsn;
+        }
+    }
+    return lsn;
+}
+
+/* Returns the fields that agree with the current version. */
+static unsigned walk_back(struct walk *walk)
+{
+    struct import_job *job = walk->job;
+    struct import_entry *entry = walk->entry;
+    struct import_versions versions = import_known_versions(job);
+
+    visit(walk, !versions.is_reworded);
+    unsigned agreeing = walk->agreeing;
+
+    while (!walk->is_only_version && walk->open != 0 &&
+           import_known_step_back(job, &versions, &job->held)) {
+        walk->change->earlier |= walk->open;
+        visit(walk, true);
+    }
+    if (!walk->is_only_version) {
+        (void)import_known_read(job, entry->known);
+    }
+    if (walk->rewritten != 0) {
+        entry->has_whole_reasons = (walk->rewritten & IMPORT_REASONS) != 0;
+        if ((walk->rewritten & (IMPORT_LANG | IMPORT_PUBLISHED)) != 0) {
+            import_cells_fill_from_page(job, entry);
+        }
+        agreeing = import_fields_agreeing(job, entry, true);
+        if (!assay_bytes_equal(entry->check.texts[FMT_CHECK_SAID],
+                               job->held.check.texts[FMT_CHECK_SAID])) {
+            agreeing &= ~(walk->rewritten & IMPORT_SAID);
+        }
+    }
+    return agreeing;
+}
+
+void import_last_signed_begin(struct import_job *job)
+{
+    struct store_mark_value mark;
+    struct store_row row;
+
+    job->upgraded_lsn =
+        find_mark(job, &job->team, UPGRADED, &mark) &&
+                import_job_has_found(
+                    job, store_view_by_id(job->room.view, &mark.record, &row))
+            ? row.lsn
+            : UINT64_MAX;
+}
+
+void import_last_signed_find(struct import_job *job, struct import_entry *entry)
+{
+    const struct import_known *known = entry->known;
+    const struct fmt_check *held = &job->held.check;
+    struct import_change *change =
+        fmt_table_alloc(&job->table, 1, sizeof(*change));
+    struct walk walk = {.job = job,
+                        .entry = entry,
+                        .change = change,
+                        .current = *held,
+                        .is_only_version =
+                            !known->is_reworded &&
+                            !assay_has_earlier(&job->held.row.record),
+                        .erased_lsn = find_erased(job),
+                        .open = IMPORT_ALL_FIELDS};
+
+    entry->change = change;
+    if (change == NULL) {
+        return;
+    }
+    change->is_strict =
+        job->is_forced ||
+        (!known->is_revived &&
+         (known->has_copy || import_known_is_from_source(job, entry)));
+    const unsigned agreeing = walk_back(&walk);
+    const unsigned stated =
+        import_fields_stated(entry) | (walk.rewritten & REMOVABLE);
+    const unsigned differing = stated & ~agreeing;
+    walk.as_base |=
+        walk.unknown &
+        (entry->as_erased | (import_fields_barred(entry) & IMPORT_SPEAKER));
+    const unsigned between = differing & walk.as_between & ~walk.as_base;
+
+    change->old =
+        differing & (walk.as_base | (change->is_strict ? 0 : between));
+    change->changed = differing & ~change->old;
+    change->late = change->changed & ~IMPORT_LISTS &
+                   (between | walk.overtaken | walk.unknown);
+    change->caught_up =
+        known->is_reworded ? 0 : stated & agreeing & ~walk.as_base;
+    change->written = (change->old | (walk.edited & ~(stated & agreeing))) &
+                      ~change->changed & import_reasons_parts(held);
+}
+
+/* Whether the next version is a person's, and has changed one of the fields. */
+static bool was_corrected(struct import_job *job, unsigned fields)
+{
+    struct workflow_check *held = &job->held;
+    const struct fmt_check before = held->check;
+    struct store_row next;
+    uint64_t cursor = 0;
+
+    if (store_verdicts_newer(job->room.view, &held->item, &cursor, &next) !=
+        ASSAY_OK) {
+        return true;
+    }
+    held->row = next;
+    return !import_known_is_imported(job, &next) &&
+           workflow_check_read(job->room.view, held) == ASSAY_OK &&
+           (import_fields_differing(&before, &held->check) & fields) != 0;
+}
+
+enum import_age import_last_signed_age(struct import_job *job,
+                                       const struct import_entry *entry,
+                                       unsigned changed)
+{
+    const unsigned stated = import_fields_stated(entry) & ~INCIDENTAL;
+    enum import_age age = IMPORT_AGE_NEW;
+
+    for (const struct import_link *link =
+             import_known_links(job, &entry->row_key);
+         link != NULL; link = link->next) {
+        const struct import_known *version = link->known;
+
+        if (!version->is_ours || version->state == IMPORT_LIVE ||
+            version == entry->known || !import_known_read(job, version)) {
+            continue;
+        }
+        const unsigned agreeing = import_fields_agreeing(job, entry, false);
+        const unsigned undone =
+            changed & stated & agreeing & ~(unsigned)IMPORT_URL;
+
+        if ((stated & ~agreeing) == 0) {
+            return IMPORT_AGE_REPLACED;
+        }
+        if (undone != 0 && was_corrected(job, undone)) {
+            age = IMPORT_AGE_MIXED;
+        }
+    }
+    return age;
+}
+
+/* Marks the version with an LSN, under its own id unless another is given. */
+static void leave_mark(struct import_job *job,
+                       const struct import_marker *marker,
+                       const struct assay_id *under, unsigned number,
+                       uint64_t lsn)
+{
+    struct store_row row;
+
+    if (import_job_has_found(job,
+                             store_view_by_lsn(job->room.view, lsn, &row))) {
+        const struct assay_id id = import_known_original(job, &row).record.id;
+        const struct assay_id key =
+            import_identity_of_base(under != NULL ? under : &id, number);
+
+        marker->mark(marker->context, &key, &id);
+    }
+}
+
+/* The fields in which a new version is not what the source has last said. */
+static unsigned keeping_base(const struct import_job *job,
+                             const struct import_entry *entry)
+{
+    const struct import_change *change = entry->change;
+    const bool has_copy =
+        job->inputs[entry->row->file].saved != NULL && !entry->hides_page;
+    unsigned fields = change->old | (change->earlier & ~change->caught_up &
+                                     ~(change->changed & ~IMPORT_LISTS));
+
+    if (has_copy) {
+        fields &= change->written;
+    }
+    fields = entry->difference.losses == NULL ? fields | change->lost
+                                              : fields & ~change->lost;
+    /* A note that belongs to a finding is in its copy, too. */
+    return fields | change->withheld |
+           ((change->withheld & IMPORT_FINDING) != 0 ? IMPORT_FINDING : 0);
+}
+
+void import_last_signed_mark(struct import_job *job,
+                             const struct import_entry *entry,
+                             const struct assay_id *verdict,
+                             const struct import_marker *marker)
+{
+    const struct import_change *change = entry->change;
+
+    if (change == NULL || entry->known == NULL || !entry->known->is_verdict) {
+        return;
+    }
+    const unsigned fields =
+        verdict != NULL ? keeping_base(job, entry) : change->caught_up;
+
+    for (unsigned bit = 0; bit < IMPORT_FIELD_BITS; bit++) {
+        if ((fields & 1U << bit) != 0 && verdict != NULL) {
+            leave_mark(job, marker, verdict, bit, change->lsns[bit]);
+        } else if ((fields & 1U << bit) != 0) {
+            leave_mark(job, marker, NULL, bit | CAUGHT_UP, entry->known->lsn);
+        }
+    }
+    if (verdict == NULL && entry->obstacle != IMPORT_NO_OBSTACLE) {
+        leave_mark(job, marker, NULL, WAITED, entry->known->lsn);
+    }
+}
+
+void import_last_signed_mark_upgrade(struct import_job *job,
+                                     const struct import_marker *marker)
+{
+    if (job->upgraded_lsn == UINT64_MAX) {
+        leave_mark(job, marker, &job->team, UPGRADED,
+                   store_view_last_lsn(job->room.view));
+    }
+}
