@@ -14,36 +14,26 @@ import sys
 import tempfile
 import time
 
-ASSAY = os.path.abspath(os.path.join(sys.argv[1], "cli/assay"))
-CHECKS = int(sys.argv[2]) if len(sys.argv) > 2 else 10_000
 
-
-def assay(ledger, *words):
-    return subprocess.run([ASSAY, "--ledger", ledger, *words], check=True,
+def assay(program, ledger, *words):
+    return subprocess.run([program, "--ledger", ledger, *words], check=True,
                           capture_output=True, text=True).stdout
 
 
-def measure(what, *words):
-    began = time.monotonic()
-    printed = assay(*words)
-    print(f"{what:44}{time.monotonic() - began:7.2f} s", flush=True)
-    return printed
-
-
-def found(ledger, *options):
-    assay(ledger, "init")
-    assay(ledger, "key", "new", "--name", "ann", "--no-passphrase")
-    assay(ledger, "team", "found", "--name", "Harbor", "--no-passphrase",
+def found(program, ledger, *options):
+    assay(program, ledger, "init")
+    assay(program, ledger, "key", "new", "--name", "ann", "--no-passphrase")
+    assay(program, ledger, "team", "found", "--name", "Harbor", "--no-passphrase",
           "--url", "https://harbor.example/", *options)
 
 
-def write_sheet(name):
+def write_sheet(name, checks):
     dice = random.Random(name)
     words = ["".join(dice.choices("aeioubdklmnrst", k=6)) for _ in range(5000)]
     with open(name + ".csv", "w", newline="", encoding="utf-8") as file:
         rows = csv.writer(file)
         rows.writerow("Claim Rating URL Date Explanation Sources".split())
-        for n in range(CHECKS):
+        for n in range(checks):
             rows.writerow([
                 " ".join(dice.choices(words, k=14)),
                 dice.choice(["False", "Misleading", "Mostly true"]),
@@ -52,11 +42,17 @@ def write_sheet(name):
                 f"https://a.example/{n} https://b.example/{n}"])
 
 
-def main():
-    print(f"{CHECKS:,} checks")
-    write_sheet("harbor")
-    write_sheet("hill")
-    found("a")
+def main(program, checks):
+    def measure(what, *words):
+        began = time.monotonic()
+        printed = assay(program, *words)
+        print(f"{what:44}{time.monotonic() - began:7.2f} s", flush=True)
+        return printed
+
+    print(f"{checks:,} checks")
+    write_sheet("harbor", checks)
+    write_sheet("hill", checks)
+    found(program, "a")
     measure("dry run", "a", "import", "harbor.csv", "--dry-run")
     first = measure("import CSV", "a", "import", "harbor.csv").split()[-1]
     measure("import it again", "a", "import", "harbor.csv")
@@ -65,9 +61,9 @@ def main():
     measure("import another desk's, and look for matches", "a", "import",
             "hill.csv")
     measure("take an import back", "a", "retract", first, "--reason", "Test.")
-    found("b", "--signoffs", "1")
-    assay("b", "key", "new", "--name", "ben", "--no-passphrase")
-    assay("b", "team", "member", "ben", "--name", "Ben", "--role", "checker",
+    found(program, "b", "--signoffs", "1")
+    assay(program, "b", "key", "new", "--name", "ben", "--no-passphrase")
+    assay(program, "b", "team", "member", "ben", "--name", "Ben", "--role", "checker",
           "--as=ann")
     second = measure("import the DataFeed as drafts", "b", "import", "feed",
                      "--as=ben").split()[-1]
@@ -75,6 +71,7 @@ def main():
 
 
 if __name__ == "__main__":
+    built = os.path.abspath(os.path.join(sys.argv[1], "cli/assay"))
     with tempfile.TemporaryDirectory() as folder:
         os.chdir(folder)
-        main()
+        main(built, int(sys.argv[2]) if len(sys.argv) > 2 else 10_000)

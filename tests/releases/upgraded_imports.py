@@ -4,7 +4,7 @@ sheets that it exported."""
 
 import shutil
 
-from integration.archives.importing import FATES, exported_column, takes
+from integration.archives.importing import FATES, exported_column, row, sheet, takes
 from driver import RELEASED, TODAY, main, new_desk, same
 from integration.website.newsdesk import BRIDGE, FERRY, Newsdesk, review
 from integration.website.sites import DAY, NOW, Site, page
@@ -114,12 +114,48 @@ def its_sheet_with_a_headline_is_unchanged(folder, _):
     for number, form in enumerate(forms):
         desk.add_verdict(desk.add_claim(f"Ferry {number} is free."), "false", *form,
                          "--review-url", f"https://harbor.example/{number}")
-    sheet = desk.run("export", "--csv")
+    exported = desk.run("export", "--csv")
     other = new_desk(folder, "other", RELEASED)
-    other.run("import", other.write("sheet.csv", sheet), "--own")
+    other.run("import", other.write("sheet.csv", exported), "--own")
     for ledger in desk, other:
         ledger.programs = TODAY
-        takes(ledger, sheet, "--own", unchanged=len(forms))
+        takes(ledger, exported, "--own", unchanged=len(forms))
+
+
+def its_sheet_asks_only_about_what_it_passed_over(folder, _):
+    desk = new_desk(folder, programs=RELEASED)
+    rows = [row(number) for number in range(5)]
+    desk.run("import", desk.write("checks", sheet(rows)), "--own")
+    rows[0]["Rating"] = "True"
+    rows[1]["Speaker"] = ""
+    desk.run("import", desk.write("checks", sheet(rows)), "--own")
+
+    desk.programs = TODAY
+    (question,) = takes(desk, sheet(rows), "--own", waiting=1, unchanged=4)["questions"]
+    same(question["doubt"], "removed")
+    takes(desk, sheet(rows), "--own", f"--answer={question['key']}=import", changed=1, unchanged=4)
+    for desk.programs in RELEASED, TODAY:
+        same(desk.json("import", desk.folder / "checks", "--own")["unchanged"], 5)
+
+
+def a_correction_that_it_lost_in_a_takedown_is_signed(folder, _):
+    if RELEASED.is_before(0, 3):  # It has no takedowns.
+        return
+    desk = Newsdesk(folder)
+    desk.programs, desk.site.has_etags = RELEASED, True
+    desk.cron()
+    claim = desk.claim(BRIDGE)
+    desk.by("ann", "takedown", claim, "--reason=A lawyer wrote.")
+    desk.put("/bridge", review(BRIDGE, "True"))
+    desk.cron()
+    desk.by("ann", "takedown", claim, "--undo")
+    desk.cron()
+    same(desk.public("assay-rating")[BRIDGE], "false")
+
+    desk.programs = TODAY
+    desk.signs("corrected")
+    same(desk.public("assay-rating"), {BRIDGE: "true", FERRY: "false"})
+    desk.rests()
 
 
 main([a_website_brings_nothing_twice_and_keeps_what_was_pending,
@@ -127,4 +163,6 @@ main([a_website_brings_nothing_twice_and_keeps_what_was_pending,
       its_checks_are_compared_with_their_articles,
       a_removal_that_it_passed_over_is_proposed,
       an_old_article_that_it_passed_over_is_offered,
-      its_sheet_with_a_headline_is_unchanged])
+      its_sheet_with_a_headline_is_unchanged,
+      its_sheet_asks_only_about_what_it_passed_over,
+      a_correction_that_it_lost_in_a_takedown_is_signed])

@@ -215,5 +215,36 @@ await step("she ticks the rumours of a mixed sheet", async () => {
   assert.doesNotMatch(exported(), /from 2015/);
 });
 
+const kept = (speaker, status) => "Claim,Rating,Speaker,URL,Status\n" +
+  `Owls deliver the post.,False,${speaker},https://harbor.example/owls,Published\n` +
+  `Seals steer the ferry.,False,Al,https://harbor.example/seals,${status}\n`;
+
+async function proposed(name, key) {
+  await settled();
+  await ann.look(name);
+  await ann.press(key);
+  await settled();
+}
+
+await step("what she takes out of a sheet goes only when she says so", async () => {
+  await drop("kept.csv", kept("Wren Lee", "Published"));
+  await ann.press("import.own.yes");
+  await sign("import.publish", 2);
+  await ann.sees("import.done", { count: 2 });
+  await drop("kept.csv", kept("", "Published"));
+  await proposed("import-removed", "website.ask.removed.import");
+  assert.match(exported(), /Wren Lee/);
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  assert.doesNotMatch(exported(), /Wren Lee/);
+  await drop("kept.csv", kept("", "Retracted"));
+  await ann.sees("website.ask.gone.row");
+  await proposed("import-gone", "website.ask.gone.withdraw");
+  assert.match(exported(), /Seals/);
+  await sign("import.withdraw.one");
+  await ann.sees("import.done.withdrawn.one");
+  assert.doesNotMatch(exported(), /Seals/);
+});
+
 await browser.close();
 await desk.node.stop();

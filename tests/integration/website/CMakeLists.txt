@@ -10,6 +10,7 @@ assay_script_test(NAME website_faults COMMAND ${python} faults.py LABELS asan ex
 assay_script_test(NAME website_signing COMMAND ${python} signing.py)
 assay_script_test(NAME website_approving COMMAND ${python} approving.py)
 assay_script_test(NAME website_articles COMMAND ${python} articles.py)
+assay_script_test(NAME website_copies COMMAND ${python} copies.py)
 assay_script_test(NAME website_differences COMMAND ${python} differences.py
   LABELS extra)
 assay_script_test(NAME website_outages COMMAND ${python} outages.py
