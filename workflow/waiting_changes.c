@@ -56,6 +56,7 @@ static enum assay_err encode(const struct workflow_change_source *source,
     fmt_doc_put_word(&doc, head, "map", source->map);
     fmt_doc_put_bool(&doc, head, "is_own", source->is_own);
     fmt_doc_put_bool(&doc, head, "allows_private", source->allows_private);
+    fmt_doc_put_bool(&doc, head, "publishes", source->publishes);
     for (size_t i = 0; i < count && i < CHANGES_MAX; i++) {
         json_t *change = fmt_doc_object(&doc);
 

@@ -23,7 +23,7 @@ struct workflow_waiting_change {
 struct workflow_change_source {
     const char *name; /* An absolute path, a web address, or "-". */
     const char *map;  /* An absolute path; or NULL. */
-    bool is_own, allows_private;
+    bool is_own, allows_private, publishes;
 };
 
 /* Replaces what waits for this team and name. No changes: removes it, which
@@ -48,8 +48,8 @@ enum assay_err workflow_waiting_changes_each(struct store_ledger *ledger,
                                              workflow_waiting_change_fn visit,
                                              void *context);
 
-/* A new object with name, map, is_own and allows_private; NULL if nothing waits
- * for that source. */
+/* A new object with name, map, is_own, allows_private and publishes; NULL if
+ * nothing waits for that source. */
 json_t *workflow_waiting_changes_source(struct store_ledger *ledger,
                                         const struct assay_id *team,
                                         const struct assay_id *source);

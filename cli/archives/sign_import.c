@@ -110,7 +110,8 @@ static void inherit(struct signing *signing, struct store_view *view)
     struct store_row row;
 
     signing->old_claim = signing->entry->is_unrelated ? NULL : &held->claim;
-    signing->is_old_claim_shared = slot != NULL && slot->use_count > 1;
+    signing->is_old_claim_shared =
+        slot != NULL && (slot->use_count > 1 || slot->has_verdict);
     /* From the end, so that citations are the first to find no room. */
     for (size_t i = held->check.is_verdict ? payload->about_count : 0; i > 0;
          i--) {
@@ -204,9 +205,11 @@ static void find_claim(struct signing *signing)
     if (slot == NULL) {
         return;
     }
-    signing->is_claim_fresh = is_minor || slot->use_count == 0 ||
-                              slot->use_count >= SHARERS_MAX ||
-                              (slot->has_verdict && entry->check.is_verdict);
+    signing->is_claim_fresh =
+        is_minor || slot->use_count == 0 ||
+        (entry->known != NULL && entry->known->is_reworded) ||
+        slot->use_count >= SHARERS_MAX ||
+        (slot->has_verdict && entry->check.is_verdict);
     if (signing->is_claim_fresh) {
         slot->claim = sign_claim(signing, is_minor);
         slot->use_count = 0;
@@ -307,12 +310,15 @@ static void add_article(struct signing *signing,
 static struct store_evidence add_sources(struct signing *signing)
 {
     const struct fmt_check *check = &signing->entry->check;
+    const size_t count =
+        import_entry_is(signing->entry, IMPORT_DIFFERENCE_MOVED)
+            ? 0
+            : check->source_count;
 
     if (page_of(signing) != NULL) {
         add_article(signing, page_of(signing));
     }
-    for (size_t i = 0;
-         i < check->source_count && signing->writer->code == CLI_DONE; i++) {
+    for (size_t i = 0; i < count && signing->writer->code == CLI_DONE; i++) {
         add_source(signing, &check->sources[i]);
     }
     return (struct store_evidence){{signing->cites, signing->cite_count},
@@ -454,7 +460,8 @@ static struct assay_id sign_anew(struct signing *signing)
 {
     const struct import_entry *entry = signing->entry;
 
-    if (entry->known == NULL || !entry->keeps_claim) {
+    if (entry->known == NULL || !entry->keeps_claim ||
+        (entry->check.is_verdict && signing->is_old_claim_shared)) {
         find_claim(signing);
     }
     const struct store_evidence evidence = add_sources(signing);
@@ -474,6 +481,7 @@ static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
 {
     struct signing signing = {
         .job = job, .writer = writer, .entry = entry, .claim = entry->claim};
+    struct assay_id rest;
 
     job->room.view = store_batch_view(writer->batch);
     if (import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN)) {
@@ -488,6 +496,9 @@ static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
                                    : sign_anew(&signing);
 
     mark(&signing, &entry->keys[IMPORT_KEY_CHECK], &id);
+    if (import_identity_of_rest(&job->team, entry, &rest)) {
+        mark(&signing, &rest, &id);
+    }
     /* Bars give a check another key than its row. */
     if (entry->known != NULL && entry->hides_page &&
         (entry->change->withheld & (IMPORT_CLAIM | IMPORT_URL)) == 0) {

@@ -7,6 +7,7 @@
 #include "workflow/waiting_changes.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 static const char *cause_of(const struct import_asked *asked)
 {
@@ -19,8 +20,26 @@ static const char *cause_of(const struct import_asked *asked)
     return obstacle != NULL ? obstacle : "question";
 }
 
+/* An argument may name a folder or a workbook, whose files begin with it. The
+ * first one stands for all others, such as standard input. */
+static bool is_from(const struct cli_args *args, size_t index,
+                    const struct fmt_table *table, const struct fmt_row *row)
+{
+    const char *file =
+        row->file < table->file_count ? table->files[row->file].name : "";
+    size_t found = args->positional_count - 1;
+
+    while (found > 0 && strncmp(file, args->positionals[found],
+                                strlen(args->positionals[found])) != 0) {
+        found--;
+    }
+    return found == index;
+}
+
 /* A doubt about a new row is no change that readers lack. */
-static void list_changes(const struct import_question *question,
+static void list_changes(const struct import_job *job,
+                         const struct import_question *question,
+                         const struct cli_args *args, size_t index,
                          struct assay_buffer *changes)
 {
     for (const struct import_asked *asked = question->rows; asked != NULL;
@@ -31,39 +50,53 @@ static void list_changes(const struct import_question *question,
 
         if (asked->answer == IMPORT_ANSWER_OPEN &&
             entry->status == IMPORT_ROW_STATUS_WAITING &&
-            (entry->known != NULL || entry->obstacle != IMPORT_NO_OBSTACLE)) {
+            (entry->known != NULL || entry->obstacle != IMPORT_NO_OBSTACLE) &&
+            is_from(args, index, &job->table, entry->row)) {
             SYSTEM_ARRAY_ADD(changes, change);
         }
     }
 }
 
-void cli_waiting_changes_save(const struct cli_import *import,
-                              const struct cli_args *args)
+static bool save(const struct cli_import *import, const struct cli_args *args,
+                 size_t index)
 {
     const struct import_job *job = import->job;
-    const char *first = cli_args_positional(args, 0);
-    char *path = import->inputs.site == NULL ? realpath(first, NULL) : NULL;
+    const char *argument = args->positionals[index];
+    char *path = import->inputs.site == NULL ? realpath(argument, NULL) : NULL;
     char *map = import->map_file.path != NULL
                     ? realpath(import->map_file.path, NULL)
                     : NULL;
     const struct workflow_change_source source = {
-        path != NULL ? path : first, map, job->map.is_own,
-        cli_args_has(args, "allow-private")};
+        path != NULL ? path : argument, map, job->map.is_own,
+        cli_args_has(args, "allow-private"), cli_args_has(args, "publish")};
     struct assay_buffer changes = {0};
 
     for (size_t i = 0; i < job->question_count; i++) {
-        list_changes(&job->questions[i], &changes);
+        list_changes(job, &job->questions[i], args, index, &changes);
     }
-    if (changes.has_failed ||
+    const bool is_saved =
+        !changes.has_failed &&
         workflow_waiting_changes_save(
             import->context->ledger, &job->team, &source,
             system_array_items(&changes),
-            changes.len / sizeof(struct workflow_waiting_change)) != ASSAY_OK) {
-        cli_note("The inbox could not be told what this import leaves waiting. "
-                 "Check that the "
-                 "ledger's folder can be written.");
-    }
+            changes.len / sizeof(struct workflow_waiting_change)) == ASSAY_OK;
+
     assay_buffer_clear(&changes);
     free(path);
     free(map);
+    return is_saved;
+}
+
+void cli_waiting_changes_save(const struct cli_import *import,
+                              const struct cli_args *args)
+{
+    bool is_saved = true;
+
+    for (size_t i = 0; is_saved && i < args->positional_count; i++) {
+        is_saved = save(import, args, i);
+    }
+    if (!is_saved) {
+        cli_note("The inbox could not be told what this import leaves waiting. "
+                 "Check that the ledger's folder can be written.");
+    }
 }

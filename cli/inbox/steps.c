@@ -274,6 +274,9 @@ static void add_source(struct writer *writer)
     if (json_is_true(json_object_get(source, "allows_private"))) {
         add(writer, " --allow-private");
     }
+    if (json_is_true(json_object_get(source, "publishes"))) {
+        add(writer, " --publish");
+    }
     json_decref(source);
 }
 

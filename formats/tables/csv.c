@@ -66,23 +66,25 @@ static size_t width_of_line(struct assay_bytes text, size_t pos)
 }
 
 /* Many tab-separated files quote nothing. Two marks are only text if their
- * lines are whole rows without them. */
+ * lines are rows of one width without them. */
 static bool are_stray(const struct fmt_csv *csv, size_t begin, size_t closed)
 {
-    return csv->separator == '\t' && csv->widest > 1 &&
+    const size_t width = width_of_line(csv->text, begin);
+
+    return csv->separator == '\t' && width > 1 && width <= csv->widest &&
            assay_ascii_until(csv->text, begin, "\t\r\n") < closed &&
-           width_of_line(csv->text, begin) == csv->widest &&
-           width_of_line(csv->text, closed) == csv->widest;
+           width_of_line(csv->text, closed) == width;
 }
 
-/* Their rows may also lack their last cells. */
+/* Rows may also lack their last cells, but have no more than the header. */
 static bool may_join_rows(const struct fmt_csv *csv, size_t begin,
                           size_t closed)
 {
     const size_t end = assay_ascii_until(csv->text, begin, "\r\n");
 
     return csv->separator == '\t' && end < closed &&
-           count_tabs(csv->text, begin, end) > 0;
+           count_tabs(csv->text, begin, end) > 0 &&
+           width_of_line(csv->text, begin) <= csv->widest;
 }
 
 static struct assay_bytes read_cell(struct fmt_csv *csv, struct fmt_row *row)

@@ -138,7 +138,7 @@ def its_sheet_asks_only_about_what_it_passed_over(folder, _):
         same(desk.json("import", desk.folder / "checks", "--own")["unchanged"], 5)
 
 
-def a_correction_that_it_lost_in_a_takedown_is_signed(folder, _):
+def a_correction_that_it_lost_in_a_takedown_is_asked_about(folder, _):
     if RELEASED.is_before(0, 3):  # It has no takedowns.
         return
     desk = Newsdesk(folder)
@@ -153,7 +153,7 @@ def a_correction_that_it_lost_in_a_takedown_is_signed(folder, _):
     same(desk.public("assay-rating")[BRIDGE], "false")
 
     desk.programs = TODAY
-    desk.signs("corrected")
+    desk.answer(desk.asks("conflict", "corrected"), "import")
     same(desk.public("assay-rating"), {BRIDGE: "true", FERRY: "false"})
     desk.rests()
 
@@ -165,4 +165,4 @@ main([a_website_brings_nothing_twice_and_keeps_what_was_pending,
       an_old_article_that_it_passed_over_is_offered,
       its_sheet_with_a_headline_is_unchanged,
       its_sheet_asks_only_about_what_it_passed_over,
-      a_correction_that_it_lost_in_a_takedown_is_signed])
+      a_correction_that_it_lost_in_a_takedown_is_asked_about])

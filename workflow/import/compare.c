@@ -14,31 +14,20 @@
 
 #define OF_CLAIM (IMPORT_WORDING | IMPORT_LISTS | IMPORT_CLAIM_LANG)
 
-/* A person's draft is not what readers have. An import's is only the row as it
- * was, so the next one takes its place. */
+/* An import's draft is only the row as it was, so the member's next one takes
+ * its place. Nothing is laid over a colleague's, which it would publish. */
 static void read_published(struct import_job *job, struct import_entry *entry)
 {
-    struct workflow_check *held = &job->held;
-    struct import_versions versions = import_known_versions(job);
+    const struct workflow_check *held = &job->held;
+    const struct import_known *published =
+        import_known_published(job, entry->known);
 
-    while (held->item.is_waiting &&
-           !import_known_is_imported(job, &held->row)) {
-        if (!import_known_step_back(job, &versions, held)) {
-            entry->stays_pending = import_known_read(job, entry->known);
-            return;
-        }
-    }
-    struct import_known *published =
-        held->row.lsn != entry->known->lsn
-            ? fmt_table_alloc(&job->table, 1, sizeof(*published))
-            : NULL;
-
-    if (published != NULL) {
-        *published = *entry->known;
-        published->lsn = held->row.lsn;
-        published->is_reworded = false;
-        entry->known = published;
-    }
+    entry->known = published != NULL ? published : entry->known;
+    entry->stays_pending =
+        published == NULL ||
+        (held->item.is_waiting && held->item.validity.authority != NULL &&
+         !assay_id_equal(&held->item.validity.authority->grant,
+                         &job->signer.grant));
 }
 
 static struct assay_bytes keep(struct import_job *job, struct assay_bytes text)
@@ -73,7 +62,7 @@ static struct fmt_check_texts merge_list(struct import_job *job,
          all.items != NULL && i < held->count && all.count < ASSAY_LIST_MAX;
          i++) {
         if (!import_list_has(row, held->items[i], are_addresses) &&
-            !(drops_lost &&
+            !(drops_lost && !import_text_has_bar(held->items[i]) &&
               import_list_has(base, held->items[i], are_addresses))) {
             all.items[all.count++] = keep(job, held->items[i]);
         }
@@ -125,7 +114,7 @@ static void take_singles(struct import_job *job, struct import_entry *entry,
     if (job->is_site && held[FMT_CHECK_URL].len == 0 && !entry->hides_page) {
         taken |= IMPORT_URL;
     }
-    taken |= entry->is_unrelated ? OF_CLAIM : 0;
+    taken |= entry->is_unrelated ? OF_CLAIM & ~kept_back : 0;
     check->rating = import_reasons_rating(job, entry);
     if ((kept_back & IMPORT_RATING) != 0 ||
         (import_fields_stated(entry) & IMPORT_RATING) == 0) {
@@ -354,9 +343,7 @@ static void replace(struct import_job *job, struct import_entry *entry,
         import_losses_apply(job, entry);
     }
     import_identity_keys(job, &entry->check, entry->keys);
-    if (kind == IMPORT_DIFFERENCE_MOVED) {
-        entry->check.source_count = 0;
-    } else {
+    if (kind != IMPORT_DIFFERENCE_MOVED) {
         import_notes_choose(job, entry);
     }
     if (kind == IMPORT_DIFFERENCE_MOVED && job->is_site) {
@@ -401,7 +388,20 @@ void import_compare_keep_out(struct import_job *job, struct import_entry *entry)
     entry->has_left_out =
         !job->is_site && entry->known == NULL && entry->pair != NULL &&
         entry->pair->removal == 0 && !import_known_is_erased(job, entry) &&
-        import_last_signed_age(job, entry, 0) != IMPORT_AGE_REPLACED;
+        import_last_signed_age(job, entry, 0) < IMPORT_AGE_EARLIER;
+}
+
+/* A report's claim may have got its new wording from another check's row. */
+static bool shares_imported_wording(struct import_job *job,
+                                    const struct import_entry *entry)
+{
+    struct store_row wording;
+
+    return !entry->known->is_verdict && entry->known->is_reworded &&
+           import_job_has_found(job, store_view_by_id(job->room.view,
+                                                      &job->held.claim_id,
+                                                      &wording)) &&
+           import_known_is_imported(job, &wording);
 }
 
 void import_compare_begin(struct import_job *job, struct import_entry *entry)
@@ -432,6 +432,10 @@ void import_compare_begin(struct import_job *job, struct import_entry *entry)
         change->changed |= change->old & ~unread;
         change->old &= unread;
         change->written &= unread;
+    }
+    if (shares_imported_wording(job, entry)) {
+        change->changed |= change->old & IMPORT_WORDING;
+        change->old &= ~IMPORT_WORDING;
     }
     if (entry->has_no_speaker &&
         job->held.check.texts[FMT_CHECK_SPEAKER].len > 0) {

@@ -83,9 +83,11 @@ static bool lists_agree(const struct fmt_check_texts *a,
            !import_list_has_more(b, a, are_addresses);
 }
 
-static bool has_bar(struct assay_bytes text)
+/* An address has a part of a bar in place of its path. */
+bool import_text_has_bar(struct assay_bytes text)
 {
-    return assay_ascii_find(text, 0, FMT_BAR) < text.len;
+    return assay_ascii_find(text, 0, FMT_BAR) < text.len ||
+           assay_ascii_find(text, 0, "/%e2%96%88") < text.len;
 }
 
 unsigned import_field_of(enum fmt_check_text text)
@@ -188,12 +190,15 @@ unsigned import_fields_differing(const struct fmt_check *a,
 
 unsigned import_fields_barred(const struct import_entry *entry)
 {
-    unsigned fields = has_bar(entry->body) ? IMPORT_BODY : 0;
+    unsigned fields = import_text_has_bar(entry->body) ? IMPORT_BODY : 0;
 
     for (enum fmt_check_text text = 0; text < FMT_CHECK_RATIONALE; text++) {
-        fields |= has_bar(entry->check.texts[text]) ? import_field_of(text) : 0;
+        fields |= import_text_has_bar(entry->check.texts[text])
+                      ? import_field_of(text)
+                      : 0;
     }
-    return has_bar(entry->title) || has_bar(entry->headline)
+    return import_text_has_bar(entry->title) ||
+                   import_text_has_bar(entry->headline)
                ? fields | IMPORT_TITLE
                : fields;
 }

@@ -56,6 +56,8 @@ unsigned import_fields_rewritten(const struct import_job *job,
 unsigned import_fields_differing(const struct fmt_check *a,
                                  const struct fmt_check *b);
 
+bool import_text_has_bar(struct assay_bytes text);
+
 /* Those in which the row has a black-out's bar. */
 unsigned import_fields_barred(const struct import_entry *entry);
 

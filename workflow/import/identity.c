@@ -308,6 +308,29 @@ void import_identity_of_entry(const struct import_entry *entry,
     assay_hasher_end(&hasher, hash_out);
 }
 
+bool import_identity_of_rest(const struct assay_id *team,
+                             const struct import_entry *entry,
+                             struct assay_id *key_out)
+{
+    const struct fmt_check *check = &entry->check;
+    struct assay_hasher hasher;
+
+    begin(&hasher, "rest");
+    add_id(&hasher, team);
+    add_text(&hasher, check->texts[FMT_CHECK_SPEAKER]);
+    add_text(&hasher, check->texts[FMT_CHECK_PUBLISHED]);
+    add_text(&hasher, entry->body);
+    for (size_t i = 0; i < check->source_count; i++) {
+        add_text(&hasher, check->sources[i].url);
+    }
+    for (size_t i = 0; i < check->appearances.count; i++) {
+        add_text(&hasher, check->appearances.items[i]);
+    }
+    *key_out = end(&hasher);
+    return check->texts[FMT_CHECK_PUBLISHED].len > 0 &&
+           entry->body.len + check->source_count + check->appearances.count > 0;
+}
+
 struct assay_id import_identity_of_base(const struct assay_id *verdict,
                                         unsigned field)
 {

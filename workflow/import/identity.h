@@ -66,4 +66,10 @@ struct assay_id import_identity_of_source(const struct assay_id *claim,
                                           struct assay_bytes url,
                                           enum import_key_form form);
 
+/* A row's speaker, day, reasons and links. False if it has too little of these
+ * to tell it from another. */
+bool import_identity_of_rest(const struct assay_id *team,
+                             const struct import_entry *entry,
+                             struct assay_id *key_out);
+
 #endif

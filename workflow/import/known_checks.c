@@ -388,24 +388,90 @@ bool import_known_step_back(struct import_job *job,
            has_found(job, workflow_check_read(view, version));
 }
 
+const struct import_known *
+import_known_published(struct import_job *job, const struct import_known *last)
+{
+    struct workflow_check *held = &job->held;
+    struct import_versions versions = import_known_versions(job);
+
+    while (held->item.is_waiting &&
+           !import_known_is_imported(job, &held->row)) {
+        if (!import_known_step_back(job, &versions, held)) {
+            (void)import_known_read(job, last);
+            return NULL;
+        }
+    }
+    if (held->row.lsn == last->lsn) {
+        return last;
+    }
+    struct import_known *published =
+        fmt_table_alloc(&job->table, 1, sizeof(*published));
+
+    if (published != NULL) {
+        *published = *last;
+        published->lsn = held->row.lsn;
+        published->is_reworded = false;
+    }
+    return published;
+}
+
+/* The team's next version after a verdict, from a cursor. */
+static bool next_later(struct import_job *job, const struct assay_id *verdict,
+                       uint64_t *cursor, struct store_row *row_out,
+                       bool *is_retracted_out)
+{
+    struct store_view *view = job->room.view;
+    struct store_item item;
+
+    while (has_found(job, store_refs_next(view, verdict, ASSAY_KIND_VERDICT,
+                                          cursor, row_out))) {
+        if (assay_names_earlier(&row_out->record, verdict) &&
+            !store_lsn_set_has(&job->undone, *cursor) &&
+            has_found(job, store_item_fill(view, row_out, false, &item)) &&
+            item.validity.authority != NULL &&
+            assay_id_equal(&item.validity.authority->team, &job->team) &&
+            !is_discarded(job, &item)) {
+            *is_retracted_out = item.is_retracted;
+            return true;
+        }
+    }
+    return false;
+}
+
 bool import_known_find_later(struct import_job *job,
                              const struct assay_id *verdict,
                              struct store_row *row_out)
 {
-    struct store_view *view = job->room.view;
-    struct store_item item;
     struct store_row row;
-    uint64_t lsn = 0;
+    uint64_t cursor = 0;
+    bool is_retracted = false;
     bool is_found = false;
 
-    while (has_found(
-        job, store_refs_next(view, verdict, ASSAY_KIND_VERDICT, &lsn, &row))) {
-        if (assay_names_earlier(&row.record, verdict) &&
-            !store_lsn_set_has(&job->undone, lsn) &&
-            has_found(job, store_item_fill(view, &row, false, &item)) &&
-            item.validity.authority != NULL &&
-            assay_id_equal(&item.validity.authority->team, &job->team) &&
-            !is_discarded(job, &item)) {
+    while (next_later(job, verdict, &cursor, &row, &is_retracted)) {
+        *row_out = row;
+        is_found = true;
+    }
+    return is_found;
+}
+
+bool import_known_find_taken_back(struct import_job *job, uint64_t base_lsn,
+                                  const struct store_row *current,
+                                  struct store_row *row_out)
+{
+    struct store_row base;
+    struct store_row row;
+    uint64_t cursor = 0;
+    bool is_retracted = false;
+    bool is_found = false;
+
+    if (!has_found(job, store_view_by_lsn(job->room.view, base_lsn, &base))) {
+        return false;
+    }
+    base = import_known_original(job, &base);
+    while (next_later(job, &base.record.id, &cursor, &row, &is_retracted)) {
+        if (is_retracted && row.lsn != current->lsn &&
+            !assay_names_earlier(&current->record, &row.record.id) &&
+            import_known_is_imported(job, &row)) {
             *row_out = row;
             is_found = true;
         }
@@ -608,9 +674,13 @@ bool import_known_is_from_source(struct import_job *job,
             return import_known_has_origin(job, entry, &mark);
         }
     }
+    struct store_row later;
+
     return entry->has_mark &&
-           assay_names_earlier(&job->held.row.record, &entry->mark.record) &&
-           import_known_has_origin(job, entry, &entry->mark);
+           import_known_has_origin(job, entry, &entry->mark) &&
+           (assay_names_earlier(&job->held.row.record, &entry->mark.record) ||
+            (import_known_find_later(job, &job->held.row.record.id, &later) &&
+             assay_id_equal(&later.record.id, &entry->mark.record)));
 }
 
 static enum import_source_state source_on(struct import_job *job,

@@ -38,6 +38,12 @@ bool import_known_find_later(struct import_job *job,
                              const struct assay_id *verdict,
                              struct store_row *row_out);
 
+/* The last imported version after another that was retracted, and that the
+ * current one doesn't name. */
+bool import_known_find_taken_back(struct import_job *job, uint64_t base_lsn,
+                                  const struct store_row *current,
+                                  struct store_row *row_out);
+
 /* A walk through the versions before a check's current one. */
 struct import_versions {
     struct store_row current;
@@ -54,6 +60,11 @@ struct import_versions import_known_versions(const struct import_job *job);
 bool import_known_step_back(struct import_job *job,
                             struct import_versions *versions,
                             struct workflow_check *version);
+
+/* Steps back over drafts by hand, from the last version in job->held. NULL if
+ * the check has no other version; job->held is then as before. */
+const struct import_known *
+import_known_published(struct import_job *job, const struct import_known *last);
 
 /* The oldest verdict that the one in job->held names, or else itself. */
 struct assay_id import_known_first_version(struct import_job *job);

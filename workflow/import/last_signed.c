@@ -16,6 +16,7 @@ enum {
     OLD_REASONS = 10,
     WAITED = 0x40,
     UPGRADED = 0x41,
+    OVERTAKEN = 0x42,
     CAUGHT_UP = 0x80
 };
 
@@ -246,6 +247,18 @@ static void visit(struct walk *walk, bool may_be_base)
     walk->open &= ~reached;
 }
 
+static bool has_lost_words(struct import_job *job, const struct store_row *row)
+{
+    const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
+    struct store_row claim;
+
+    return row->is_erased ||
+           (on != NULL &&
+            import_job_has_found(
+                job, store_view_by_id(job->room.view, on, &claim)) &&
+            claim.is_erased);
+}
+
 static uint64_t find_erased(struct import_job *job)
 {
     const struct assay_id *id;
@@ -257,7 +270,7 @@ static uint64_t find_erased(struct import_job *job)
          (id = assay_next_earlier(&job->held.row.record, &at)) != NULL;) {
         if (import_job_has_found(job,
                                  store_view_by_id(job->room.view, id, &row)) &&
-            row.is_erased && import_known_is_imported(job, &row)) {
+            has_lost_words(job, &row) && import_known_is_imported(job, &row)) {
             const uint64_t original = import_known_original(job, &row).lsn;
 
             lsn = original > lsn ? original : lsn;
@@ -296,6 +309,31 @@ static unsigned walk_back(struct walk *walk)
         }
     }
     return agreeing;
+}
+
+/* The source's last word on a field may be in a version that was retracted or
+ * discarded after the base. The walk misses it, since no later one names it. */
+static void visit_taken_back(struct walk *walk, unsigned differing)
+{
+    struct import_job *job = walk->job;
+    const struct store_row current = job->held.row;
+    struct store_row later;
+
+    for (unsigned bit = 0; bit < IMPORT_FIELD_BITS; bit++) {
+        if ((differing & 1U << bit) == 0 ||
+            !import_known_find_taken_back(job, walk->change->lsns[bit],
+                                          &current, &later)) {
+            continue;
+        }
+        if (has_lost_words(job, &later)) {
+            walk->unknown |= 1U << bit;
+        } else if (import_known_read(
+                       job, &(struct import_known){.lsn = later.lsn})) {
+            walk->as_base |=
+                import_fields_agreeing(job, walk->entry, false) & 1U << bit;
+            (void)import_known_read(job, walk->entry->known);
+        }
+    }
 }
 
 void import_last_signed_begin(struct import_job *job)
@@ -339,6 +377,12 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
     const unsigned stated =
         import_fields_stated(entry) | (walk.rewritten & REMOVABLE);
     const unsigned differing = stated & ~agreeing;
+
+    visit_taken_back(&walk, differing);
+    /* The erased version had the check's address. */
+    if ((entry->as_erased & (IMPORT_RATING | IMPORT_URL)) == IMPORT_RATING) {
+        walk.unknown &= ~(unsigned)IMPORT_URL;
+    }
     walk.as_base |=
         walk.unknown &
         (entry->as_erased | (import_fields_barred(entry) & IMPORT_SPEAKER));
@@ -349,6 +393,7 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
     change->changed = differing & ~change->old;
     change->late = change->changed & ~IMPORT_LISTS &
                    (between | walk.overtaken | walk.unknown);
+    change->unknown = walk.unknown;
     change->caught_up =
         known->is_reworded ? 0 : stated & agreeing & ~walk.as_base;
     change->written = (change->old | (walk.edited & ~(stated & agreeing))) &
@@ -373,6 +418,48 @@ static bool was_corrected(struct import_job *job, unsigned fields)
            (import_fields_differing(&before, &held->check) & fields) != 0;
 }
 
+/* Names a version together with the source that it was signed from. */
+static struct assay_id with_origin(struct assay_id version,
+                                   const uint8_t origin[STORE_MARK_ORIGIN_SIZE])
+{
+    for (size_t i = 0; i < STORE_MARK_ORIGIN_SIZE; i++) {
+        version.hash[i] ^= origin[i];
+    }
+    return version;
+}
+
+/* Whether the version in job->held was signed from the row's own source. */
+static bool was_signed_from(struct import_job *job,
+                            const struct import_entry *entry)
+{
+    const struct assay_id version =
+        import_known_original(job, &job->held.row).record.id;
+    const struct assay_id id =
+        with_origin(version, job->inputs[entry->row->file].origin);
+    struct store_mark_value mark;
+
+    return find_mark(job, &id, OVERTAKEN, &mark) ||
+           (entry->has_mark && assay_id_equal(&entry->mark.record, &version) &&
+            import_known_has_origin(job, entry, &entry->mark));
+}
+
+/* Whether an import has replaced that version, and this file never had it. */
+static bool may_go_back(struct import_job *job,
+                        const struct import_entry *entry,
+                        const struct import_known *version)
+{
+    const struct import_known *known = entry->known;
+
+    if (known == NULL || version->lsn > known->lsn ||
+        was_signed_from(job, entry)) {
+        return false;
+    }
+    return known->is_verdict
+               ? version->state == IMPORT_REPLACED
+               : import_known_read(job, known) &&
+                     import_known_is_imported(job, &job->held.row);
+}
+
 enum import_age import_last_signed_age(struct import_job *job,
                                        const struct import_entry *entry,
                                        unsigned changed)
@@ -394,9 +481,10 @@ enum import_age import_last_signed_age(struct import_job *job,
             changed & stated & agreeing & ~(unsigned)IMPORT_URL;
 
         if ((stated & ~agreeing) == 0) {
-            return IMPORT_AGE_REPLACED;
+            return may_go_back(job, entry, version) ? IMPORT_AGE_EARLIER
+                                                    : IMPORT_AGE_REPLACED;
         }
-        if (undone != 0 && was_corrected(job, undone)) {
+        if (undone != 0 && version->is_verdict && was_corrected(job, undone)) {
             age = IMPORT_AGE_MIXED;
         }
     }
@@ -448,7 +536,17 @@ void import_last_signed_mark(struct import_job *job,
 {
     const struct import_change *change = entry->change;
 
-    if (change == NULL || entry->known == NULL || !entry->known->is_verdict) {
+    if (change == NULL || entry->known == NULL) {
+        return;
+    }
+    if (verdict != NULL && entry->has_mark &&
+        !import_known_has_origin(job, entry, &entry->mark)) {
+        const struct assay_id id =
+            with_origin(entry->mark.record, entry->mark.origin);
+
+        leave_mark(job, marker, &id, OVERTAKEN, entry->known->lsn);
+    }
+    if (!entry->known->is_verdict) {
         return;
     }
     const unsigned fields =

@@ -15,8 +15,9 @@
  * - An import has signed a version with a field that the source didn't have.
  *   That field keeps its base.
  * - The source has caught up with an edit. That version is the field's base.
- * - A change had to wait at a version. An edit after that may be the later
- * word.
+ * - A change had to wait at a version. A later edit may be the last word.
+ * - Another file has replaced a file's version. That file is behind, then, and
+ *   doesn't go back.
  * - An erased base has left hashes (erasure_marks.h). If the row has other
  *   ones, nobody knows which side is the later.
  * - This version of Assay has begun to import. Earlier ones passed over some
@@ -31,6 +32,7 @@ struct import_change {
     unsigned changed;
     unsigned old;
     unsigned late;    /* Changed ones of which an edit may be the later word. */
+    unsigned unknown; /* Their base may be a version whose words are erased. */
     unsigned written; /* The headline and reasons, if they were written here. */
     unsigned withheld; /* Changed ones that are not signed now. */
     unsigned barred;   /* Of those; these three are waits.c's. */
@@ -60,7 +62,8 @@ void import_last_signed_find(struct import_job *job,
 enum import_age {
     IMPORT_AGE_NEW,
     IMPORT_AGE_MIXED,   /* It has news, and something that was corrected. */
-    IMPORT_AGE_REPLACED /* It is a version that was replaced or withdrawn. */
+    IMPORT_AGE_EARLIER, /* It is an old copy, or goes back to an old version. */
+    IMPORT_AGE_REPLACED /* It is a version that is known to be out of date. */
 };
 
 /* For a row of another source, whose changed fields may only be older ones.

@@ -9,6 +9,7 @@
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
+#include "protocol/text.h"
 #include "store/captures/captures.h"
 #include "store/refs.h"
 #include "withdrawals.h"
@@ -18,6 +19,11 @@ static void add_loss(struct import_job *job, struct import_entry *entry,
 {
     struct import_loss **link = &entry->difference.losses;
 
+    /* The row's own link is left out for its blacked-out words. */
+    if (entry->hides_page && assay_text_is_url(loss.text) &&
+        import_text_has_bar(loss.text)) {
+        return;
+    }
     for (; *link != NULL; link = &(*link)->next) {
         if (loss.is_source && assay_id_equal(&(*link)->source, &loss.source)) {
             return;

@@ -180,8 +180,13 @@ static bool has_new_address(const struct search *search,
     if (row->texts[FMT_CHECK_URL].len == 0 || url.len == 0) {
         return row->is_verdict && (is_ours || may_be_speaker(search));
     }
-    return is_ours &&
-           (search->rule == MOVED_AND_RENAMED || may_be_speaker(search)) &&
+    if (!is_ours &&
+        import_known_live(search->job,
+                          &search->entry->keys[IMPORT_KEY_ADDRESS]) != NULL) {
+        return false;
+    }
+    return ((is_ours && search->rule == MOVED_AND_RENAMED) ||
+            may_be_speaker(search)) &&
            is_same_day(search) &&
            (row->is_verdict ||
             fmt_url_is_same_site(url, row->texts[FMT_CHECK_URL]));
@@ -409,6 +414,15 @@ static void look(struct search *search)
     }
 }
 
+/* Another file may have another edition of the check. */
+static bool is_moved_by_another(const struct search *search,
+                                const struct import_known *check)
+{
+    return !is_from_source(search, check) &&
+           held_text(search, FMT_CHECK_URL).len > 0 &&
+           search->entry->check.texts[FMT_CHECK_URL].len > 0;
+}
+
 static enum import_pairing pairing_of(const struct search *search)
 {
     const struct import_known *check = search->found;
@@ -422,7 +436,8 @@ static enum import_pairing pairing_of(const struct search *search)
                    : IMPORT_PAIR_SURE;
     }
     if (search->rule == MOVED_ROW || search->rule == MOVED_AND_RENAMED) {
-        return search->has_rival || search->rule != MOVED_ROW
+        return search->has_rival || search->rule != MOVED_ROW ||
+                       is_moved_by_another(search, check)
                    ? IMPORT_PAIR_BY_MOVE
                    : IMPORT_PAIR_SURE;
     }
@@ -464,7 +479,9 @@ static void pair(struct search *search)
     if (search->job->is_forced) {
         entry->pair = NULL;
     } else if (search->rule <= CLOSE_WORDING ||
-               entry->trail == 1U << IMPORT_KEY_ADDRESS) {
+               (entry->trail == 1U << IMPORT_KEY_ADDRESS &&
+                import_known_read(search->job, check) &&
+                search->job->held.check.rating == entry->check.rating)) {
         import_compare_keep_out(search->job, entry);
     } else {
         entry->obstacle = IMPORT_RESEMBLES;

@@ -476,9 +476,12 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
     const struct fmt_check *held = &job->held.check;
     const struct assay_bytes headline = held->texts[FMT_CHECK_HEADLINE];
     const struct assay_bytes *texts = entry->check.texts;
-    /* The old reasons are those of the old rating. */
-    bool keeps_reasons = entry->check.rating == held->rating &&
-                         entry->body.len == 0 &&
+    /* The old reasons don't hold for a rating of the other side. */
+    const bool may_hold =
+        entry->check.rating == held->rating ||
+        (entry->title.len == 0 && assay_rating_side(entry->check.rating) ==
+                                      assay_rating_side(held->rating));
+    bool keeps_reasons = may_hold && entry->body.len == 0 &&
                          (import_reasons_exist(held) || entry->title.len == 0);
 
     if (entry->has_whole_reasons) {
@@ -486,6 +489,12 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
         return;
     }
     if (!keeps_reasons && texts[FMT_CHECK_RATIONALE].len == 0) {
+        if (import_reasons_exist(held) && held->is_verdict) {
+            import_entry_add_remark(job, entry,
+                                    "The rating changes sides, so the old "
+                                    "reasons go with the old version. To give "
+                                    "new ones, fill in the rationale.");
+        }
         return;
     }
     if (!entry->states_headline &&

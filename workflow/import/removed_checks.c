@@ -18,7 +18,6 @@
 #include "known_checks.h"
 #include "last_signed.h"
 #include "protocol/kinds/erased_article.h"
-#include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
 #include "reasons.h"
 #include "store/chain/wordings.h"
@@ -165,8 +164,8 @@ static bool is_barred(const struct workflow_check *held)
 
     return assay_record_about(&held->row.record, ASSAY_REL_EDITED_FROM) !=
                NULL ||
-           assay_ascii_find(claim->text, 0, FMT_BAR) < claim->text.len ||
-           assay_ascii_find(claim->speaker, 0, FMT_BAR) < claim->speaker.len;
+           import_text_has_bar(claim->text) ||
+           import_text_has_bar(claim->speaker);
 }
 
 unsigned import_removed_note(struct import_job *job, struct import_known *known)
@@ -298,7 +297,9 @@ static unsigned removal_of_article(struct import_job *job,
         import_job_slot(job, &entry->keys[IMPORT_KEY_ADDRESS]);
 
     if (entry->known != NULL) {
-        return (removal & IMPORT_ERASED) == 0 ? removal & IMPORT_COVERED : 0;
+        return (removal & IMPORT_ERASED) == 0 && entry->is_unrelated
+                   ? removal & IMPORT_COVERED
+                   : 0;
     }
     if ((removal & IMPORT_ERASED) != 0) {
         return slot != NULL && slot->row_count > 1 ? IMPORT_ALIKE : removal;
@@ -308,6 +309,16 @@ static unsigned removal_of_article(struct import_job *job,
         return 0;
     }
     return removal;
+}
+
+/* Whether only the claim and the address are new to an erased check's row. */
+static bool has_erased_rest(struct import_job *job,
+                            const struct import_entry *entry)
+{
+    struct assay_id key;
+
+    return import_identity_of_rest(&job->team, entry, &key) &&
+           import_job_has_found(job, import_mark_find(job->room.view, &key));
 }
 
 static unsigned removals_of(struct import_job *job,
@@ -334,8 +345,9 @@ static unsigned removals_of(struct import_job *job,
         removals |= removal_of_article(job, entry) |
                     removal_by(job, check, IMPORT_MARK_WORDING);
     }
-    if (is_new && (is_in_removed_article(job, check) ||
-                   job->inputs[entry->row->file].may_be_erased)) {
+    if (is_new &&
+        (is_in_removed_article(job, check) || has_erased_rest(job, entry) ||
+         job->inputs[entry->row->file].may_be_erased)) {
         removals |= IMPORT_ALIKE;
     }
     /* A black-out erases whole records, but only its words must stay out. */
@@ -363,25 +375,27 @@ struct assay_bytes import_removed_bar(struct import_job *job,
     return text;
 }
 
+/* An erased version has the row's address or the check's. */
 static unsigned fields_as_erased(struct import_job *job,
                                  const struct import_entry *entry)
 {
-    const struct fmt_check check = import_reasons_to_sign(entry);
-    struct store_row row;
+    struct fmt_check check = import_reasons_to_sign(entry);
+    unsigned fields = 0;
 
-    if (!assay_has_earlier(&job->held.row.record)) {
-        return 0;
-    }
     if ((removal_by(job, &check, IMPORT_MARK_VERSION) & IMPORT_ERASED) != 0) {
-        return IMPORT_CLAIM | IMPORT_URL | IMPORT_RATING | IMPORT_BODY;
+        fields = IMPORT_CLAIM | IMPORT_URL | IMPORT_RATING | IMPORT_BODY;
     }
-    return entry->has_mark &&
-                   import_job_has_found(
-                       job, store_view_by_id(job->room.view,
-                                             &entry->mark.record, &row)) &&
-                   row.is_erased
-               ? IMPORT_CLAIM | IMPORT_URL
-               : 0;
+    check.texts[FMT_CHECK_URL] = job->held.check.texts[FMT_CHECK_URL];
+    if ((removal_by(job, &check, IMPORT_MARK_VERSION) & IMPORT_ERASED) != 0) {
+        fields |= IMPORT_CLAIM | IMPORT_RATING | IMPORT_BODY;
+    }
+    if (import_known_is_erased(job, entry)) {
+        fields |= IMPORT_CLAIM | IMPORT_URL;
+        /* Then its wording is erased, which may be for the speaker alone. */
+        fields |= job->held.row.is_erased ? 0U : IMPORT_SPEAKER;
+    }
+    (void)import_known_read(job, entry->pair);
+    return fields;
 }
 
 static bool had_blackout(struct import_job *job,
@@ -457,15 +471,6 @@ void import_removed_bar_row(struct import_job *job, struct import_entry *entry)
     drop_barred_lists(job, &entry->check);
 }
 
-/* A row that has changed since an earlier version of its check was erased may
- * still have some of those words. */
-static bool may_have_erased_words(struct import_job *job,
-                                  const struct import_entry *entry)
-{
-    return entry->known != NULL && !entry->hides_page &&
-           import_known_is_erased(job, entry);
-}
-
 /* For IMPORT_KEY_CHECK, it is that of all that the row says. */
 static struct assay_id trail_key(const struct import_job *job,
                                  const struct import_entry *entry,
@@ -537,7 +542,7 @@ void import_removed_check_row(struct import_job *job,
         entry->obstacle = IMPORT_IS_COVERED;
     } else if (job->is_forced) {
         return;
-    } else if (removals != 0 || may_have_erased_words(job, entry)) {
+    } else if (removals != 0) {
         entry->obstacle =
             entry->known == NULL ? IMPORT_RESEMBLES : IMPORT_TOUCHES_BARS;
     }

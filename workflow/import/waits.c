@@ -37,7 +37,8 @@ static const struct {
          "The change may bring back words that were blacked out or erased. "
          "Remove them at the source, or make the change with assay edit."},
     [IMPORT_CONFLICT] =
-        {"conflict", "The row has changed, but its check was corrected here."},
+        {"conflict", "The row has changed, but its check was corrected here, "
+                     "taken down, blacked out or imported from another file."},
     [IMPORT_RESEMBLES] = {
         "resembles",
         "This claim or address is much like one that is withdrawn, "
@@ -164,6 +165,19 @@ static void conceal(struct import_entry *entry)
     entry->earlier = NULL;
 }
 
+/* The texts that differ from the check's, and may be those of an erased
+ * version. A black-out erases whole records, too, but only its words must stay
+ * out. */
+static unsigned find_maybe_erased(const struct import_entry *entry)
+{
+    const struct import_change *change = entry->change;
+
+    return entry->hides_page
+               ? 0
+               : (change->changed | change->old) & change->unknown &
+                     (IMPORT_CLAIM | IMPORT_SPEAKER | IMPORT_REASONS);
+}
+
 /* Adds a part that waits to the row and to a group. */
 static void add_part(struct import_job *job, struct import_group *group,
                      struct import_entry *entry, enum import_obstacle obstacle,
@@ -184,7 +198,8 @@ static void add_part(struct import_job *job, struct import_group *group,
         part->remark = fmt_table_say(&job->table, "%s The check is %s.",
                                      part->remark, claim);
     }
-    if (obstacle >= IMPORT_IS_COVERED && obstacle != IMPORT_CONFLICT) {
+    if ((obstacle >= IMPORT_IS_COVERED && obstacle != IMPORT_CONFLICT) ||
+        (entry->known != NULL && find_maybe_erased(entry) != 0)) {
         conceal(part);
     }
     group->codes[group->count] = code;
@@ -208,24 +223,36 @@ static bool is_older(struct import_job *job, struct import_entry *entry)
         change->is_strict ? IMPORT_AGE_NEW
                           : import_last_signed_age(job, entry, change->changed);
 
-    if (age == IMPORT_AGE_REPLACED) {
+    /* A desk corrects its sheet or website, but not a file of ClaimReview. */
+    const bool is_snapshot = !job->is_site && entry->row->names == NULL;
+
+    if (age == IMPORT_AGE_REPLACED ||
+        (age == IMPORT_AGE_EARLIER && is_snapshot)) {
         import_compare_keep_out(job, entry);
-        entry->has_left_out = !job->is_site;
+        entry->has_left_out = age == IMPORT_AGE_EARLIER;
+        return true;
     }
-    change->late |= age == IMPORT_AGE_MIXED ? change->changed : 0;
-    return age == IMPORT_AGE_REPLACED;
+    change->late |= age != IMPORT_AGE_NEW ? change->changed : 0;
+    return false;
 }
 
-/* A finding goes with its claim, so neither is signed if one has the words. */
-static unsigned find_barred(const struct import_entry *entry)
+/* A finding goes with its claim, so neither is signed if one has the words.
+ * Only a typing fix in the claim needn't wait for it. */
+static unsigned find_barred(const struct import_job *job,
+                            const struct import_entry *entry)
 {
     const unsigned changed = entry->change->changed;
-    const unsigned barred =
-        entry->lacks_bars ? changed : changed & import_fields_barred(entry);
+    unsigned barred = find_maybe_erased(entry);
 
-    return entry->hides_page
-               ? barred | ((barred & JUDGED) != 0 ? changed & JUDGED : 0)
-               : 0;
+    if (entry->hides_page) {
+        barred = entry->lacks_bars ? changed : import_fields_barred(entry);
+    }
+    barred &= changed;
+    if ((barred & JUDGED) != 0) {
+        barred |=
+            changed & (has_other_sense(job, entry) ? JUDGED : IMPORT_FINDING);
+    }
+    return barred;
 }
 
 static void look_for_conflict(struct import_job *job,
@@ -238,13 +265,13 @@ static void look_for_conflict(struct import_job *job,
         !import_known_read(job, entry->known)) {
         return;
     }
-    change->barred = find_barred(entry);
+    change->barred = find_barred(job, entry);
     change->barred_code = code_of(entry, change->barred);
     change->withheld = change->barred;
     const unsigned conflicts =
         entry->known->is_verdict && entry->check.is_verdict
             ? find_conflicts(job, entry) & ~change->barred
-            : 0;
+            : change->late & ~change->barred;
 
     if (conflicts != 0) {
         change->withheld |= conflicts;
@@ -264,8 +291,8 @@ static void follow_answer(struct import_entry *entry)
         return;
     }
     const unsigned taken =
-        change->contested &
-        ~(entry->hides_page ? import_fields_barred(entry) : 0);
+        change->contested & ~(entry->hides_page ? import_fields_barred(entry)
+                                                : find_maybe_erased(entry));
 
     change->withheld = change->barred;
     change->changed |= change->old & taken;
@@ -304,16 +331,19 @@ static enum import_obstacle ask_planner(struct import_job *job,
         [STORE_IMPORT_HAS_RIVALS] = IMPORT_RIVALS,
         [STORE_IMPORT_FIXED_CLAIM] = IMPORT_FIXED_CLAIM};
     enum store_import_obstacle obstacle = STORE_IMPORT_MAY_EDIT;
+    bool rewords = !entry->keeps_claim;
 
     if (entry->stays_pending) {
         return IMPORT_DRAFT_WAITS;
     }
+    for (const struct import_loss *loss = entry->difference.losses;
+         loss != NULL; loss = loss->next) {
+        rewords |= !loss->is_source;
+    }
     if (entry->known->is_verdict && entry->known->state == IMPORT_LIVE) {
-        fmt_table_fail(&job->table,
-                       store_import_obstacle_find(
-                           job->room.view, &job->signer.grant, &entry->record,
-                           !entry->keeps_claim || entry->change->lost != 0,
-                           &obstacle));
+        fmt_table_fail(&job->table, store_import_obstacle_find(
+                                        job->room.view, &job->signer.grant,
+                                        &entry->record, rewords, &obstacle));
     }
     return of_planner[obstacle];
 }
@@ -393,6 +423,8 @@ void import_waits_hold(struct import_job *job, struct import_entry *entry)
         entry->next_part = parts;
         entry->questions = NULL;
     }
+    entry->hides_page |= entry->known != NULL && entry->change != NULL &&
+                         find_maybe_erased(entry) != 0;
 }
 
 const char *import_obstacle_name(enum import_obstacle obstacle)

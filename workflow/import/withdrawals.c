@@ -13,6 +13,7 @@
 #include "signed_pages.h"
 #include "store/desk/stage.h"
 #include "store/publish/reach.h"
+#include "system/array.h"
 
 /* Makes a row stand for the withdrawal of a check. A draft by hand may name an
  * article that is not out yet. */
@@ -29,13 +30,14 @@ static bool withdraw(struct import_job *job, struct import_entry *entry,
     *entry =
         (struct import_entry){.row = entry->row,
                               .hides_page = entry->hides_page,
-                              .check.rating = job->held.check.rating,
                               .check.is_verdict = check->is_verdict,
                               .status = IMPORT_ROW_STATUS_CHANGED,
                               .difference.kind = IMPORT_DIFFERENCE_WITHDRAWN,
                               .pair = check,
                               .known = check,
                               .record = job->held.row.record.id};
+    (void)import_known_published(job, check);
+    entry->check.rating = job->held.check.rating;
     for (size_t i = 0; i < FMT_CHECK_TEXT_COUNT; i++) {
         entry->check.texts[i] = import_job_keep(job, job->held.check.texts[i]);
     }
@@ -97,15 +99,6 @@ static void add_page(struct import_job *job, const struct import_page *page,
             add_row(job, check, file);
         }
     }
-}
-
-static bool is_among(const struct assay_id *id, const struct assay_id *ids,
-                     size_t count)
-{
-    while (count > 0 && !assay_id_equal(id, &ids[count - 1])) {
-        count--;
-    }
-    return count > 0;
 }
 
 static bool may_retract(struct import_job *job, const struct assay_id *id)
@@ -219,7 +212,7 @@ size_t import_withdrawals_list(struct import_job *job,
         while (count <= ASSAY_LIST_MAX &&
                workflow_article_next_version(view, &newer.record, &index, &row,
                                              &body)) {
-            if (!is_among(&row.record.id, ids_out, count) &&
+            if (!system_array_has_id(ids_out, count, &row.record.id) &&
                 store_item_fill(view, &row, false, &item) == ASSAY_OK &&
                 !item.is_retracted && item.validity.state == ASSAY_STANDS &&
                 assay_id_equal(&item.validity.authority->team, &job->team)) {

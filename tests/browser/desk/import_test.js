@@ -4,9 +4,9 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 
-import { Person } from "./person.js";
+import { Person, WIDE } from "./person.js";
 import { create, startDesk, step } from "./world.js";
-import { launch } from "../harness.js";
+import { fits, launch, screenshot } from "../harness.js";
 
 const SHEET = `Gossip;Stamp;Link;Date;Status;Notes
 <b>The ferry</b> is free;Humbug;https://harbor.example/1;03/04/2024;Published;secret
@@ -222,6 +222,11 @@ const kept = (speaker, status) => "Claim,Rating,Speaker,URL,Status\n" +
 async function proposed(name, key) {
   await settled();
   await ann.look(name);
+  for (const size of [{ width: 390, height: 800 }, WIDE]) {
+    await page.setViewportSize(size);
+    await fits(page);
+    await screenshot(page, `${name}-${size.width}`);
+  }
   await ann.press(key);
   await settled();
 }
@@ -229,6 +234,7 @@ async function proposed(name, key) {
 await step("what she takes out of a sheet goes only when she says so", async () => {
   await drop("kept.csv", kept("Wren Lee", "Published"));
   await ann.press("import.own.yes");
+  await answer("sheet", "import");
   await sign("import.publish", 2);
   await ann.sees("import.done", { count: 2 });
   await drop("kept.csv", kept("", "Published"));
@@ -244,6 +250,20 @@ await step("what she takes out of a sheet goes only when she says so", async () 
   await sign("import.withdraw.one");
   await ann.sees("import.done.withdrawn.one");
   assert.doesNotMatch(exported(), /Seals/);
+});
+
+await step("a new file that goes back to an old rating is asked about", async () => {
+  const rated = (word) => kept("", "Retracted").replace("False", word);
+  await drop("kept.csv", rated("True"));
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  await drop("kept (1).csv", rated("False"));
+  await ann.sees("import.obstacle.conflict");
+  await proposed("import-conflict", "import.doubt.conflict.import");
+  assert.match(exported(), /the post\.,True/);
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  assert.match(exported(), /the post\.,False/);
 });
 
 await browser.close();

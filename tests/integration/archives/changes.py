@@ -5,7 +5,7 @@ import shlex
 
 from driver import check, main, same
 from integration.archives.importing import (HEADER, desk_with_site, exported_column,
-                                            exported_rows, row, sheet, takes)
+                                            exported_rows, newest, row, sheet, takes)
 
 MAP = "--map", "checks.map"
 
@@ -36,6 +36,15 @@ def a_quoted_cell_of_a_tabbed_file_keeps_its_lines(folder, _):
     takes(desk, sheet([row(1, Explanation=reasons), row(2)], dialect="excel-tab"),
           name="checks.tsv", new=2)
     check(reasons in exported_column(desk, "rationale"), exported_rows(desk))
+
+
+def short_rows_and_quoted_tabs_are_told_apart(folder, _):
+    desk, head = desk_with_site(folder), "Claim\tRating\tRationale\tSpeaker\n"
+    takes(desk, head + 'Trams are back.\tFalse\t"Never, he said.\nIt is thin.\tTrue\tIt is 12"\n',
+          "--own", name="a.tsv", new=2)
+    table = "Year\tFare\tZone\n2019\t3\tA"
+    takes(desk, head + f'Fares fell.\tFalse\t"{table}"\tLind\n', "--own", name="b.tsv", new=1)
+    check(table in exported_column(desk, "rationale"), exported_rows(desk))
 
 
 def two_mended_claims_of_one_article_replace_their_checks(folder, _):
@@ -133,12 +142,114 @@ def a_changed_row_updates_the_report_of_a_partner(folder, _):
     (step,) = (each for each in offer["steps"] if each["purpose"].startswith("to update"))
     harbor.run(*shlex.split(step["command"])[3:])
     for rating in "True", "Misleading":  # The file is first behind, and then catches up.
-        harbor.run("import", harbor.write("checks", theirs(rating)), "--quiet")
+        same(harbor.run("import", harbor.write("checks", theirs(rating)), "--quiet")
+             + harbor.said, "")
         same(exported_column(harbor, "assay-rating"), ["misleading"])
+
+
+def a_renamed_file_asks_before_it_moves_or_goes_back(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1)]), name="week0", new=1)
+    takes(desk, sheet([row(1, Rating="True")]), name="week1", changed=1)
+    takes(desk, sheet([row(1)]), name="week0", kept_out=1)
+    for name, doubt, cells in (("week2", "conflict", row(1)),
+                               ("week3", "moved", row(1, URL="https://harbor.example/new"))):
+        key = only_question(takes(desk, sheet([cells]), name=name, waiting=1), doubt)
+        takes(desk, sheet([cells]), f"--answer={key}=import", name=name, changed=1)
+        same([(each["assay-rating"], each["url"]) for each in exported_rows(desk)],
+             [("false", cells["URL"])])
+
+
+def a_rating_of_the_same_side_keeps_the_reasons(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1)]), new=1)
+    takes(desk, sheet([row(1, Rating="Mostly false", Explanation="")]), changed=1)
+    same(exported_column(desk, "rationale"), [row(1)["Explanation"]])
+    report = takes(desk, sheet([row(1, Rating="True", Explanation="")]), changed=1)
+    check("changes sides" in str(report["remarks"]), report)
+
+
+def a_takedown_holds_up_no_other_claim_of_the_article(folder, _):
+    desk, url = desk_with_site(folder), "https://harbor.example/debate"
+    takes(desk, sheet([row(1, URL=url)]), new=1)
+    desk.run("takedown", newest(desk, "claim"))
+    takes(desk, sheet([row(2, URL=url, Claim="The town closed 12 schools.")]), name="b", waiting=1)
+    desk.run("takedown", newest(desk, "claim"), "--undo")
+    down = newest(desk, "claim")
+    rows = [row(1, URL=url), row(2, URL=url, Claim="The town closed 12 schools.")]
+    takes(desk, sheet(rows), unchanged=1, new=1)
+    desk.run("takedown", down)
+    rows[1]["Claim"] = "The town closed 14 schools."
+    takes(desk, sheet(rows), unchanged=1, changed=1)
+
+
+def a_removed_check_is_known_by_the_rest_of_its_row(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1)]), new=1)
+    desk.run("retract", newest(desk, "claim"), "--all", "--erase", "--reason=Private.")
+    moved = row(1, Claim="Zebrafinch rides for nothing.", URL="https://harbor.example/new")
+    report = takes(desk, sheet([moved, row(2)]), waiting=1, new=1)
+    only_question(report, "resembles")
+    check("Zebrafinch" not in str(report), report)
+    desk.run("retract", newest(desk, "verdict"), "--reason=We erred.")
+    only_question(takes(desk, sheet([row(2, Rating="True", URL="https://harbor.example/again")]),
+                        waiting=1), "resembles")
+
+
+def a_blacked_out_link_is_no_removal(folder, _):
+    desk = desk_with_site(folder)
+    for links in "", "\nhttps://forum.example/7":
+        text = sheet([row(len(links), Appearances="https://social.example/ann-moss/1" + links)],
+                     [*HEADER, "Appearances"])
+        takes(desk, text, "--force", new=1)
+        desk.run("blackout", newest(desk, "claim"), "--words=Ann Moss")
+        takes(desk, text, unchanged=1)
+
+
+def a_report_and_a_verdict_part_when_their_rows_do(folder, _):
+    desk, theirs = desk_with_site(folder), row(1, URL="https://hill.example/1")
+    takes(desk, sheet([theirs]), name="hill", new=1)
+    takes(desk, sheet([row(1)]), new=1)
+    takes(desk, sheet([row(1, Speaker="Bob Stone")]), changed=1)
+    takes(desk, sheet([theirs]), name="hill", changed=1)
+    takes(desk, sheet([theirs]), name="hill", unchanged=1)
+    same(sorted(exported_column(desk, "speaker")), ["Bob Stone", "Zoë Marsh"])
+
+    theirs = row(2, URL="https://old-harbor.example/2", Rating="True")
+    takes(desk, sheet([theirs]), name="old", new=1)
+    takes(desk, sheet([row(2)]), new=1)
+    takes(desk, sheet([theirs]), "--own", name="old", changed=1)
+    takes(desk, sheet([row(2, Explanation="Newer.")]), changed=1)
+
+
+def each_file_has_its_own_rows_in_the_inbox(folder, _):
+    desk = desk_with_site(folder)
+    files = [desk.write(f"{number}.csv", sheet([row(number)])) for number in range(2)]
+    desk.run("import", *files)
+    desk.write("1.csv", sheet([row(1, Speaker="")]))
+    desk.run("import", *files, "--publish", code=5)
+    desk.run("import", files[0])
+    (waits,) = desk.json("inbox")["desks"][0]["waiting"]
+    same(shlex.split(waits["steps"][1]["command"])[3:], ["import", str(files[1]), "--publish"])
+
+
+def a_move_with_a_removal_is_signed_once(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1)]), new=1)
+    desk.add_member("ben", "checker", "--signoffs", 1, by="ann")
+    text = sheet([row(1, Speaker="", URL="https://harbor.example/new")])
+    plan = desk.json("import", desk.write("checks", text), "--dry-run", "--as=ben", code=5)
+    takes(desk, text, "--as=ben", f"--answer={only_question(plan, 'removed')}=import", changed=1)
+    takes(desk, text, "--as=ben", unchanged=1)
 
 
 main([stray_quotation_marks_keep_tabbed_rows_apart, a_quoted_cell_of_a_tabbed_file_keeps_its_lines,
       two_mended_claims_of_one_article_replace_their_checks,
       a_removal_needs_an_answer_also_with_force, a_missing_column_or_row_is_no_removal,
       a_status_withdraws_only_with_an_answer, a_refused_removal_is_not_asked_again,
-      a_changed_row_updates_the_report_of_a_partner])
+      a_changed_row_updates_the_report_of_a_partner, short_rows_and_quoted_tabs_are_told_apart,
+      a_renamed_file_asks_before_it_moves_or_goes_back, a_rating_of_the_same_side_keeps_the_reasons,
+      a_takedown_holds_up_no_other_claim_of_the_article,
+      a_removed_check_is_known_by_the_rest_of_its_row, a_blacked_out_link_is_no_removal,
+      a_report_and_a_verdict_part_when_their_rows_do, each_file_has_its_own_rows_in_the_inbox,
+      a_move_with_a_removal_is_signed_once])

@@ -209,7 +209,7 @@ def a_change_that_stays_out_is_reported(folder, _):
 def an_older_version_from_another_file_is_reported(folder, _):
     desk, _ = imported(folder)
     imports(desk, {**FIRST, **FIELDS["finding"][2]}, changed=1)
-    check("is left out" in quietly(desk, FIRST, name="other"), "no report")
+    check("conflict" in quietly(desk, FIRST, code=5, name="other"), "no report")
 
 
 def a_waiting_edit_is_not_published_by_a_row(folder, _):

@@ -83,7 +83,8 @@ def a_redirect_to_an_unnamed_domain_is_asked_about(desk):
 
 def a_redirect_to_a_named_domain_is_a_move(desk):
     new = move(desk)
-    desk.signs("moved", "moved", words=("--own-site", "localhost"))
+    desk.by("ann", "team", "profile", "--url", new.url)
+    desk.signs("moved", "moved")
     same(desk.public(), {BRIDGE: new.url + "/bridge", FERRY: new.url + "/ferry"})
 
 

@@ -4,3 +4,4 @@
 set(stories "${ASSAY_PYTHON3}" -B stories.py)
 assay_script_test(NAME import_stories_few TIMEOUT 600 COMMAND ${stories} --few)
 assay_script_test(NAME import_stories LABELS extra TIMEOUT 3000 COMMAND ${stories})
+assay_script_test(NAME import_cases COMMAND "${ASSAY_PYTHON3}" -B cases.py)

@@ -33,7 +33,7 @@ static struct seen look(struct store_ledger *ledger,
 static void each_save_replaces_the_last(void **state)
 {
     const struct workflow_change_source source = {"/srv/a.csv", NULL, true,
-                                                  false};
+                                                  false, false};
     const struct workflow_waiting_change changes[] = {
         {{{1}}, "draft", 1}, {{{2}}, "gone", UINT32_MAX}};
     const struct assay_id team = {{7}};

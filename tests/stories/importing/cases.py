@@ -1,0 +1,144 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Longer stories of single faults, each with a sheet and with a website."""
+
+import functools
+import pathlib
+
+from driver import check, main, same
+from driver.ledger import files_with
+from integration.archives.importing import exported_rows
+
+import model
+from sources import BYSTANDER, Sheet, Website
+
+SECRET = "Zebrafinch has misread the bill."
+
+
+class Story:
+    """The check of the short stories, which cron has imported."""
+
+    def __init__(self, desk):
+        self.desk, self.row = desk, dict(model.FIRST)
+        self.change()
+
+    def cron(self, code=0, by="eve", words=()):
+        done = self.desk.told("import", *self.desk.source(), "--own", "--map", self.desk.map,
+                              *(["--publish"] if by == "eve" else []), "--json", *words, by=by)
+        check(done.returncode == code, done)
+        return done
+
+    def change(self, code=0, by="eve", **fields):
+        self.row |= fields
+        self.desk.keep(self.row, BYSTANDER)
+        return self.cron(code, by)
+
+    def agree(self):
+        """Answers import wherever that is offered."""
+        done = self.desk.imports("--json", "--dry-run")
+        keys = [each["key"] for each in self.desk.programs.document(done.stdout)["questions"]
+                if not each["answer"] and each["doubt"] != "blocked"]
+        return self.desk.imports(*(f"--answer={key}=import" for key in keys))
+
+    def act(self, *words):
+        self.desk.by("eve", *words)
+
+    def newest(self, kind):
+        return self.desk.records(kind)[0]["id"]
+
+    def readers_get(self, **fields):
+        (row,), _ = self.desk.for_readers()
+        same({name: row[name] for name in fields}, fields)
+
+
+def a_retracted_correction_stays_out_while_other_fields_change(story):
+    story.change(rating="true", reasons=SECRET)
+    story.act("retract", story.newest("verdicts"), "--reason=We erred.")
+    same(story.desk.imports("--quiet").stderr, "")
+    for fields in {"speaker": "Omar Vell"}, {"new link": model.LINKS["new link"]}, {}:
+        story.change(**fields)
+        story.readers_get(rating="false", reasons=model.FIRST["reasons"], **fields)
+    story.change(rating="misleading", reasons="We looked again.")
+    story.readers_get(rating="misleading", reasons="We looked again.")
+
+
+def a_new_address_does_not_bring_back_a_correction(story):
+    for rating, how in ("true", []), ("mixed", ["--erase"]):
+        story.change(rating=rating, reasons=f"{SECRET} It is {rating}.")
+        story.act("retract", story.newest("verdicts"), "--reason=We erred.", *how)
+        story.row["address"] = f"/bridge-{rating}"
+        story.desk.keep(story.row, BYSTANDER)
+        for _ in range(3):
+            story.agree()
+            story.readers_get(rating="false", reasons=model.FIRST["reasons"])
+
+
+def erased_reasons_are_neither_printed_nor_signed_again(story):
+    story.change(reasons=SECRET)
+    erased = story.newest("verdicts")
+    story.act("edit", story.newest("claims"), "--rationale=It is wrong.", "--correction=Private.",
+              "--publish")
+    story.act("retract", erased, "--erase", "--reason=Private.")
+    copies = set(files_with(story.desk.path / "captures", "Zebrafinch"))
+    for fields in {"address": "/new-bridge"}, {"speaker": "Omar Vell"}, {"rating": "true"}:
+        story.row |= fields
+        story.desk.keep(story.row, BYSTANDER)
+        for done in story.desk.imports("--json", "--dry-run"), story.agree(), story.agree():
+            check(done.returncode in (0, 5) and "Zebrafinch" not in done.stdout + done.stderr, done)
+        story.readers_get(reasons="It is wrong.")
+    same(files_with(story.desk.path / "db", "Zebrafinch"), [])
+    same(set(files_with(story.desk.path / "captures", "Zebrafinch")) - copies, set())
+
+
+def an_erased_wording_leaves_cron_quiet(story):
+    erased = story.newest("claims")
+    story.act("edit", erased, "--speaker=A resident", "--correction=Private.", "--publish")
+    story.act("retract", erased, "--erase", "--reason=Private.")
+    story.change()
+    story.readers_get(speaker="A resident")
+
+
+def a_checkers_import_is_not_published_by_cron(story):
+    story.change(by="ben", reasons=SECRET)
+    story.change(code=5, speaker="Omar Vell")
+    story.readers_get(reasons=model.FIRST["reasons"], speaker=model.FIRST["speaker"])
+    story.act("endorse", story.desk.json("imports", "list")["records"][0]["id"])
+    story.cron()
+    story.readers_get(reasons=SECRET, speaker="Omar Vell")
+
+
+def a_claim_that_is_written_anew_keeps_an_edited_speaker(story):
+    story.act("edit", story.newest("claims"), "--speaker=Ida Roth", "--correction=It was Ida.",
+              "--publish")
+    story.row["claim"] = f"Nobody in {model.CLAIM_WORD} pays anything for crossing."
+    story.desk.keep(story.row, BYSTANDER)
+    story.agree()
+    story.readers_get(claim=story.row["claim"], speaker="Ida Roth")
+
+
+def a_withdrawal_shows_the_published_rating(story):
+    story.desk.by("ben", "edit", story.newest("claims"), "--rating=true", f"--rationale={SECRET}",
+                  "--correction=We erred.")
+    story.row["status"] = "Retracted"
+    story.desk.keep(story.row, BYSTANDER)
+    said = [story.desk.imports("--json") for _ in range(2)][-1]
+    check(said.returncode == 5 and "Zebrafinch" not in said.stdout + said.stderr, said)
+    same(len(exported_rows(story.desk)), 2)
+
+
+def with_both(test):
+    @functools.wraps(test)
+    def run(folder, _):
+        for source in Sheet, Website:
+            desk = source(pathlib.Path(folder) / source.name)
+            test(Story(desk))
+            desk.run("check", "--complete")
+    return run
+
+
+main(map(with_both, [
+    a_retracted_correction_stays_out_while_other_fields_change,
+    a_new_address_does_not_bring_back_a_correction,
+    erased_reasons_are_neither_printed_nor_signed_again, an_erased_wording_leaves_cron_quiet,
+    a_checkers_import_is_not_published_by_cron,
+    a_claim_that_is_written_anew_keeps_an_edited_speaker,
+    a_withdrawal_shows_the_published_rating]))
