@@ -42,7 +42,6 @@ static struct import_asked *find_answers(struct import_job *job,
     struct fmt_table *table = &job->table;
     struct import_group group = import_group_for(job);
 
-    group.codes = fmt_table_alloc(table, table->row_count, sizeof(uint32_t));
     for (size_t i = 0; i < table->row_count && table->err == ASSAY_OK; i++) {
         const struct fmt_row *row = &table->rows[i];
         const bool raises = doubt == IMPORT_DOUBT_HIDDEN
@@ -50,8 +49,8 @@ static struct import_asked *find_answers(struct import_job *job,
                                 : row->unstruck != NULL;
 
         if (raises) {
-            group.codes[group.count] = code_of(table, row);
-            group.entries[group.count++] = &job->entries[i];
+            import_group_add(job, &group, &job->entries[i],
+                             code_of(table, row));
             group.column = fmt_table_name(table, row, FMT_FIELD_CLAIM);
         }
     }

@@ -334,18 +334,19 @@ void import_losses_ask(struct import_job *job)
         import_row_answers(job, IMPORT_DOUBT_REMOVED);
     struct import_group group = import_group_for(job);
 
-    group.codes = fmt_table_alloc(&job->table, count, sizeof(*group.codes));
     for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
         struct import_entry *entry = &job->entries[i];
 
         if (import_entry_is_written(entry) &&
             entry->difference.losses != NULL &&
             !import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
-            group.codes[group.count] = question_code(&answers, entry);
-            group.entries[group.count++] =
-                import_entry_is(entry, IMPORT_DIFFERENCE_REMOVED)
-                    ? entry
-                    : split_removal(job, entry);
+            const uint32_t code = question_code(&answers, entry);
+
+            import_group_add(job, &group,
+                             import_entry_is(entry, IMPORT_DIFFERENCE_REMOVED)
+                                 ? entry
+                                 : split_removal(job, entry),
+                             code);
         }
     }
     fmt_dictionary_clear(&answers);

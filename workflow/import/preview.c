@@ -97,12 +97,14 @@ static void find_date(const struct import_job *job,
          i < job->table.row_count && !could_be_swapped(preview->date); i++) {
         const struct import_entry *entry = &job->entries[i];
         const struct assay_bytes date = entry->check.texts[FMT_CHECK_PUBLISHED];
+        const char *cell =
+            fmt_table_cell(&job->table, entry->row, FMT_FIELD_PUBLISHED);
 
         if (is_proposed(entry) && date.len > 0 &&
+            (cell[0] != '\0' || entry->known == NULL) &&
             (preview->date.len == 0 || could_be_swapped(date))) {
             preview->date = date;
-            preview->date_cell = assay_bytes_of(
-                fmt_table_cell(&job->table, entry->row, FMT_FIELD_PUBLISHED));
+            preview->date_cell = assay_bytes_of(cell);
         }
     }
 }

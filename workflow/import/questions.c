@@ -404,6 +404,19 @@ struct import_group import_group_for(struct import_job *job)
             &job->table, job->table.row_count, sizeof(struct import_entry *))};
 }
 
+void import_group_add(struct import_job *job, struct import_group *group,
+                      struct import_entry *entry, uint32_t code)
+{
+    if (group->codes == NULL) {
+        group->codes =
+            fmt_table_alloc(&job->table, job->table.row_count, sizeof(code));
+    }
+    if (job->table.err == ASSAY_OK) {
+        group->codes[group->count] = code;
+        group->entries[group->count++] = entry;
+    }
+}
+
 uint32_t import_entry_code(const struct import_entry *entry)
 {
     uint8_t hash[ASSAY_HASH_SIZE];

@@ -174,6 +174,10 @@ struct import_group {
 /* An empty one with room for all rows, unless the table has failed. */
 struct import_group import_group_for(struct import_job *job);
 
+/* Adds a row with a code of its own. Then all of the group's rows need one. */
+void import_group_add(struct import_job *job, struct import_group *group,
+                      struct import_entry *entry, uint32_t code);
+
 uint32_t import_entry_code(const struct import_entry *entry);
 uint32_t import_code_end(struct assay_hasher *hasher);
 

@@ -334,16 +334,15 @@ static void ask_about(struct import_job *job, enum import_doubt doubt,
     const size_t count = job->table.row_count;
     struct import_group group = import_group_for(job);
 
-    group.codes = fmt_table_alloc(&job->table, count, sizeof(uint32_t));
     for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
         struct import_entry *entry = &job->entries[i];
         const uint64_t lsn =
             import_entry_is_written(entry) ? find(job, entry) : 0;
 
         if (lsn != 0) {
-            group.codes[group.count] =
-                import_signed_code(job, lsn) ^ import_losses_code(entry, true);
-            group.entries[group.count++] = entry;
+            import_group_add(job, &group, entry,
+                             import_signed_code(job, lsn) ^
+                                 import_losses_code(entry, true));
         }
     }
     (void)import_group_ask(job, doubt, &group);

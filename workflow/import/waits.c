@@ -202,17 +202,7 @@ static void add_part(struct import_job *job, struct import_group *group,
         (entry->known != NULL && find_maybe_erased(entry) != 0)) {
         conceal(part);
     }
-    group->codes[group->count] = code;
-    group->entries[group->count++] = part;
-}
-
-static struct import_group new_group(struct import_job *job)
-{
-    struct import_group group = import_group_for(job);
-
-    group.codes = fmt_table_alloc(&job->table, job->table.row_count,
-                                  sizeof(*group.codes));
-    return group;
+    import_group_add(job, group, part, code);
 }
 
 /* Returns whether the row stays out as an older version from another source. */
@@ -302,7 +292,7 @@ static void follow_answer(struct import_entry *entry)
 
 void import_waits_ask_conflicts(struct import_job *job)
 {
-    struct import_group group = new_group(job);
+    struct import_group group = import_group_for(job);
 
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
@@ -374,7 +364,8 @@ static void look_for_obstacle(struct import_job *job,
 
 void import_waits_ask_obstacles(struct import_job *job)
 {
-    struct import_group groups[] = {new_group(job), new_group(job)};
+    struct import_group groups[] = {import_group_for(job),
+                                    import_group_for(job)};
 
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {

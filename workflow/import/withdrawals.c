@@ -174,8 +174,6 @@ void import_withdrawals_propose(struct import_job *job)
     }
     struct import_group group = import_group_for(job);
 
-    group.codes =
-        fmt_table_alloc(&job->table, job->table.row_count, sizeof(uint32_t));
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
         struct import_entry *entry = &job->entries[i];
@@ -185,8 +183,7 @@ void import_withdrawals_propose(struct import_job *job)
             (void)withdraw(job, entry, entry->pair);
         }
         if (import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN)) {
-            group.codes[group.count] = code_of(job, entry->known);
-            group.entries[group.count++] = entry;
+            import_group_add(job, &group, entry, code_of(job, entry->known));
         }
     }
     (void)import_group_ask(job, IMPORT_DOUBT_GONE, &group);

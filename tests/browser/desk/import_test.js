@@ -257,7 +257,7 @@ await step("a new file that goes back to an old rating is asked about", async ()
   await drop("kept.csv", rated("True"));
   await sign("import.publish.one");
   await ann.sees("import.done.one");
-  await drop("kept (1).csv", rated("False"));
+  await drop("week2.csv", rated("False"));
   await ann.sees("import.obstacle.conflict");
   await proposed("import-conflict", "import.doubt.conflict.import");
   assert.match(exported(), /the post\.,True/);
