@@ -20,8 +20,16 @@ static const char *cause_of(const struct import_asked *asked)
     return obstacle != NULL ? obstacle : "question";
 }
 
-/* An argument may name a folder or a workbook, whose files begin with it. The
- * first one stands for all others, such as standard input. */
+/* An argument may name a folder or a workbook, whose files begin with it. */
+static bool names_file(const char *argument, const char *file)
+{
+    const size_t len = strlen(argument);
+
+    return len > 0 && strncmp(file, argument, len) == 0 &&
+           (argument[len - 1] == '/' || strchr("/,", file[len]) != NULL);
+}
+
+/* The first argument stands for all others, such as standard input. */
 static bool is_from(const struct cli_args *args, size_t index,
                     const struct fmt_table *table, const struct fmt_row *row)
 {
@@ -29,8 +37,7 @@ static bool is_from(const struct cli_args *args, size_t index,
         row->file < table->file_count ? table->files[row->file].name : "";
     size_t found = args->positional_count - 1;
 
-    while (found > 0 && strncmp(file, args->positionals[found],
-                                strlen(args->positionals[found])) != 0) {
+    while (found > 0 && !names_file(args->positionals[found], file)) {
         found--;
     }
     return found == index;

@@ -53,27 +53,39 @@ static size_t count_tabs(struct assay_bytes text, size_t begin, size_t end)
     return count;
 }
 
-/* Of the line around a position. */
-static size_t width_of_line(struct assay_bytes text, size_t pos)
+/* Of the line around a position, without empty cells beyond the header's. */
+static size_t width_of_line(const struct fmt_csv *csv, size_t pos)
 {
-    const size_t end = assay_ascii_until(text, pos, "\r\n");
+    const struct assay_bytes text = csv->text;
+    size_t end = assay_ascii_until(text, pos, "\r\n");
 
     while (pos > 0 && text.data[pos - 1] != '\n' &&
            text.data[pos - 1] != '\r') {
         pos--;
     }
-    return count_tabs(text, pos, end) + 1;
+    size_t width = count_tabs(text, pos, end) + 1;
+
+    for (; width > csv->widest && end > pos && text.data[end - 1] == '\t';
+         end--) {
+        width--;
+    }
+    return width;
 }
 
 /* Many tab-separated files quote nothing. Two marks are only text if their
- * lines are rows of one width without them. */
+ * lines are whole rows without them, or rows that end in the same column. */
 static bool are_stray(const struct fmt_csv *csv, size_t begin, size_t closed)
 {
-    const size_t width = width_of_line(csv->text, begin);
+    if (csv->separator != '\t' ||
+        assay_ascii_until(csv->text, begin, "\t\r\n") >= closed) {
+        return false;
+    }
+    const size_t width = width_of_line(csv, begin);
+    const bool ends_line =
+        assay_ascii_until(csv->text, closed, "\r\n") == closed + 1;
 
-    return csv->separator == '\t' && width > 1 && width <= csv->widest &&
-           assay_ascii_until(csv->text, begin, "\t\r\n") < closed &&
-           width_of_line(csv->text, closed) == width;
+    return width > 1 && width_of_line(csv, closed) == width &&
+           (width == csv->widest || (width < csv->widest && ends_line));
 }
 
 /* Rows may also lack their last cells, but have no more than the header. */
@@ -84,7 +96,7 @@ static bool may_join_rows(const struct fmt_csv *csv, size_t begin,
 
     return csv->separator == '\t' && end < closed &&
            count_tabs(csv->text, begin, end) > 0 &&
-           width_of_line(csv->text, begin) <= csv->widest;
+           width_of_line(csv, begin) <= csv->widest;
 }
 
 static struct assay_bytes read_cell(struct fmt_csv *csv, struct fmt_row *row)

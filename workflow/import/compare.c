@@ -388,10 +388,11 @@ void import_compare_keep_out(struct import_job *job, struct import_entry *entry)
     entry->has_left_out =
         !job->is_site && entry->known == NULL && entry->pair != NULL &&
         entry->pair->removal == 0 && !import_known_is_erased(job, entry) &&
-        import_last_signed_age(job, entry, 0) < IMPORT_AGE_EARLIER;
+        import_last_signed_age(job, entry, 0) < IMPORT_AGE_BEHIND;
 }
 
-/* A report's claim may have got its new wording from another check's row. */
+/* A report's claim may have got its new speaker or day from another check's
+ * row. */
 static bool shares_imported_wording(struct import_job *job,
                                     const struct import_entry *entry)
 {
@@ -434,8 +435,8 @@ void import_compare_begin(struct import_job *job, struct import_entry *entry)
         change->written &= unread;
     }
     if (shares_imported_wording(job, entry)) {
-        change->changed |= change->old & IMPORT_WORDING;
-        change->old &= ~IMPORT_WORDING;
+        change->changed |= change->old & (IMPORT_SPEAKER | IMPORT_SAID);
+        change->old &= ~change->changed;
     }
     if (entry->has_no_speaker &&
         job->held.check.texts[FMT_CHECK_SPEAKER].len > 0) {

@@ -82,7 +82,6 @@ struct import_known {
     struct import_page *named; /* The page at its own address; or NULL. */
     struct import_known *next_on_page;
     bool has_copy;
-    bool is_revived; /* It counts since a later version was withdrawn. */
 };
 
 struct import_link {
@@ -132,6 +131,7 @@ struct import_loss {
     struct assay_bytes text;
     bool is_source;
     struct assay_id source;
+    uint64_t lsn;
     struct assay_id record; /* The imported one that has brought it. */
 };
 

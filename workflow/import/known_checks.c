@@ -426,7 +426,6 @@ static bool next_later(struct import_job *job, const struct assay_id *verdict,
     while (has_found(job, store_refs_next(view, verdict, ASSAY_KIND_VERDICT,
                                           cursor, row_out))) {
         if (assay_names_earlier(&row_out->record, verdict) &&
-            !store_lsn_set_has(&job->undone, *cursor) &&
             has_found(job, store_item_fill(view, row_out, false, &item)) &&
             item.validity.authority != NULL &&
             assay_id_equal(&item.validity.authority->team, &job->team) &&
@@ -448,8 +447,10 @@ bool import_known_find_later(struct import_job *job,
     bool is_found = false;
 
     while (next_later(job, verdict, &cursor, &row, &is_retracted)) {
-        *row_out = row;
-        is_found = true;
+        if (!store_lsn_set_has(&job->undone, row.lsn)) {
+            *row_out = row;
+            is_found = true;
+        }
     }
     return is_found;
 }
@@ -470,6 +471,7 @@ bool import_known_find_taken_back(struct import_job *job, uint64_t base_lsn,
     base = import_known_original(job, &base);
     while (next_later(job, &base.record.id, &cursor, &row, &is_retracted)) {
         if (is_retracted && row.lsn != current->lsn &&
+            (row.is_erased || !store_lsn_set_has(&job->undone, row.lsn)) &&
             !assay_names_earlier(&current->record, &row.record.id) &&
             import_known_is_imported(job, &row)) {
             *row_out = row;
@@ -540,9 +542,18 @@ struct import_known *import_known_after(struct import_job *job,
 {
     struct store_row row;
 
-    return has_found(job, store_view_by_id(job->room.view, record, &row))
+    if (!has_found(job, store_view_by_id(job->room.view, record, &row))) {
+        return NULL;
+    }
+    struct import_known *last = last_after(job, row);
+    const uint64_t lsn = last == NULL ? last_superseded(job, job->room.view,
+                                                        &row.record, UINT64_MAX)
+                                      : 0;
+
+    return lsn != 0 &&
+                   has_found(job, store_view_by_lsn(job->room.view, lsn, &row))
                ? last_after(job, row)
-               : NULL;
+               : last;
 }
 
 struct assay_id import_known_first_version(struct import_job *job)
@@ -645,6 +656,20 @@ bool import_known_has_origin(const struct import_job *job,
                   sizeof(mark->origin)) == 0;
 }
 
+/* A mark stays with a later version, also if that was retracted. */
+static bool is_mark_of(struct import_job *job,
+                       const struct store_mark_value *mark,
+                       const struct assay_id *version)
+{
+    struct store_row row;
+
+    return assay_id_equal(&mark->record, version) ||
+           (has_found(job,
+                      store_view_by_id(job->room.view, &mark->record, &row)) &&
+            !store_lsn_set_has(&job->undone, row.lsn) &&
+            assay_names_earlier(&row.record, version));
+}
+
 static bool is_marked(struct import_job *job, const struct import_entry *entry,
                       const struct workflow_check *version,
                       struct store_mark_value *mark_out)
@@ -653,9 +678,9 @@ static bool is_marked(struct import_job *job, const struct import_entry *entry,
         import_known_original(job, &version->row).record.id;
 
     *mark_out = entry->mark;
-    return (entry->has_mark && assay_id_equal(&mark_out->record, &id)) ||
+    return (entry->has_mark && is_mark_of(job, mark_out, &id)) ||
            (find_mark(job, &version->check, mark_out) &&
-            assay_id_equal(&mark_out->record, &id));
+            is_mark_of(job, mark_out, &id));
 }
 
 bool import_known_is_from_source(struct import_job *job,
@@ -674,13 +699,9 @@ bool import_known_is_from_source(struct import_job *job,
             return import_known_has_origin(job, entry, &mark);
         }
     }
-    struct store_row later;
-
     return entry->has_mark &&
-           import_known_has_origin(job, entry, &entry->mark) &&
-           (assay_names_earlier(&job->held.row.record, &entry->mark.record) ||
-            (import_known_find_later(job, &job->held.row.record.id, &later) &&
-             assay_id_equal(&later.record.id, &entry->mark.record)));
+           assay_names_earlier(&job->held.row.record, &entry->mark.record) &&
+           import_known_has_origin(job, entry, &entry->mark);
 }
 
 static enum import_source_state source_on(struct import_job *job,

@@ -39,7 +39,8 @@ bool import_known_find_later(struct import_job *job,
                              struct store_row *row_out);
 
 /* The last imported version after another that was retracted, and that the
- * current one doesn't name. */
+ * current one doesn't name. An import that was taken back only counts if it is
+ * erased. */
 bool import_known_find_taken_back(struct import_job *job, uint64_t base_lsn,
                                   const struct store_row *current,
                                   struct store_row *row_out);

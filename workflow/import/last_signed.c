@@ -9,6 +9,7 @@
 #include "reasons.h"
 #include "signed_pages.h"
 #include "store/fact_check/verdicts.h"
+#include "store/refs.h"
 
 /* In the key of a mark, beside or in place of a field's number. */
 enum {
@@ -247,19 +248,41 @@ static void visit(struct walk *walk, bool may_be_base)
     walk->open &= ~reached;
 }
 
-static bool has_lost_words(struct import_job *job, const struct store_row *row)
+/* A black-out erases whole records, too, but leaves copies of them. */
+static bool has_copy(struct import_job *job, const struct store_row *row)
 {
-    const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
-    struct store_row claim;
+    const struct assay_record *record = &row->record;
+    struct store_row copy;
+    uint64_t cursor = 0;
+    bool has = false;
 
-    return row->is_erased ||
-           (on != NULL &&
-            import_job_has_found(
-                job, store_view_by_id(job->room.view, on, &claim)) &&
-            claim.is_erased);
+    while (!has &&
+           import_job_has_found(
+               job, store_refs_next(job->room.view, &record->id,
+                                    record->payload.kind, &cursor, &copy))) {
+        has = assay_record_names(&copy.record, ASSAY_REL_EDITED_FROM,
+                                 &record->id);
+    }
+    return has;
 }
 
-static uint64_t find_erased(struct import_job *job)
+/* Whether a version or its wording is erased. Notes that in the change. */
+static bool has_lost_words(struct import_job *job, struct import_change *change,
+                           const struct store_row *row)
+{
+    const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
+    struct store_row erased = *row;
+
+    if (!row->is_erased && on != NULL) {
+        (void)import_job_has_found(
+            job, store_view_by_id(job->room.view, on, &erased));
+    }
+    change->has_erasure |= erased.is_erased && !has_copy(job, &erased);
+    return erased.is_erased;
+}
+
+static uint64_t find_erased(struct import_job *job,
+                            struct import_change *change)
 {
     const struct assay_id *id;
     struct store_row row;
@@ -270,7 +293,8 @@ static uint64_t find_erased(struct import_job *job)
          (id = assay_next_earlier(&job->held.row.record, &at)) != NULL;) {
         if (import_job_has_found(job,
                                  store_view_by_id(job->room.view, id, &row)) &&
-            has_lost_words(job, &row) && import_known_is_imported(job, &row)) {
+            import_known_is_imported(job, &row) &&
+            has_lost_words(job, change, &row)) {
             const uint64_t original = import_known_original(job, &row).lsn;
 
             lsn = original > lsn ? original : lsn;
@@ -313,25 +337,52 @@ static unsigned walk_back(struct walk *walk)
 
 /* The source's last word on a field may be in a version that was retracted or
  * discarded after the base. The walk misses it, since no later one names it. */
-static void visit_taken_back(struct walk *walk, unsigned differing)
+static void visit_taken_back(struct walk *walk, const struct store_row *later,
+                             unsigned fields, unsigned differing)
 {
     struct import_job *job = walk->job;
-    const struct store_row current = job->held.row;
+    struct store_mark_value mark;
+
+    if (has_lost_words(job, walk->change, later)) {
+        walk->unknown |= fields;
+        return;
+    }
+    if (!import_known_read(job, &(struct import_known){.lsn = later->lsn})) {
+        return;
+    }
+    const struct assay_id id = import_known_original(job, later).record.id;
+    const unsigned agreeing = import_fields_agreeing(job, walk->entry, false);
+
+    for (unsigned bit = 0; bit < IMPORT_FIELD_BITS; bit++) {
+        if (find_mark(job, &id, bit | CAUGHT_UP, &mark)) {
+            fields &= ~(1U << bit);
+        }
+    }
+    walk->as_base |= fields & differing & agreeing;
+    if ((fields & ~differing & ~agreeing) != 0) {
+        walk->change->gone_back = fields & ~differing & ~agreeing;
+        walk->change->taken_back_lsn = later->lsn;
+    }
+    (void)import_known_read(job, walk->entry->known);
+}
+
+static void find_taken_back(struct walk *walk, unsigned stated,
+                            unsigned differing)
+{
+    const struct store_row current = walk->job->held.row;
+    const uint64_t *lsns = walk->change->lsns;
     struct store_row later;
 
     for (unsigned bit = 0; bit < IMPORT_FIELD_BITS; bit++) {
-        if ((differing & 1U << bit) == 0 ||
-            !import_known_find_taken_back(job, walk->change->lsns[bit],
-                                          &current, &later)) {
-            continue;
+        unsigned fields = 0;
+
+        for (unsigned other = bit; other < IMPORT_FIELD_BITS; other++) {
+            fields |= lsns[other] == lsns[bit] ? stated & 1U << other : 0;
         }
-        if (has_lost_words(job, &later)) {
-            walk->unknown |= 1U << bit;
-        } else if (import_known_read(
-                       job, &(struct import_known){.lsn = later.lsn})) {
-            walk->as_base |=
-                import_fields_agreeing(job, walk->entry, false) & 1U << bit;
-            (void)import_known_read(job, walk->entry->known);
+        stated &= ~fields;
+        if (fields != 0 && import_known_find_taken_back(walk->job, lsns[bit],
+                                                        &current, &later)) {
+            visit_taken_back(walk, &later, fields, differing);
         }
     }
 }
@@ -362,23 +413,21 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
                         .is_only_version =
                             !known->is_reworded &&
                             !assay_has_earlier(&job->held.row.record),
-                        .erased_lsn = find_erased(job),
                         .open = IMPORT_ALL_FIELDS};
 
     entry->change = change;
     if (change == NULL) {
         return;
     }
-    change->is_strict =
-        job->is_forced ||
-        (!known->is_revived &&
-         (known->has_copy || import_known_is_from_source(job, entry)));
+    walk.erased_lsn = find_erased(job, change);
+    change->is_strict = job->is_forced || known->has_copy ||
+                        import_known_is_from_source(job, entry);
     const unsigned agreeing = walk_back(&walk);
     const unsigned stated =
         import_fields_stated(entry) | (walk.rewritten & REMOVABLE);
     const unsigned differing = stated & ~agreeing;
 
-    visit_taken_back(&walk, differing);
+    find_taken_back(&walk, stated, differing);
     /* The erased version had the check's address. */
     if ((entry->as_erased & (IMPORT_RATING | IMPORT_URL)) == IMPORT_RATING) {
         walk.unknown &= ~(unsigned)IMPORT_URL;
@@ -400,8 +449,12 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
                       ~change->changed & import_reasons_parts(held);
 }
 
-/* Whether the next version is a person's, and has changed one of the fields. */
-static bool was_corrected(struct import_job *job, unsigned fields)
+enum author { SAME_KIND, OTHER_KIND, PERSON };
+
+/* Who has changed one of the fields in the version after job->held. It is
+ * SAME_KIND of source if nobody has, and a PERSON if there is no such version.
+ */
+static enum author who_changed(struct import_job *job, unsigned fields)
 {
     struct workflow_check *held = &job->held;
     const struct fmt_check before = held->check;
@@ -410,12 +463,15 @@ static bool was_corrected(struct import_job *job, unsigned fields)
 
     if (store_verdicts_newer(job->room.view, &held->item, &cursor, &next) !=
         ASSAY_OK) {
-        return true;
+        return PERSON;
     }
     held->row = next;
-    return !import_known_is_imported(job, &next) &&
-           workflow_check_read(job->room.view, held) == ASSAY_OK &&
-           (import_fields_differing(&before, &held->check) & fields) != 0;
+    if (import_known_came_alike(job, &next) ||
+        workflow_check_read(job->room.view, held) != ASSAY_OK ||
+        (import_fields_differing(&before, &held->check) & fields) == 0) {
+        return SAME_KIND;
+    }
+    return import_known_is_imported(job, &next) ? OTHER_KIND : PERSON;
 }
 
 /* Names a version together with the source that it was signed from. */
@@ -443,21 +499,29 @@ static bool was_signed_from(struct import_job *job,
             import_known_has_origin(job, entry, &entry->mark));
 }
 
-/* Whether an import has replaced that version, and this file never had it. */
-static bool may_go_back(struct import_job *job,
-                        const struct import_entry *entry,
-                        const struct import_known *version)
+/* For a row that is the version in job->held. A desk corrects its sheet or
+ * website, but not a file of ClaimReview. */
+static enum import_age age_of_copy(struct import_job *job,
+                                   const struct import_entry *entry,
+                                   const struct import_known *version,
+                                   unsigned changed)
 {
     const struct import_known *known = entry->known;
+    const bool is_behind = was_signed_from(job, entry) ||
+                           (!job->is_site && entry->row->names == NULL);
 
-    if (known == NULL || version->lsn > known->lsn ||
-        was_signed_from(job, entry)) {
-        return false;
+    if (known == NULL || version->lsn > known->lsn) {
+        return IMPORT_AGE_REMOVED;
     }
-    return known->is_verdict
-               ? version->state == IMPORT_REPLACED
-               : import_known_read(job, known) &&
-                     import_known_is_imported(job, &job->held.row);
+    const bool has_import_after =
+        known->is_verdict ? who_changed(job, changed) != PERSON
+                          : import_known_read(job, known) &&
+                                import_known_is_imported(job, &job->held.row);
+
+    if (!has_import_after) {
+        return IMPORT_AGE_REMOVED;
+    }
+    return is_behind ? IMPORT_AGE_BEHIND : IMPORT_AGE_MIXED;
 }
 
 enum import_age import_last_signed_age(struct import_job *job,
@@ -477,14 +541,14 @@ enum import_age import_last_signed_age(struct import_job *job,
             continue;
         }
         const unsigned agreeing = import_fields_agreeing(job, entry, false);
-        const unsigned undone =
-            changed & stated & agreeing & ~(unsigned)IMPORT_URL;
+        const unsigned undone = changed & stated & agreeing;
 
         if ((stated & ~agreeing) == 0) {
-            return may_go_back(job, entry, version) ? IMPORT_AGE_EARLIER
-                                                    : IMPORT_AGE_REPLACED;
+            return age_of_copy(job, entry, version, changed);
         }
-        if (undone != 0 && version->is_verdict && was_corrected(job, undone)) {
+        if (undone != 0 && version->is_verdict &&
+            (was_signed_from(job, entry) ||
+             who_changed(job, undone) != SAME_KIND)) {
             age = IMPORT_AGE_MIXED;
         }
     }
@@ -557,6 +621,10 @@ void import_last_signed_mark(struct import_job *job,
             leave_mark(job, marker, verdict, bit, change->lsns[bit]);
         } else if ((fields & 1U << bit) != 0) {
             leave_mark(job, marker, NULL, bit | CAUGHT_UP, entry->known->lsn);
+        }
+        if ((change->gone_back & 1U << bit) != 0) {
+            leave_mark(job, marker, NULL, bit | CAUGHT_UP,
+                       change->taken_back_lsn);
         }
     }
     if (verdict == NULL && entry->obstacle != IMPORT_NO_OBSTACLE) {

@@ -33,6 +33,7 @@ struct import_change {
     unsigned old;
     unsigned late;    /* Changed ones of which an edit may be the later word. */
     unsigned unknown; /* Their base may be a version whose words are erased. */
+    bool has_erasure; /* And not only by a black-out. */
     unsigned written; /* The headline and reasons, if they were written here. */
     unsigned withheld; /* Changed ones that are not signed now. */
     unsigned barred;   /* Of those; these three are waits.c's. */
@@ -50,6 +51,8 @@ struct import_change {
     uint64_t lsns[IMPORT_FIELD_BITS];
     unsigned earlier;   /* Their base is not the current version. */
     unsigned caught_up; /* Of those. */
+    unsigned gone_back; /* No longer as in a version that was taken back: */
+    uint64_t taken_back_lsn;
 };
 
 /* Sets job->upgraded_lsn. */
@@ -61,9 +64,9 @@ void import_last_signed_find(struct import_job *job,
 
 enum import_age {
     IMPORT_AGE_NEW,
-    IMPORT_AGE_MIXED,   /* It has news, and something that was corrected. */
-    IMPORT_AGE_EARLIER, /* It is an old copy, or goes back to an old version. */
-    IMPORT_AGE_REPLACED /* It is a version that is known to be out of date. */
+    IMPORT_AGE_MIXED,  /* It may be news, or may undo a correction. */
+    IMPORT_AGE_BEHIND, /* It is a version that another source has replaced. */
+    IMPORT_AGE_REMOVED /* It is one that was retracted or edited here. */
 };
 
 /* For a row of another source, whose changed fields may only be older ones.

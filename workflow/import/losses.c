@@ -10,6 +10,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
 #include "protocol/text.h"
+#include "reasons.h"
 #include "store/captures/captures.h"
 #include "store/refs.h"
 #include "withdrawals.h"
@@ -24,20 +25,37 @@ static void add_loss(struct import_job *job, struct import_entry *entry,
         import_text_has_bar(loss.text)) {
         return;
     }
-    for (; *link != NULL; link = &(*link)->next) {
+    /* Sources are in the ledger's order, on which a question's code depends. */
+    for (; *link != NULL && (!loss.is_source || (*link)->lsn <= loss.lsn);
+         link = &(*link)->next) {
         if (loss.is_source && assay_id_equal(&(*link)->source, &loss.source)) {
             return;
         }
     }
-    *link = fmt_table_alloc(&job->table, 1, sizeof(**link));
-    if (*link != NULL) {
+    struct import_loss *added = fmt_table_alloc(&job->table, 1, sizeof(*added));
+
+    if (added != NULL) {
         loss.text = import_job_keep(job, loss.text);
-        **link = loss;
+        loss.next = *link;
+        *added = loss;
+        *link = added;
     }
 }
 
+static bool lacks_columns(const struct import_job *job,
+                          const char *const *names)
+{
+    const struct fmt_check *held = &job->held.check;
+
+    return (names[FMT_FIELD_SPEAKER][0] == '\0' &&
+            held->texts[FMT_CHECK_SPEAKER].len > 0) ||
+           (names[FMT_FIELD_RATIONALE][0] == '\0' &&
+            (import_reasons_parts(held) & IMPORT_BODY) != 0 &&
+            names[FMT_FIELD_TITLE][0] == '\0');
+}
+
 /* A sheet may have been saved under another name. Then a cell counts as emptied
- * only if other rows use its column. */
+ * only if other rows use its column, and the sheet has the whole check. */
 static bool may_lose(const struct import_job *job,
                      const struct import_entry *entry, enum fmt_field field)
 {
@@ -47,7 +65,9 @@ static bool may_lose(const struct import_job *job,
         return entry->change->is_strict;
     }
     return names[field][0] != '\0' &&
-           (entry->change->is_strict || (job->used_columns & 1U << field) != 0);
+           (entry->change->is_strict ||
+            ((job->used_columns & 1U << field) != 0 &&
+             !lacks_columns(job, names)));
 }
 
 /* Finds the version that has brought the speaker, or else a place. Returns
@@ -160,6 +180,34 @@ static bool read_link(const struct store_row *row,
            source_out->check.desk.data == NULL;
 }
 
+static bool find_link_mark(struct import_job *job, struct assay_bytes url,
+                           struct store_mark_value *mark_out)
+{
+    const struct assay_id key = import_identity_of_source(
+        &job->held.claim_id, url, IMPORT_FORM_CURRENT);
+
+    return import_job_has_found(
+        job, store_import_find_mark(job->room.view, &key, mark_out));
+}
+
+/* Whether a link has come from another file than one that the row has. */
+static bool was_added_apart(struct import_job *job, const struct fmt_check *row,
+                            struct assay_bytes url)
+{
+    struct store_mark_value lost;
+    struct store_mark_value kept;
+    bool is_apart = false;
+
+    if (job->is_site || !find_link_mark(job, url, &lost)) {
+        return false;
+    }
+    for (size_t i = 0; !is_apart && i < row->source_count; i++) {
+        is_apart = find_link_mark(job, row->sources[i].url, &kept) &&
+                   memcmp(kept.origin, lost.origin, sizeof(lost.origin)) != 0;
+    }
+    return is_apart;
+}
+
 /* An import that is taken back signs a source anew, so the one that is lost may
  * be another. With a note, a title or a saved copy, it is somebody's own work.
  */
@@ -176,6 +224,7 @@ static void look_at_source(struct import_job *job, struct import_entry *entry,
     if (on == NULL || !read_link(row, &imported) ||
         is_cited(entry, imported.place.url) ||
         !import_known_came_alike(job, row) ||
+        was_added_apart(job, &entry->check, imported.place.url) ||
         is_in_page(job, entry, imported.place.url)) {
         return;
     }
@@ -186,6 +235,7 @@ static void look_at_source(struct import_job *job, struct import_entry *entry,
         store_view_by_id(job->room.view, &loss.source, &held) == ASSAY_OK &&
         read_link(&held, &source) &&
         assay_bytes_equal(source.note, imported.note)) {
+        loss.lsn = held.lsn;
         add_loss(job, entry, loss);
     }
 }

@@ -163,6 +163,17 @@ static bool has_come_here(const struct search *search,
             is_same_check(search, check));
 }
 
+/* Whether the row's address has a check, or is another part of the page. */
+static bool has_own_place(const struct search *search, struct assay_bytes url)
+{
+    const struct import_entry *entry = search->entry;
+    struct assay_bytes row = entry->check.texts[FMT_CHECK_URL];
+
+    return import_known_live(search->job, &entry->keys[IMPORT_KEY_ADDRESS]) !=
+               NULL ||
+           fmt_url_is_same(fmt_url_cut(&row, "#"), fmt_url_cut(&url, "#"));
+}
+
 /* One claim may be checked twice, so more has to speak for a new address. */
 static bool has_new_address(const struct search *search,
                             const struct import_known *version,
@@ -180,9 +191,7 @@ static bool has_new_address(const struct search *search,
     if (row->texts[FMT_CHECK_URL].len == 0 || url.len == 0) {
         return row->is_verdict && (is_ours || may_be_speaker(search));
     }
-    if (!is_ours &&
-        import_known_live(search->job,
-                          &search->entry->keys[IMPORT_KEY_ADDRESS]) != NULL) {
+    if (!is_ours && has_own_place(search, url)) {
         return false;
     }
     return ((is_ours && search->rule == MOVED_AND_RENAMED) ||

@@ -389,6 +389,7 @@ static unsigned fields_as_erased(struct import_job *job,
     if ((removal_by(job, &check, IMPORT_MARK_VERSION) & IMPORT_ERASED) != 0) {
         fields |= IMPORT_CLAIM | IMPORT_RATING | IMPORT_BODY;
     }
+    fields |= has_erased_rest(job, entry) ? IMPORT_SPEAKER | IMPORT_BODY : 0;
     if (import_known_is_erased(job, entry)) {
         fields |= IMPORT_CLAIM | IMPORT_URL;
         /* Then its wording is erased, which may be for the speaker alone. */
@@ -540,6 +541,9 @@ void import_removed_check_row(struct import_job *job,
                            : 1U << IMPORT_KEY_ADDRESS;
     } else if ((removals & IMPORT_COVERED) != 0) {
         entry->obstacle = IMPORT_IS_COVERED;
+        if (entry->known != NULL) {
+            entry->trail = 1U << IMPORT_KEY_WORDING;
+        }
     } else if (job->is_forced) {
         return;
     } else if (removals != 0) {

@@ -178,7 +178,6 @@ void import_pages_add(struct import_job *job, struct import_known *known)
     const struct workflow_check *held = &job->held;
     const struct workflow_article article =
         workflow_article_of(job->room.view, &held->row.record);
-    struct store_row later;
 
     if (!known->is_verdict) {
         return;
@@ -186,8 +185,6 @@ void import_pages_add(struct import_job *job, struct import_known *known)
     known->page = import_page_at(job, article.url);
     known->named = import_page_at(job, held->check.texts[FMT_CHECK_URL]);
     known->has_copy = article.has_copy;
-    known->is_revived =
-        import_known_find_later(job, &held->row.record.id, &later);
     if (known->page != NULL) {
         known->next_on_page = known->page->checks;
         known->page->checks = known;
@@ -222,9 +219,12 @@ uint64_t import_pages_find_undone(struct import_job *job,
         job->slots, &entry->keys[IMPORT_KEY_WORDING]);
     const uint64_t current = entry->known != NULL ? entry->known->lsn : 0;
     const struct import_undone *undone = slot != NULL ? slot->undone : NULL;
+    const bool is_reworded = entry->known != NULL &&
+                             !assay_id_equal(&entry->known->wording,
+                                             &entry->keys[IMPORT_KEY_WORDING]);
 
     for (; undone != NULL && undone->lsn > current; undone = undone->next) {
-        if (undone->rating == entry->check.rating ||
+        if (is_reworded || undone->rating == entry->check.rating ||
             assay_bytes_equal(undone->word,
                               entry->check.texts[FMT_CHECK_WORD])) {
             return undone->lsn;

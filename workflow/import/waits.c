@@ -88,7 +88,10 @@ static bool splits_finding(struct import_job *job,
         return false;
     }
     if ((changed & IMPORT_RATING) != 0) {
-        return change->written != 0;
+        return ((change->written | change->old) & IMPORT_BODY) != 0 ||
+               (change->written != 0 &&
+                assay_rating_side(rating) !=
+                    assay_rating_side(job->held.check.rating));
     }
     return rating != 0 && (changed != IMPORT_TITLE ||
                            !import_reasons_have_title(job, change->title));
@@ -172,7 +175,7 @@ static unsigned find_maybe_erased(const struct import_entry *entry)
 {
     const struct import_change *change = entry->change;
 
-    return entry->hides_page
+    return entry->hides_page && !change->has_erasure
                ? 0
                : (change->changed | change->old) & change->unknown &
                      (IMPORT_CLAIM | IMPORT_SPEAKER | IMPORT_REASONS);
@@ -213,17 +216,16 @@ static bool is_older(struct import_job *job, struct import_entry *entry)
         change->is_strict ? IMPORT_AGE_NEW
                           : import_last_signed_age(job, entry, change->changed);
 
-    /* A desk corrects its sheet or website, but not a file of ClaimReview. */
-    const bool is_snapshot = !job->is_site && entry->row->names == NULL;
-
-    if (age == IMPORT_AGE_REPLACED ||
-        (age == IMPORT_AGE_EARLIER && is_snapshot)) {
+    if (age >= IMPORT_AGE_BEHIND) {
         import_compare_keep_out(job, entry);
-        entry->has_left_out = age == IMPORT_AGE_EARLIER;
-        return true;
     }
-    change->late |= age != IMPORT_AGE_NEW ? change->changed : 0;
-    return false;
+    if (age == IMPORT_AGE_BEHIND) {
+        entry->remark = "Another import has signed a later version of this "
+                        "check. To go back to this one, use assay edit.";
+        entry->has_left_out = !job->is_site;
+    }
+    change->late |= age == IMPORT_AGE_MIXED ? change->changed : 0;
+    return age >= IMPORT_AGE_BEHIND;
 }
 
 /* A finding goes with its claim, so neither is signed if one has the words.
@@ -234,8 +236,10 @@ static unsigned find_barred(const struct import_job *job,
     const unsigned changed = entry->change->changed;
     unsigned barred = find_maybe_erased(entry);
 
+    /* A new rating would bring the row's reasons along, also old ones. */
+    barred |= (barred & IMPORT_REASONS) != 0 ? IMPORT_FINDING : 0;
     if (entry->hides_page) {
-        barred = entry->lacks_bars ? changed : import_fields_barred(entry);
+        barred |= entry->lacks_bars ? changed : import_fields_barred(entry);
     }
     barred &= changed;
     if ((barred & JUDGED) != 0) {
@@ -281,8 +285,8 @@ static void follow_answer(struct import_entry *entry)
         return;
     }
     const unsigned taken =
-        change->contested & ~(entry->hides_page ? import_fields_barred(entry)
-                                                : find_maybe_erased(entry));
+        change->contested & ~find_maybe_erased(entry) &
+        ~(entry->hides_page ? import_fields_barred(entry) : 0);
 
     change->withheld = change->barred;
     change->changed |= change->old & taken;

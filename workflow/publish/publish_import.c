@@ -92,6 +92,21 @@ static void add_finding(struct walk *walk, const struct assay_record *record)
     }
 }
 
+/* An earlier import that still waits may have signed the wording. */
+static void add_rewording(struct walk *walk, const struct assay_id *claim)
+{
+    struct store_row link;
+    uint64_t cursor = 0;
+
+    while (has_found(walk, store_refs_next(walk->view, claim, ASSAY_KIND_LINK,
+                                           &cursor, &link))) {
+        if (assay_record_is_on(&link.record, claim) &&
+            assay_record_about(&link.record, ASSAY_REL_REPLACES) != NULL) {
+            add_draft(walk, &link.record.id);
+        }
+    }
+}
+
 /* Backwards, a check's finding comes just before its sources and link. */
 static void look_at(struct walk *walk, const struct assay_record *record,
                     const struct store_stage *stage)
@@ -115,6 +130,9 @@ static void look_at(struct walk *walk, const struct assay_record *record,
         has_found(walk, store_stage_find(walk->view, on, &claim, &of_claim)) &&
         !of_claim.is_dropped && is_approved(walk, record, stage->author)) {
         add_finding(walk, record);
+        if (of_claim.waits) {
+            add_rewording(walk, on);
+        }
         walk->claim = *on;
     }
 }

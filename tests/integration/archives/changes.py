@@ -45,6 +45,10 @@ def short_rows_and_quoted_tabs_are_told_apart(folder, _):
     table = "Year\tFare\tZone\n2019\t3\tA"
     takes(desk, head + f'Fares fell.\tFalse\t"{table}"\tLind\n', "--own", name="b.tsv", new=1)
     check(table in exported_column(desk, "rationale"), exported_rows(desk))
+    takes(desk, 'URL\tClaim\tRating\nhttps://harbor.example/5\t"The fee\ndoubled."\tFalse\n',
+          name="c.tsv", new=1)
+    takes(desk, head + '"Oars are free.\tFalse\tNo.\tAl\t\nA nail is 2"\tTrue\tYes.\tBo\t\n',
+          "--own", name="d.tsv", new=2)
 
 
 def two_mended_claims_of_one_article_replace_their_checks(folder, _):
@@ -151,7 +155,7 @@ def a_renamed_file_asks_before_it_moves_or_goes_back(folder, _):
     desk = desk_with_site(folder)
     takes(desk, sheet([row(1)]), name="week0", new=1)
     takes(desk, sheet([row(1, Rating="True")]), name="week1", changed=1)
-    takes(desk, sheet([row(1)]), name="week0", kept_out=1)
+    check("a later version" in str(takes(desk, sheet([row(1)]), name="week0", kept_out=1)), "untold")
     for name, doubt, cells in (("week2", "conflict", row(1)),
                                ("week3", "moved", row(1, URL="https://harbor.example/new"))):
         key = only_question(takes(desk, sheet([cells]), name=name, waiting=1), doubt)

@@ -125,6 +125,86 @@ def a_withdrawal_shows_the_published_rating(story):
     same(len(exported_rows(story.desk)), 2)
 
 
+def agreeing_never_brings_back(story, word="Zebrafinch"):
+    story.desk.keep(story.row, BYSTANDER)
+    for _ in range(3):
+        done = story.agree()
+        check(done.returncode in (0, 5) and word not in done.stdout + done.stderr, done)
+    check(word not in str(exported_rows(story.desk)), exported_rows(story.desk))
+
+
+def an_erased_import_stays_out(story, **fields):
+    story.change(**fields)
+    story.act("retract", story.desk.json("imports", "list")["records"][0]["id"], "--erase",
+              "--reason=Private.")
+    agreeing_never_brings_back(story)
+    story.row["rating"] = "mostly-false"
+    agreeing_never_brings_back(story)
+    check('answer "gone' not in story.desk.imports("--quiet").stderr, "the article is there")
+
+
+def an_erased_import_of_reasons_stays_out(story):
+    an_erased_import_stays_out(story, reasons=SECRET)
+
+
+def an_erased_import_of_a_speaker_stays_out(story):
+    an_erased_import_stays_out(story, speaker="Zebrafinch")
+
+
+def an_erased_import_of_a_wording_stays_out(story):
+    an_erased_import_stays_out(story, claim=story.row["claim"].replace("town", "town Zebrafinch"))
+
+
+def a_blackout_does_not_hide_an_erasure(story):
+    story.change(reasons=SECRET)
+    story.act("retract", story.newest("verdicts"), "--erase", "--reason=Private.")
+    story.act("blackout", story.newest("claims"), "--words=400 milion")
+    story.row["rating"] = "mostly-false"
+    agreeing_never_brings_back(story)
+
+
+def a_row_that_is_down_stays_out_step_by_step(story):
+    story.act("takedown", story.newest("claims"))
+    for fields in {"claim": "Zebrafinch pays for all of it."}, {"address": "/other"}, {}:
+        story.change(code=5, **fields)
+        same(len(exported_rows(story.desk)), 1)
+
+
+def retracted_reasons_need_an_answer(story):
+    story.change(rating="true", reasons=SECRET)
+    story.act("retract", story.newest("verdicts"), "--reason=We erred.")
+    story.change(code=5, rating="mostly-true")
+    story.readers_get(rating="false", reasons=model.FIRST["reasons"])
+
+
+def a_retracted_rating_returns_when_the_source_says_it_anew(story):
+    story.change(rating="true")
+    story.act("retract", story.newest("verdicts"), "--reason=We erred.")
+    for rating in "false", "true":
+        story.change(rating=rating)
+        story.readers_get(rating=rating)
+
+
+def two_imports_of_a_checker_are_approved_as_one(story):
+    story.change(by="ben", claim=model.FIRST["claim"].replace("milion", "million"))
+    story.change(by="ben", rating="misleading")
+    story.act("endorse", story.desk.json("imports", "list")["records"][0]["id"])
+    story.readers_get(rating="misleading", claim=story.row["claim"])
+    (link,) = (each for each in story.desk.json("log", "--limit=99")["records"]
+               if each["kind"] == "link")
+    check(not story.desk.state(link["id"])["is_waiting"], "readers get both wordings")
+
+
+def a_stale_sheet_undoes_no_correction_of_the_website(folder, _):
+    story = Story(Website(pathlib.Path(folder) / "desk"))
+    head = "Claim,Rating,URL,Speaker\n"
+    cells = f"{story.row['claim']},False,{story.desk.site.url}/bridge,"
+    story.change(rating="true")
+    story.desk.by("eve", "import", story.desk.write("old.csv", f"{head}{cells}Omar Vell\n"),
+                  "--own", "--publish", code=5)
+    story.readers_get(rating="true")
+
+
 def with_both(test):
     @functools.wraps(test)
     def run(folder, _):
@@ -135,10 +215,14 @@ def with_both(test):
     return run
 
 
-main(map(with_both, [
+main([a_stale_sheet_undoes_no_correction_of_the_website, *map(with_both, [
     a_retracted_correction_stays_out_while_other_fields_change,
     a_new_address_does_not_bring_back_a_correction,
     erased_reasons_are_neither_printed_nor_signed_again, an_erased_wording_leaves_cron_quiet,
     a_checkers_import_is_not_published_by_cron,
     a_claim_that_is_written_anew_keeps_an_edited_speaker,
-    a_withdrawal_shows_the_published_rating]))
+    a_withdrawal_shows_the_published_rating, an_erased_import_of_reasons_stays_out,
+    an_erased_import_of_a_speaker_stays_out, an_erased_import_of_a_wording_stays_out,
+    a_blackout_does_not_hide_an_erasure, a_row_that_is_down_stays_out_step_by_step,
+    retracted_reasons_need_an_answer, a_retracted_rating_returns_when_the_source_says_it_anew,
+    two_imports_of_a_checker_are_approved_as_one])])

@@ -78,7 +78,7 @@ static void a_changed_row_supersedes_and_an_old_file_does_not(void **state)
     assert_string_equal(desk_import(desk, as_false, ""), "new");
     assert_string_equal(desk_import(desk, as_true, ""), "changed");
     assert_true(desk->import.job->corrects_public);
-    assert_string_equal(import_other_file(desk, as_false), "kept-out");
+    assert_string_equal(import_other_file(desk, as_false), "waiting");
     assert_string_equal(desk_column(desk, "assay-rating"), "true");
     assert_string_equal(desk_import(desk, as_false, ""), "changed");
     assert_string_equal(desk_column(desk, "assay-rating"), "false");

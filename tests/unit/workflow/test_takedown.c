@@ -274,13 +274,13 @@ static void a_covered_check_is_in_no_import_or_export(void **state)
         DESK_RUN(desk, commands[i], check.claim.text);
         desk->is_forced = i == 1;
         assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE), OWN),
-                            "kept-out");
+                            "waiting");
         assert_string_equal(
             desk_import(desk, ROW("Z. Q. is a thief", ARTICLE "/?utm_source=x"),
                         OWN),
-            "kept-out");
+            "waiting");
         assert_string_equal(
-            desk_import(desk, ROW(WORDS, ARTICLE "-moved"), OWN), "kept-out");
+            desk_import(desk, ROW(WORDS, ARTICLE "-moved"), OWN), "waiting");
         assert_string_equal(desk_column(desk, "claim"), "");
         DESK_RUN(desk, "export", "--feed", desk->team.text);
         assert_null(strstr(desk->out, "Zora"));
@@ -318,7 +318,7 @@ static void a_mended_row_without_an_address_stays_out(void **state)
 
     assert_string_equal(desk_import(desk, ROW(WORDS, ""), OWN), "new");
     DESK_RUN(desk, "takedown", desk_newest(desk, ASSAY_KIND_CLAIM).text);
-    assert_string_equal(desk_import(desk, ROW(MENDED, ""), OWN), "kept-out");
+    assert_string_equal(desk_import(desk, ROW(MENDED, ""), OWN), "waiting");
     assert_string_equal(desk_import(desk, ROW("The pier sinks", ""), OWN),
                         "new");
 }
@@ -390,7 +390,7 @@ static void a_takedown_holds_if_words_and_address_change(void **state)
 
     DESK_RUN(desk, "takedown", check.claim.text);
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
-        assert_string_equal(desk_import(desk, rows[i], OWN), "kept-out");
+        assert_string_equal(desk_import(desk, rows[i], OWN), "waiting");
     }
     DESK_RUN(desk, "erase", check.claim.text, "--all", "--reason", "An order.");
     desk->is_forced = true;
@@ -404,9 +404,9 @@ static void a_blackout_holds_if_words_and_address_change(void **state)
 
     DESK_RUN(desk, "blackout", write_check(desk).claim.text, "--words",
              "Zora Quill");
-    assert_string_equal(desk_import(desk, ROW(MENDED, ""), OWN), "kept-out");
+    assert_string_equal(desk_import(desk, ROW(MENDED, ""), OWN), "waiting");
     assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE "-new"), OWN),
-                        "kept-out");
+                        "waiting");
     assert_string_equal(
         desk_import(desk, ROW("Mayor Zora Quill has raised taxes", ARTICLE "2"),
                     OWN),
@@ -529,7 +529,7 @@ static void an_added_fragment_needs_force(void **state)
 
     desk_import(desk, ROW("The pier sinks", ARTICLE "#pier"), OWN);
     DESK_RUN(desk, "takedown", check.claim.text);
-    assert_string_equal(desk_import(desk, row, OWN), "kept-out");
+    assert_string_equal(desk_import(desk, row, OWN), "waiting");
     assert_string_equal(desk_import(desk,
                                     HEADER "The pier sinks,True," ARTICLE
                                            "#pier,It does.\n",
@@ -537,7 +537,7 @@ static void an_added_fragment_needs_force(void **state)
                         "changed");
     DESK_RUN(desk, "takedown", check.claim.text, "--undo");
     DESK_RUN(desk, "erase", check.claim.text, "--reason", "An order.");
-    assert_string_equal(desk_import(desk, row, OWN), "kept-out");
+    assert_string_equal(desk_import(desk, row, OWN), "waiting");
     desk->is_forced = true;
     assert_string_equal(desk_import(desk, row, OWN), "new");
 }
@@ -552,9 +552,9 @@ static void a_changed_fragment_needs_force(void **state)
     const struct desk_id claim = desk_newest(desk, ASSAY_KIND_CLAIM);
     DESK_RUN(desk, "takedown", claim.text);
     assert_string_equal(desk_import(desk, ROW(REWORDED, ARTICLE "#b"), OWN),
-                        "kept-out");
+                        "waiting");
     assert_string_equal(desk_import(desk, ROW(REWORDED, ARTICLE), OWN),
-                        "kept-out");
+                        "waiting");
     assert_string_equal(
         desk_import(desk, ROW("A pier sinks", ARTICLE "#c"), OWN), "new");
 }
