@@ -411,6 +411,7 @@ void import_compare_begin(struct import_job *job, struct import_entry *entry)
         return;
     }
     import_removed_bar_row(job, entry);
+    entry->has_left_out &= !entry->hides_page;
     if (entry->status != IMPORT_ROW_STATUS_NEW || entry->known == NULL) {
         return;
     }

@@ -248,22 +248,22 @@ static void visit(struct walk *walk, bool may_be_base)
     walk->open &= ~reached;
 }
 
-/* A black-out erases whole records, too, but leaves copies of them. */
-static bool has_copy(struct import_job *job, const struct store_row *row)
+/* A black-out erases whole records, too, and its retractions say so. */
+static bool is_blacked_out(struct import_job *job, const struct store_row *row)
 {
     const struct assay_record *record = &row->record;
-    struct store_row copy;
+    struct store_row retraction;
     uint64_t cursor = 0;
-    bool has = false;
+    bool is = false;
 
-    while (!has &&
-           import_job_has_found(
-               job, store_refs_next(job->room.view, &record->id,
-                                    record->payload.kind, &cursor, &copy))) {
-        has = assay_record_names(&copy.record, ASSAY_REL_EDITED_FROM,
-                                 &record->id);
+    while (!is && import_job_has_found(
+                      job, store_refs_next(job->room.view, &record->id,
+                                           ASSAY_KIND_RETRACT, &cursor,
+                                           &retraction))) {
+        is = assay_record_names(&retraction.record, ASSAY_REL_EDITED_FROM,
+                                &record->id);
     }
-    return has;
+    return is;
 }
 
 /* Whether a version or its wording is erased. Notes that in the change. */
@@ -277,7 +277,7 @@ static bool has_lost_words(struct import_job *job, struct import_change *change,
         (void)import_job_has_found(
             job, store_view_by_id(job->room.view, on, &erased));
     }
-    change->has_erasure |= erased.is_erased && !has_copy(job, &erased);
+    change->has_erasure |= erased.is_erased && !is_blacked_out(job, &erased);
     return erased.is_erased;
 }
 

@@ -340,6 +340,18 @@ static uint32_t question_code(const struct fmt_dictionary *answers,
                : import_losses_code(entry, false);
 }
 
+bool import_losses_are_declined(struct import_job *job,
+                                const struct import_entry *entry)
+{
+    struct fmt_dictionary answers =
+        import_row_answers(job, IMPORT_DOUBT_REMOVED);
+    const enum import_answer answer =
+        import_code_answer(&answers, question_code(&answers, entry));
+
+    fmt_dictionary_clear(&answers);
+    return answer == IMPORT_ANSWER_SKIP;
+}
+
 /* Moves a row's losses to a part of their own. NULL if memory ran out. */
 static struct import_entry *split_removal(struct import_job *job,
                                           struct import_entry *entry)

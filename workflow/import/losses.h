@@ -21,4 +21,8 @@ void import_losses_ask(struct import_job *job);
 /* A code of the row's losses, and perhaps of its cells. */
 uint32_t import_losses_code(const struct import_entry *entry, bool with_cells);
 
+/* Whether the map says to keep what a row has lost. */
+bool import_losses_are_declined(struct import_job *job,
+                                const struct import_entry *entry);
+
 #endif

@@ -355,6 +355,11 @@ static void look_for_obstacle(struct import_job *job,
     if (is_written && entry->obstacle == IMPORT_NO_OBSTACLE && change != NULL) {
         entry->obstacle = ask_planner(job, entry);
     }
+    if (entry->obstacle != IMPORT_NO_OBSTACLE &&
+        import_entry_is(entry, IMPORT_DIFFERENCE_REMOVED) &&
+        !entry->is_unrelated && import_losses_are_declined(job, entry)) {
+        entry->obstacle = IMPORT_NO_OBSTACLE;
+    }
     if (is_written && entry->obstacle != IMPORT_NO_OBSTACLE) {
         const bool is_new = entry->obstacle == IMPORT_RESEMBLES;
 

@@ -185,6 +185,16 @@ def a_retracted_rating_returns_when_the_source_says_it_anew(story):
         story.readers_get(rating=rating)
 
 
+def a_declined_removal_does_not_wait_for_a_draft(story):
+    story.row["speaker"] = ""
+    story.desk.keep(story.row, BYSTANDER)
+    plan = story.desk.programs.document(story.cron(code=5).stdout)
+    story.cron(words=[f"--answer={plan['questions'][0]['key']}=skip"])
+    story.desk.by("ben", "edit", story.newest("claims"), "--rating=true", "--rationale=It is.",
+                  "--correction=We erred.")
+    story.change()
+
+
 def two_imports_of_a_checker_are_approved_as_one(story):
     story.change(by="ben", claim=model.FIRST["claim"].replace("milion", "million"))
     story.change(by="ben", rating="misleading")
@@ -225,4 +235,4 @@ main([a_stale_sheet_undoes_no_correction_of_the_website, *map(with_both, [
     an_erased_import_of_a_speaker_stays_out, an_erased_import_of_a_wording_stays_out,
     a_blackout_does_not_hide_an_erasure, a_row_that_is_down_stays_out_step_by_step,
     retracted_reasons_need_an_answer, a_retracted_rating_returns_when_the_source_says_it_anew,
-    two_imports_of_a_checker_are_approved_as_one])])
+    a_declined_removal_does_not_wait_for_a_draft, two_imports_of_a_checker_are_approved_as_one])])

@@ -195,6 +195,11 @@ class Check:
         """Of the two by which a row is known. With none left, only a redirect tells."""
         return sum(self.source[name] != self.ours[name] for name in ("claim", "address"))
 
+    def needs_redirect(self):
+        """A removed check may also have been done anew, with another rating and address."""
+        is_redone = self.removal and self.source["rating"] != self.ours["rating"]
+        return self.lost_marks() == 2 or (is_redone and self.source["address"] != self.ours["address"])
+
     def may_wait(self):
         owed = self.owed()
         if self.removal:

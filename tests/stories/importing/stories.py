@@ -58,7 +58,7 @@ def failures_of(desks, plays, act):
     failures = [each for desk, play in zip(desks, plays) if (each := failure_of(desk, play, act))]
     outcomes = [play.outcome for play in plays]
     if not failures and outcomes[0] != outcomes[1]:
-        if all(play.meant.lost_marks() < 2 for play in plays):
+        if not any(play.meant.needs_redirect() for play in plays):
             return [("the sheet and the website differ", f"{outcomes[0]}\n    {outcomes[1]}")]
         plays[0].outcome = None
     return failures
