@@ -139,7 +139,7 @@ static void add_own(struct import_job *job, struct import_known *known)
 {
     known->state = state_of_held(job);
     known->removal = import_removed_note(job, known);
-    if (known->state == IMPORT_GONE && known->removal != 0) {
+    if (known->state == IMPORT_GONE && known->removal == IMPORT_COVERED) {
         known->state = IMPORT_WITHDRAWN;
     }
     if (known->state == IMPORT_REPLACED) {
@@ -429,6 +429,7 @@ static bool next_later(struct import_job *job, const struct assay_id *verdict,
             has_found(job, store_item_fill(view, row_out, false, &item)) &&
             item.validity.authority != NULL &&
             assay_id_equal(&item.validity.authority->team, &job->team) &&
+            (item.is_retracted || !item.is_overtaken) &&
             !is_discarded(job, &item)) {
             *is_retracted_out = item.is_retracted;
             return true;

@@ -18,6 +18,7 @@ enum {
     WAITED = 0x40,
     UPGRADED = 0x41,
     OVERTAKEN = 0x42,
+    OLD_CELLS = 0x43,
     CAUGHT_UP = 0x80
 };
 
@@ -318,6 +319,8 @@ static unsigned walk_back(struct walk *walk)
         walk->change->earlier |= walk->open;
         visit(walk, true);
     }
+    /* A base that was never reached is erased. */
+    walk->unknown |= walk->has_import && walk->erased_lsn != 0 ? walk->open : 0;
     if (!walk->is_only_version) {
         (void)import_known_read(job, entry->known);
     }
@@ -387,6 +390,40 @@ static void find_taken_back(struct walk *walk, unsigned stated,
     }
 }
 
+/* Names the cells of a row's finding, as they came. */
+static struct assay_id finding_cells(const struct import_job *job,
+                                     const struct import_entry *entry)
+{
+    static const enum fmt_field fields[] = {
+        FMT_FIELD_WORD, FMT_FIELD_RATING, FMT_FIELD_TITLE, FMT_FIELD_RATIONALE};
+    struct assay_hasher hasher;
+    struct assay_id id;
+
+    assay_hasher_init(&hasher);
+    assay_hasher_add(&hasher,
+                     (struct assay_bytes){entry->first.hash, ASSAY_ID_SIZE});
+    for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
+        const char *cell = fmt_table_cell(&job->table, entry->row, fields[i]);
+
+        assay_hasher_add(&hasher, (struct assay_bytes){(const uint8_t *)cell,
+                                                       strlen(cell) + 1});
+    }
+    assay_hasher_end(&hasher, id.hash);
+    return id;
+}
+
+/* The fields that the row is known to have had when their base was erased. */
+static unsigned find_as_erased(const struct walk *walk)
+{
+    const struct import_entry *entry = walk->entry;
+    const struct assay_id cells = finding_cells(walk->job, entry);
+    struct store_mark_value mark;
+
+    return entry->as_erased | (import_fields_barred(entry) & IMPORT_SPEAKER) |
+           (find_mark(walk->job, &cells, OLD_CELLS, &mark) ? IMPORT_FINDING
+                                                           : 0);
+}
+
 void import_last_signed_begin(struct import_job *job)
 {
     struct store_mark_value mark;
@@ -433,8 +470,7 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
         walk.unknown &= ~(unsigned)IMPORT_URL;
     }
     walk.as_base |=
-        walk.unknown &
-        (entry->as_erased | (import_fields_barred(entry) & IMPORT_SPEAKER));
+        walk.unknown != 0 ? walk.unknown & find_as_erased(&walk) : 0;
     const unsigned between = differing & walk.as_between & ~walk.as_base;
 
     change->old =
@@ -626,6 +662,12 @@ void import_last_signed_mark(struct import_job *job,
             leave_mark(job, marker, NULL, bit | CAUGHT_UP,
                        change->taken_back_lsn);
         }
+    }
+    if (verdict != NULL && (change->old & IMPORT_FINDING) != 0 &&
+        (change->changed & IMPORT_FINDING) == 0) {
+        const struct assay_id cells = finding_cells(job, entry);
+
+        leave_mark(job, marker, &cells, OLD_CELLS, entry->known->lsn);
     }
     if (verdict == NULL && entry->obstacle != IMPORT_NO_OBSTACLE) {
         leave_mark(job, marker, NULL, WAITED, entry->known->lsn);

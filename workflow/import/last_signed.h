@@ -13,7 +13,7 @@
  * (store/desk/imports.h) note the exceptions:
  *
  * - An import has signed a version with a field that the source didn't have.
- *   That field keeps its base.
+ *   That field keeps its base. A hash of a finding's cells outlives that base.
  * - The source has caught up with an edit. That version is the field's base.
  * - A change had to wait at a version. A later edit may be the last word.
  * - Another file has replaced a file's version. That file is behind, then, and

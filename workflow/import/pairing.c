@@ -276,7 +276,9 @@ static bool is_mended_elsewhere(const struct search *search,
            row->is_verdict == check->is_verdict &&
            !assay_id_equal(&check->wording,
                            &search->entry->keys[IMPORT_KEY_WORDING]) &&
-           is_from_source(search, check) && may_be_speaker(search) &&
+           is_from_source(search, check) &&
+           (may_be_speaker(search) ||
+            (is_whole && row->texts[FMT_CHECK_URL].len > 0)) &&
            (row->texts[FMT_CHECK_URL].len == 0 ||
             (is_same_day(search) &&
              fmt_url_is_same_site(row->texts[FMT_CHECK_URL],

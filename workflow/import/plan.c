@@ -48,11 +48,12 @@ static void note_columns(struct import_job *job, struct import_entry *entry)
         (check->appearances.count > 0 ? 1U << FMT_FIELD_APPEARANCES : 0);
 }
 
-/* A withdrawn row brings nothing back. */
+/* A withdrawn row brings nothing back, and has no change that could wait. */
 static void decide(struct import_job *job, struct import_entry *entry)
 {
     if (entry->is_withdrawn && entry->pair != NULL &&
-        entry->pair->state == IMPORT_GONE) {
+        (entry->pair->state == IMPORT_GONE ||
+         entry->pair->removal == IMPORT_COVERED)) {
         import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, NULL);
     }
     if (entry->row->is_bare ||

@@ -533,7 +533,7 @@ void import_removed_check_row(struct import_job *job,
                 : "A check with this address or claim was erased here, so the "
                   "row stays out. To import it anyway, add --force.");
         entry->has_left_out =
-            !job->is_site &&
+            !job->is_site && !is_on_trail(job, entry, IMPORT_KEY_WORDING) &&
             removal_by(job, &entry->check, IMPORT_MARK_WORDING) == 0;
         entry->obstacle = IMPORT_NO_OBSTACLE;
         entry->trail = (of_article & IMPORT_ERASED) != 0

@@ -53,6 +53,8 @@ class Check:
         self.overruled = set()  # Fields on which the desk has spoken after the source.
         self.optional = set()  # Fields in which the source's word is as right as ours.
         self.answered = set()  # The doubts that the answer "import" has ended.
+        self.silenced = set()  # Fields whose blocked change was skipped, and may follow.
+        self.has_lost_base = False  # A black-out has erased what the source said before an edit.
         self.draft = None
         self.is_draft_passed = False  # A change was signed meanwhile, and may overtake it.
         self.removal = None  # The act that has removed the check.
@@ -140,6 +142,7 @@ class Check:
 
     def black_out(self):
         self.is_barred = True
+        self.has_lost_base = bool(self.overruled)
         self.ours = {name: self.barred(text) for name, text in self.ours.items()}
         self.removed_words.add(NAME)
 
@@ -163,6 +166,7 @@ class Check:
 
     def answer_skip(self, doubts):
         """Nothing says whether a skipped change follows when its obstacle is gone."""
+        self.silenced = self.owed() if "blocked" in doubts else set()
         if "blocked" in doubts:
             self.optional |= {name for name in self.owed() - self.overruled if self.source[name]}
         self.settle(self.owed())
@@ -184,6 +188,8 @@ class Check:
 
     def may_conflict(self):
         edited = {name for name in FIRST if self.ours[name] != self.barred(self.settled[name])}
+        if self.has_lost_base:
+            edited = set(FIRST)
         if edited & self.finding():
             edited |= self.finding()
         return "conflict" not in self.answered and bool(edited & self.owed() - {"status"})
@@ -236,7 +242,7 @@ class Check:
         for row in rows:
             self.judge_row(row)
         if waits:
-            expect(self.owed(), "cron waits though nothing is left to sign")
+            expect(self.owed() or self.silenced & self.overruled, "cron waits though nothing is left to sign")
             expect(self.owed() <= may_wait, "a change waits without a reason", self.owed())
         else:
             expect(not self.must_be_told(), "a change is dropped in silence", self.must_be_told())

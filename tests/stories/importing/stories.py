@@ -38,7 +38,9 @@ ACTS = [*model.AT_SOURCE, *model.IN_ASSAY, *model.ANSWERS]
 FEW = ["draft move approve", "draft reasons discard", "takedown rating undo", "edit typo",
        "edit reasons import", "edit number skip link", "rename speaker skip", "blackout rating",
        "blackout reasons skip typo", "unname rating import", "unlink skip number",
-       "pull withdraw return import", "retract number", "erase move typo"]
+       "pull withdraw return import", "retract number", "erase move typo",
+       "blackout pull withdraw return", "edit typo blackout", "draft speaker typo move",
+       "draft retract reasons move", "edit rating takedown pull", "blackout speaker retract"]
 
 
 def failure_of(desk, play, act):
