@@ -115,7 +115,7 @@ static void take_singles(struct import_job *job, struct import_entry *entry,
         taken |= IMPORT_URL;
     }
     taken |= entry->is_unrelated ? OF_CLAIM & ~kept_back : 0;
-    check->rating = import_reasons_rating(job, entry);
+    check->rating = entry->own_rating = import_reasons_rating(job, entry);
     if ((kept_back & IMPORT_RATING) != 0 ||
         (import_fields_stated(entry) & IMPORT_RATING) == 0) {
         check->rating = job->held.check.rating;

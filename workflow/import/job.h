@@ -169,7 +169,8 @@ struct import_entry {
     const struct fmt_row *row;
     struct fmt_check check;
     struct assay_bytes rating_phrase; /* The word without an explanation. */
-    enum assay_rating likely_rating;  /* If a person must confirm it; else 0. */
+    enum assay_rating own_rating; /* Set before the check's may replace it. */
+    enum assay_rating likely_rating; /* If a person must confirm it; else 0. */
     struct assay_bytes title;
     struct assay_bytes body;     /* The rationale without the title. */
     struct assay_bytes headline; /* From assay-headline. */

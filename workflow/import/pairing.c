@@ -194,7 +194,8 @@ static bool has_new_address(const struct search *search,
     if (!is_ours && has_own_place(search, url)) {
         return false;
     }
-    return ((is_ours && search->rule == MOVED_AND_RENAMED) ||
+    return (((is_ours || check->removal == IMPORT_BLACKED_OUT) &&
+             search->rule == MOVED_AND_RENAMED) ||
             may_be_speaker(search)) &&
            is_same_day(search) &&
            (row->is_verdict ||

@@ -53,8 +53,10 @@ static void decide(struct import_job *job, struct import_entry *entry)
 {
     if (entry->is_withdrawn && entry->pair != NULL &&
         (entry->pair->state == IMPORT_GONE ||
+         entry->obstacle == IMPORT_RESEMBLES ||
          entry->pair->removal == IMPORT_COVERED)) {
         import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, NULL);
+        entry->obstacle = IMPORT_NO_OBSTACLE;
     }
     if (entry->row->is_bare ||
         (import_fields_stated(entry) & IMPORT_RATING) != 0) {

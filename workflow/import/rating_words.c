@@ -40,9 +40,11 @@ static const char *meaning_of(const struct import_entry *entry)
         entry->questions == NULL) {
         return "skip";
     }
-    return entry->check.rating != 0 && entry->likely_rating == 0
-               ? assay_rating_name(entry->check.rating)
-               : NULL;
+    const enum assay_rating rating =
+        entry->own_rating != 0 ? entry->own_rating : entry->check.rating;
+
+    return rating != 0 && entry->likely_rating == 0 ? assay_rating_name(rating)
+                                                    : NULL;
 }
 
 /* A rating or FMT_MAP_SKIP; 0 for an unknown phrase. */

@@ -416,6 +416,7 @@ void import_waits_hold(struct import_job *job, struct import_entry *entry)
         job->counts[IMPORT_ROW_STATUS_WAITING] += import_entry_defers(entry);
     } else if (waiting != NULL &&
                (entry->status == IMPORT_ROW_STATUS_HERE ||
+                entry->status == IMPORT_ROW_STATUS_SKIPPED ||
                 entry->status == IMPORT_ROW_STATUS_KEPT_OUT)) {
         struct import_entry *parts = entry->next_part;
 

@@ -195,6 +195,14 @@ def a_declined_removal_does_not_wait_for_a_draft(story):
     story.change()
 
 
+def a_rating_that_waits_teaches_the_map_nothing(story):
+    story.act("edit", story.newest("claims"), "--rating=true", "--rationale=It is so.",
+              "--correction=We erred.", "--publish")
+    story.change(code=5, rating="misleading", **{"new link": model.LINKS["new link"]})
+    check("= true" not in story.desk.map.read_text(), story.desk.map.read_text())
+    story.cron(code=5)
+
+
 def two_imports_of_a_checker_are_approved_as_one(story):
     story.change(by="ben", claim=model.FIRST["claim"].replace("milion", "million"))
     story.change(by="ben", rating="misleading")
@@ -235,4 +243,5 @@ main([a_stale_sheet_undoes_no_correction_of_the_website, *map(with_both, [
     an_erased_import_of_a_speaker_stays_out, an_erased_import_of_a_wording_stays_out,
     a_blackout_does_not_hide_an_erasure, a_row_that_is_down_stays_out_step_by_step,
     retracted_reasons_need_an_answer, a_retracted_rating_returns_when_the_source_says_it_anew,
+    a_rating_that_waits_teaches_the_map_nothing,
     a_declined_removal_does_not_wait_for_a_draft, two_imports_of_a_checker_are_approved_as_one])])

@@ -40,7 +40,8 @@ FEW = ["draft move approve", "draft reasons discard", "takedown rating undo", "e
        "blackout reasons skip typo", "unname rating import", "unlink skip number",
        "pull withdraw return import", "retract number", "erase move typo",
        "blackout pull withdraw return", "edit typo blackout", "draft speaker typo move",
-       "draft retract reasons move", "edit rating takedown pull", "blackout speaker retract"]
+       "draft retract reasons move", "edit rating takedown pull", "blackout speaker retract",
+       "rename blackout move", "unlink skip edit rating", "retract number pull"]
 
 
 def failure_of(desk, play, act):
