@@ -6,6 +6,7 @@
 #include "articles.h"
 #include "catch_up.h"
 #include "formats/url/split.h"
+#include "protocol/record/earlier.h"
 #include "reopen.h"
 #include "store/lists.h"
 #include "store/log.h"
@@ -251,7 +252,8 @@ static void count_check(struct reader *reader,
     }
     found->check_count++;
     found->may_withdraw |=
-        (held->is_public || article.has_copy) &&
+        (held->is_public || article.has_copy ||
+         assay_has_earlier(&held->row.record)) &&
         !store_cover_find(&reader->room, &held->row.record, NULL);
     if (page != NULL && article.has_copy) {
         compare_copy(reader, &article, page, found);

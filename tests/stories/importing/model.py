@@ -202,9 +202,11 @@ class Check:
         return sum(self.source[name] != self.ours[name] for name in ("claim", "address"))
 
     def needs_redirect(self):
-        """A removed check may also have been done anew, with another rating and address."""
+        """A sheet also has to ask about a new address if a removed check may have been done anew,
+        or if a black-out has erased the row that was signed."""
         is_redone = self.removal and self.source["rating"] != self.ours["rating"]
-        return self.lost_marks() == 2 or (is_redone and self.source["address"] != self.ours["address"])
+        has_moved = self.source["address"] != FIRST["address"]
+        return self.lost_marks() == 2 or (has_moved and (is_redone or self.has_lost_base))
 
     def may_wait(self):
         owed = self.owed()
@@ -242,7 +244,7 @@ class Check:
         for row in rows:
             self.judge_row(row)
         if waits:
-            expect(self.owed() or self.silenced & self.overruled, "cron waits though nothing is left to sign")
+            expect(self.owed() or self.silenced, "cron waits though nothing is left to sign")
             expect(self.owed() <= may_wait, "a change waits without a reason", self.owed())
         else:
             expect(not self.must_be_told(), "a change is dropped in silence", self.must_be_told())

@@ -35,13 +35,15 @@ from playing import Play
 from sources import Desk, Sheet, Website
 
 ACTS = [*model.AT_SOURCE, *model.IN_ASSAY, *model.ANSWERS]
+NAMED = 4  # Of the stories that are wrong in one way.
 FEW = ["draft move approve", "draft reasons discard", "takedown rating undo", "edit typo",
        "edit reasons import", "edit number skip link", "rename speaker skip", "blackout rating",
        "blackout reasons skip typo", "unname rating import", "unlink skip number",
        "pull withdraw return import", "retract number", "erase move typo",
        "blackout pull withdraw return", "edit typo blackout", "draft speaker typo move",
        "draft retract reasons move", "edit rating takedown pull", "blackout speaker retract",
-       "rename blackout move", "unlink skip edit rating", "retract number pull"]
+       "rename blackout move", "unlink skip edit rating", "retract number pull",
+       "pull draft blackout"]
 
 
 def failure_of(desk, play, act):
@@ -138,8 +140,8 @@ def report(wrong):
         for kind, details in failures:
             kinds.setdefault(kind, []).append((len(acts), " ".join(acts), details))
     for kind, cases in sorted(kinds.items()):
-        _, name, details = min(cases)
-        print(f"{kind} ({len(cases)}), as in '{name}'\n    {details.strip()}".strip())
+        for _, name, details in sorted(cases)[:NAMED]:
+            print(f"{kind} ({len(cases)}), as in '{name}'\n    {details.strip()}".strip())
 
 
 def main():
