@@ -3,6 +3,7 @@
 assay_library(assay_cli)
 target_link_libraries(assay_cli PUBLIC assay_web PRIVATE PkgConfig::INIH)
 set_source_files_properties(archives/files.c archives/inputs.c
+  archives/waiting_changes.c
   backup/upload.c commands/cmd_backup.c output_file.c setup/machine.c spool.c
   PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
 

@@ -119,8 +119,7 @@ static const struct {
                                 NULL, "yes, publish them as new checks"},
     [IMPORT_DOUBT_OLDER] =
         {"These pages say that they are older than the ones that were signed, "
-         "as a "
-         "cache's copy would. Are they what the website says today?",
+         "as a cache's copy would. Are they what the website says today?",
          NULL, "yes, sign them"},
     [IMPORT_DOUBT_MOVED] = {"These may be your checks at a new address. Have "
                             "they moved? If your website has "
@@ -131,17 +130,17 @@ static const struct {
 /* A file has no articles. */
 static const char *const file_texts[IMPORT_DOUBT_COUNT] = {
     [IMPORT_DOUBT_REMOVED] =
-        "Rows no longer have a speaker or source that was signed from "
-        "them. Remove it from the checks? It stays in their history, unless "
-        "you then black it out: see \"assay help blackout\".",
+        ("Rows no longer have a speaker or source that was signed from them. "
+         "Remove it from the checks? It stays in their history, unless you "
+         "then black it out: see \"assay help blackout\"."),
     [IMPORT_DOUBT_GONE] =
-        "The rows of these checks now say that they are withdrawn or not "
-        "published. Withdraw them? Readers "
-        "then still see each claim, with its verdict marked as withdrawn. To "
-        "keep both from readers, see \"assay help takedown\".",
+        ("The rows of these checks now say that they are withdrawn or not "
+         "published. Withdraw them? Readers then still see each claim, with "
+         "its verdict marked as withdrawn. To keep both from readers, see "
+         "\"assay help takedown\"."),
     [IMPORT_DOUBT_RESTORED] =
-        "These checks were withdrawn because their rows said so, and the rows "
-        "no longer do. Publish them again?",
+        ("These checks were withdrawn because their rows said so, and the rows "
+         "no longer do. Publish them again?"),
 };
 
 /* A website has no rows or columns. */

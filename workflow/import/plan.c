@@ -49,8 +49,9 @@ static void note_columns(struct import_job *job, struct import_entry *entry)
 }
 
 /* A withdrawn row brings nothing back, and has no change that could wait. */
-static void decide(struct import_job *job, struct import_entry *entry)
+static void begin(struct import_job *job, struct import_entry *entry)
 {
+    import_compare_begin(job, entry);
     if (entry->is_withdrawn && entry->pair != NULL &&
         (entry->pair->state == IMPORT_GONE ||
          entry->obstacle == IMPORT_RESEMBLES ||
@@ -58,6 +59,10 @@ static void decide(struct import_job *job, struct import_entry *entry)
         import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, NULL);
         entry->obstacle = IMPORT_NO_OBSTACLE;
     }
+}
+
+static void decide(struct import_job *job, struct import_entry *entry)
+{
     if (entry->row->is_bare ||
         (import_fields_stated(entry) & IMPORT_RATING) != 0) {
         import_compare_decide(job, entry);
@@ -124,7 +129,7 @@ static void make(struct import_job *job, struct store_view *view,
     import_duplicates_settle(job);
 
     import_pairing_find(job);
-    for_each(job, import_compare_begin);
+    for_each(job, begin);
     import_unrated_doubt(job, &profile);
     import_rewrites_doubt_pairs(job, &profile);
     import_waits_ask_conflicts(job);
