@@ -406,16 +406,15 @@ struct import_cell_rules import_cell_rules_of(const struct import_job *job)
         .said = {job->map.dates, true},
         .is_wrapped =
             assay_ascii_is(assay_bytes_of(name), "claimreview_claimreviewed"),
-        .is_speaker_given = job->is_site};
+        .is_speaker_given = table->columns[FMT_FIELD_SPEAKER] != 0};
 
     for (enum fmt_field field = 0; field < FMT_FIELD_COUNT; field++) {
         rules.fields[field] = fmt_body_field_in(field);
     }
     for (size_t i = 0; i < table->header.count; i++) {
         rules.is_speaker_given |=
-            table->columns[FMT_FIELD_SPEAKER] == 0 &&
             fmt_map_usual_field(&job->map, table->header.cells[i]) ==
-                FMT_FIELD_SPEAKER;
+            FMT_FIELD_SPEAKER;
     }
     if (job->map.dates == FMT_DATES_UNKNOWN) {
         const enum fmt_date_order published =

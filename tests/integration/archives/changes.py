@@ -62,19 +62,25 @@ def two_mended_claims_of_one_article_replace_their_checks(folder, _):
     takes(desk, mended, unchanged=2)
 
 
-def a_removal_needs_an_answer_also_with_force(folder, _):
-    for name, emptied, column in (("a", "Speaker", "speaker"), ("b", "Sources", "sources")):
-        desk = desk_with_site(folder, name)
+def a_removal_needs_an_answer(folder, _):
+    for emptied, force in ("Speaker", []), ("Sources", ["--force"]):
+        column = emptied.lower()
+        desk = desk_with_site(folder, column)
         takes(desk, sheet([row(1), row(2)]), "--own", new=2)
         before = exported_column(desk, column)
         less = sheet([row(1, **{emptied: ""}), row(2)])
-        for force in (), ("--force",):
-            key = only_question(takes(desk, less, "--own", *force, waiting=1, unchanged=1),
-                                "removed")
-            same(exported_column(desk, column), before)
+        key = only_question(takes(desk, less, "--own", *force, waiting=1, unchanged=1), "removed")
+        same(exported_column(desk, column), before)
         takes(desk, less, "--own", f"--answer={key}=import", changed=1, unchanged=1)
         same(exported_column(desk, column).count(""), 1)
         takes(desk, less, "--own", unchanged=2)
+
+
+def force_removes_an_emptied_speaker(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1)]), new=1)
+    takes(desk, sheet([row(1, Speaker="")]), "--force", changed=1)
+    same(exported_column(desk, "speaker"), [""])
 
 
 def a_missing_column_or_row_is_no_removal(folder, _):
@@ -249,7 +255,8 @@ def a_move_with_a_removal_is_signed_once(folder, _):
 
 main([stray_quotation_marks_keep_tabbed_rows_apart, a_quoted_cell_of_a_tabbed_file_keeps_its_lines,
       two_mended_claims_of_one_article_replace_their_checks,
-      a_removal_needs_an_answer_also_with_force, a_missing_column_or_row_is_no_removal,
+      a_removal_needs_an_answer, force_removes_an_emptied_speaker,
+      a_missing_column_or_row_is_no_removal,
       a_status_withdraws_only_with_an_answer, a_refused_removal_is_not_asked_again,
       a_changed_row_updates_the_report_of_a_partner, short_rows_and_quoted_tabs_are_told_apart,
       a_renamed_file_asks_before_it_moves_or_goes_back, a_rating_of_the_same_side_keeps_the_reasons,
