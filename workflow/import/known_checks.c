@@ -139,7 +139,7 @@ static void add_own(struct import_job *job, struct import_known *known)
 {
     known->state = state_of_held(job);
     known->removal = import_removed_note(job, known);
-    if (known->state == IMPORT_GONE && known->removal == IMPORT_COVERED) {
+    if (known->state == IMPORT_GONE && known->removal != 0) {
         known->state = IMPORT_WITHDRAWN;
     }
     if (known->state == IMPORT_REPLACED) {

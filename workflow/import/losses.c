@@ -306,26 +306,44 @@ void import_losses_apply(struct import_job *job, struct import_entry *entry)
     import_identity_keys(job, &entry->check, entry->keys);
 }
 
-uint32_t import_losses_code(const struct import_entry *entry, bool with_cells)
+static void add_loss_to(struct assay_hasher *hasher,
+                        const struct import_loss *loss,
+                        const struct assay_id *record)
+{
+    assay_hasher_add(hasher, loss->text);
+    assay_hasher_add(hasher, (struct assay_bytes){record->hash, ASSAY_ID_SIZE});
+}
+
+static uint32_t code_with_cells(const struct import_entry *entry)
 {
     struct assay_hasher hasher;
 
     assay_hasher_init(&hasher);
-    for (size_t i = 0; with_cells && i < entry->row->count; i++) {
+    for (size_t i = 0; i < entry->row->count; i++) {
         if (assay_bytes_of(entry->row->cells[i]).len > 0) {
             assay_hasher_add(&hasher, assay_bytes_of(entry->row->cells[i]));
         }
     }
     for (const struct import_loss *loss = entry->difference.losses;
          loss != NULL; loss = loss->next) {
-        const struct assay_id *record =
-            with_cells ? &entry->record : &loss->record;
-
-        assay_hasher_add(&hasher, loss->text);
-        assay_hasher_add(&hasher,
-                         (struct assay_bytes){record->hash, ASSAY_ID_SIZE});
+        add_loss_to(&hasher, loss, &entry->record);
     }
     return import_code_end(&hasher);
+}
+
+/* Taking an import back signs its lost sources anew, in another order. */
+uint32_t import_losses_code(const struct import_entry *entry, bool with_cells)
+{
+    struct assay_hasher hasher;
+    uint32_t code = 0;
+
+    for (const struct import_loss *loss = entry->difference.losses;
+         !with_cells && loss != NULL; loss = loss->next) {
+        assay_hasher_init(&hasher);
+        add_loss_to(&hasher, loss, &loss->record);
+        code ^= import_code_end(&hasher);
+    }
+    return with_cells ? code_with_cells(entry) : code;
 }
 
 /* An answer outlasts changes to other cells. Released versions asked under a

@@ -221,7 +221,8 @@ class Check:
 
     def must_be_told(self):
         if self.removal:
-            return self.owed() & {"status"} if self.removal == "withdraw" else set()
+            may_return = self.removal == "withdraw" and not self.is_barred
+            return self.owed() & {"status"} if may_return else set()
         # Readers have nothing of a check that is down, so its withdrawal is asked about later.
         return self.owed() - self.overruled - ({"status"} if self.is_down else set())
 

@@ -8,6 +8,7 @@ a website at random."""
 import json
 
 from stories.newsroom.audit import readers_view
+from stories.newsroom.importing import ANSWERS
 from stories.newsroom.model import Check, Verdict
 from stories.newsroom.turn import action
 from stories.newsroom.world import expect
@@ -45,7 +46,7 @@ class Article:
                  *["--publish"] * (turn.who == "root")]
         plan = turn.machine().run(*turn.signer(), "--json", *words, "--dry-run", code=(0, 3, 5))
         return words + [
-            f"--answer={each['key']}={'withdraw' if each['doubt'] == 'gone' else 'import'}"
+            f"--answer={each['key']}={ANSWERS.get(each['doubt'], 'import')}"
             for each in json.loads(plan or "{}").get("questions", [])]
 
     def sign(self, turn):

@@ -9,6 +9,8 @@ from stories.newsroom.turn import action
 from stories.newsroom.world import expect
 
 STATED_DAY = "2020-01-02"
+# Other questions get import. Nobody brings a removed check back.
+ANSWERS = {"gone": "withdraw", "blocked": "skip", "resembles": "skip"}
 
 
 class Sheet:
@@ -31,7 +33,7 @@ class Sheet:
 
 
 def import_row(turn, sheet, row):
-    """Answers each question with import. Gives the id of an import that waits."""
+    """Answers each question. Gives the id of an import that waits."""
     world = turn.world
     text = f"Claim,Rating,URL,Date,Explanation\n{','.join(row)}\n"
     if sheet.is_at_server:
@@ -41,7 +43,8 @@ def import_row(turn, sheet, row):
         words = [*turn.signer(), "--json", "import", world.office.write("sheet.csv", text),
                  "--own", *["--publish"] * (turn.who == "root")]
         plan = json.loads(world.office.attempt(*words, "--dry-run").stdout)
-        answers = [f"--answer={each['key']}=import" for each in plan.get("questions", [])]
+        answers = [f"--answer={each['key']}={ANSWERS.get(each['doubt'], 'import')}"
+                   for each in plan.get("questions", [])]
         done = json.loads(world.office.attempt(*words, *answers).stdout)
     world.settle()
     return done.get("is_waiting") and done["import"]

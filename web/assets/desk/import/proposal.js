@@ -31,7 +31,8 @@ function differences(check) {
       line("import.earlier", findingOf(earlier)),
     oldUrl && line("website.address.old", said(oldUrl)),
     oldUrl && line("website.address.new", said(url)),
-    difference === "withdrawn" && check.page && line("website.address.old", said(url)),
+    difference === "withdrawn" && check.page &&
+      line("website.address.old", said(url)),
     check.named_url && line("website.address.page", said(check.page)),
     check.named_url && line("website.address.named", said(check.named_url)),
     removed.map((/** @type {Json} */ { part, text }) =>
@@ -47,7 +48,8 @@ export function proposal(check) {
     kind && check.claim && h("mark", kind, t(`import.difference.${kind}`)),
     check.claim && h("div", "proposal", findingOf(check)),
     !check.claim && check.obstacle && h("b", { lang: "en" }, said(check.place)),
-    check.obstacle && h("div", "earlier", t(`import.obstacle.${check.obstacle}`)),
+    check.obstacle &&
+      h("div", "earlier", t(`import.obstacle.${check.obstacle}`)),
     differences(check),
     rationale && h("p", { dir: "auto" }, said(rationale)),
     byline(

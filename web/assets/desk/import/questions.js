@@ -31,7 +31,8 @@ function shown(doubt, check) {
     ];
   }
   // The reasons may be all that changes.
-  const hasReasons = ["retitled", "changes", "unrated", "conflict", "older"].includes(doubt);
+  const hasReasons = ["retitled", "changes", "unrated", "conflict", "older"]
+    .includes(doubt);
   return [
     proposal(check),
     hasReasons && check.rationale && h("small", "", said(check.rationale)),
