@@ -258,8 +258,10 @@ await step("a new file that goes back to an old rating is asked about", async ()
   await sign("import.publish.one");
   await ann.sees("import.done.one");
   await drop("week2.csv", rated("False"));
+  await ann.press("import.own.yes");
   await ann.sees("import.obstacle.conflict");
   await proposed("import-conflict", "import.doubt.conflict.import");
+  await answer("sheet", "import");
   assert.match(exported(), /the post\.,True/);
   await sign("import.publish.one");
   await ann.sees("import.done.one");
