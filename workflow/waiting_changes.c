@@ -16,7 +16,7 @@
 #define SUBFOLDER "waiting"
 #define FOLDER STORE_PATH_CACHE "/" SUBFOLDER
 
-/* The inbox counts no more. Later imports bring up the others. */
+/* The inbox shows at most this many. Later imports list the rest. */
 #define CHANGES_MAX 1000
 #define FILE_MAX ((size_t)1024 * 1024)
 

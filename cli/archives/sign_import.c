@@ -174,7 +174,7 @@ static void make_claim(const struct signing *signing, struct assay_claim *claim)
     add_places(signing, claim);
 }
 
-/* A report's new topics or places are no correction. */
+/* If only a report's topics or places change, the new wording is minor. */
 static struct assay_id sign_claim(const struct signing *signing, bool is_minor)
 {
     struct store_act *act = &signing->writer->act;

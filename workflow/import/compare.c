@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "compare.h"
 
+#include "age.h"
 #include "formats/url/clean.h"
 #include "identity.h"
 #include "known_checks.h"
@@ -385,10 +386,10 @@ void import_compare_keep_out(struct import_job *job, struct import_entry *entry)
         "The check was withdrawn, erased or corrected here, so this "
         "version stays out. To import it anyway, with any words that "
         "were blacked out, add --force.");
-    entry->has_left_out =
-        !job->is_site && entry->known == NULL && entry->pair != NULL &&
-        entry->pair->removal == 0 && !import_known_is_erased(job, entry) &&
-        import_last_signed_age(job, entry, 0) < IMPORT_AGE_BEHIND;
+    entry->has_left_out = !job->is_site && entry->known == NULL &&
+                          entry->pair != NULL && entry->pair->removal == 0 &&
+                          !import_known_is_erased(job, entry) &&
+                          import_age_of(job, entry, 0) < IMPORT_AGE_BEHIND;
 }
 
 /* A report's claim may have got its new speaker or day from another check's

@@ -47,7 +47,7 @@ unsigned import_fields_agreeing(struct import_job *job,
                                 const struct import_entry *entry,
                                 bool is_strict);
 
-/* Those whose cells are others than in the same row of a saved page. */
+/* Those whose cells have changed since the page was saved. */
 unsigned import_fields_rewritten(const struct import_job *job,
                                  const struct import_entry *entry,
                                  const struct import_entry *copy);

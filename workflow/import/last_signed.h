@@ -62,19 +62,6 @@ void import_last_signed_begin(struct import_job *job);
 void import_last_signed_find(struct import_job *job,
                              struct import_entry *entry);
 
-enum import_age {
-    IMPORT_AGE_NEW,
-    IMPORT_AGE_MIXED,  /* It may be news, or may undo a correction. */
-    IMPORT_AGE_BEHIND, /* It is a version that another source has replaced. */
-    IMPORT_AGE_REMOVED /* It is one that was retracted or edited here. */
-};
-
-/* For a row of another source, whose changed fields may only be older ones.
- * job->held may be another check afterwards. */
-enum import_age import_last_signed_age(struct import_job *job,
-                                       const struct import_entry *entry,
-                                       unsigned changed);
-
 /* Leaves the marks of a row. verdict is what was signed from it, or NULL. */
 void import_last_signed_mark(struct import_job *job,
                              const struct import_entry *entry,

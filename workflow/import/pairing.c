@@ -256,8 +256,8 @@ static bool fits_reworded(const struct search *search,
                (search->rule == CLOSE_WORDING ? IMPORT_CLOSE : IMPORT_RELATED);
 }
 
-/* Both the words and the address are others, or there is no address. A file
- * that has known rows is likely to be whole, so less likeness counts. */
+/* The claim has changed, and the address is new or missing. A file with known
+ * rows is likely to be complete, so a weaker likeness is enough there. */
 static bool is_mended_elsewhere(const struct search *search,
                                 const struct import_known *check)
 {

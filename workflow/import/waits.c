@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "waits.h"
 
+#include "age.h"
 #include "compare.h"
 #include "formats/text/display.h"
 #include "identity.h"
@@ -214,7 +215,7 @@ static bool is_older(struct import_job *job, struct import_entry *entry)
     struct import_change *change = entry->change;
     const enum import_age age =
         change->is_strict ? IMPORT_AGE_NEW
-                          : import_last_signed_age(job, entry, change->changed);
+                          : import_age_of(job, entry, change->changed);
 
     if (age >= IMPORT_AGE_BEHIND) {
         import_compare_keep_out(job, entry);
