@@ -138,6 +138,9 @@ static const char *const file_texts[IMPORT_DOUBT_COUNT] = {
          "published. Withdraw them? Readers then still see each claim, with "
          "its verdict marked as withdrawn. To keep both from readers, see "
          "\"assay help takedown\"."),
+    [IMPORT_DOUBT_UNDONE] =
+        ("These rows were imported before, and a colleague of the importer "
+         "has taken that import back. Sign them again?"),
     [IMPORT_DOUBT_RESTORED] =
         ("These checks were withdrawn because their rows said so, and the rows "
          "no longer do. Publish them again?"),

@@ -11,6 +11,7 @@
 #include "workflow/import/cells.h"
 #include "workflow/import/identity.h"
 #include "workflow/import/known_checks.h"
+#include "workflow/import/known_sources.h"
 #include "workflow/import/last_signed.h"
 #include "workflow/import/reasons.h"
 #include "workflow/import/removed_checks.h"

@@ -5,6 +5,7 @@
 #include "formats/url/clean.h"
 #include "identity.h"
 #include "known_checks.h"
+#include "known_sources.h"
 #include "last_signed.h"
 #include "losses.h"
 #include "notes.h"
@@ -229,8 +230,8 @@ static void leave(struct import_job *job, struct import_entry *entry,
     const char *remark = NULL;
 
     if ((taken & (IMPORT_WORDING | IMPORT_LISTS)) != 0) {
-        remark = "The check is here, but its claim has fewer details. To add "
-                 "them, use --force.";
+        remark = "The check is here, but its claim has fewer details. Add "
+                 "them with assay edit, or import this row alone with --force.";
     } else if (has_layout) {
         remark = "The check is here with the same words, but not with this "
                  "headline or format. To change that, use --force.";
@@ -317,6 +318,21 @@ static void drop_doubts_about_words(struct import_entry *entry)
     }
 }
 
+/* A report is a source on its claim, so a new speaker of the claim is its. */
+static void tell_of_reports(struct import_job *job, struct import_entry *entry)
+{
+    const struct assay_id key = import_identity_of_claim(&job->held.check);
+    const struct import_slot *slot = import_job_slot(job, &key);
+
+    if (entry->known->is_verdict && slot != NULL && slot->use_count > 1 &&
+        assay_id_equal(&slot->claim, &entry->claim)) {
+        import_entry_add_remark(
+            job, entry,
+            "The claim also has your report of another desk's check. To keep "
+            "that desk's speaker for it, import its file again.");
+    }
+}
+
 /* Makes the row the check's next version. */
 static void replace(struct import_job *job, struct import_entry *entry,
                     const struct news *news)
@@ -333,6 +349,9 @@ static void replace(struct import_job *job, struct import_entry *entry,
     entry->keeps_finding =
         !news->is_of_finding && (news->fields & ~OF_CLAIM) == 0;
     entry->has_other_speaker = (replaced & IMPORT_SPEAKER) != 0;
+    if (entry->has_other_speaker) {
+        tell_of_reports(job, entry);
+    }
     /* The other kinds have questions of their own. */
     entry->rewrites =
         (replaced & ~(unsigned)(IMPORT_LANG | IMPORT_CLAIM_LANG)) != 0 &&

@@ -240,8 +240,8 @@ struct import_slot {
     size_t use_count;
     bool has_verdict;
     unsigned removals;            /* For a key of erasure_marks.h. */
-    struct import_page *page;     /* These two are signed_pages.c's. */
-    struct import_undone *undone; /* The last one first. */
+    struct import_page *page;     /* See signed_pages.h. */
+    struct import_undone *undone; /* See undone.h; the last one first. */
 };
 
 struct import_job {
@@ -259,7 +259,6 @@ struct import_job {
     size_t absence_count;
     struct assay_authority signer;
     bool does_team_hold;
-    unsigned used_columns;   /* A bit for each field that some row has. */
     size_t spare_count;      /* Entries beyond the rows, for withdrawals. */
     size_t withdrawal_count; /* The last rows, which the plan has added. */
     struct import_entry *entries; /* One for each row. */

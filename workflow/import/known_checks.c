@@ -8,13 +8,13 @@
 #include "protocol/record/earlier.h"
 #include "removed_checks.h"
 #include "signed_pages.h"
-#include "store/desk/stage.h"
 #include "store/fact_check/verdicts.h"
 #include "store/lists.h"
 #include "store/refs.h"
 #include "store/teams/counted.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
+#include "undone.h"
 
 /* The versions of one check that are read. */
 #define VERSIONS_MAX 256
@@ -25,6 +25,7 @@ struct import_range {
     uint64_t first_seq;
     uint64_t last_seq;
     bool is_of_site;
+    bool is_rejected; /* Another than its signer has taken it back. */
 };
 
 /* Whether a look-up has found something. Finding nothing is not an error. */
@@ -34,24 +35,29 @@ static bool has_found(struct import_job *job, enum assay_err err)
     return err == ASSAY_OK && import_job_goes_on(job);
 }
 
-static void note_import(struct import_job *job, const struct store_row *import,
-                        bool is_undone)
+static void note_import(struct import_job *job, const struct store_item *item)
 {
     struct store_view *view = job->room.view;
+    const struct store_row *import = item->row;
     const struct assay_id *on =
         assay_record_about(&import->record, ASSAY_REL_ON);
     struct store_row row;
+    const bool is_rejected =
+        item->is_retracted &&
+        has_found(job, store_view_by_id(view, &item->retracted_by, &row)) &&
+        row.log_lsn != import->log_lsn;
 
     if (on != NULL && has_found(job, store_view_by_id(view, on, &row))) {
         const struct assay_bytes body = import->record.body;
         const struct import_range range = {
             import->log_lsn, row.record.payload.seq, import->record.payload.seq,
-            assay_ascii_find(body, 0, "(" IMPORT_SITE_FORMAT ")") < body.len};
+            assay_ascii_find(body, 0, "(" IMPORT_SITE_FORMAT ")") < body.len,
+            is_rejected};
 
         SYSTEM_ARRAY_ADD(&job->imports, range);
     }
     row = *import;
-    while (is_undone &&
+    while (item->is_retracted &&
            has_found(job, store_import_step(view, &import->record, &row))) {
         fmt_table_fail(&job->table, store_lsn_set_add(&job->undone, row.lsn));
     }
@@ -71,10 +77,26 @@ static void find_imports(struct import_job *job, struct store_view *view)
            has_found(job, store_item_fill(view, &import, false, &item))) {
         if (item.validity.authority != NULL &&
             assay_id_equal(&item.validity.authority->team, &job->team)) {
-            note_import(job, &import, item.is_retracted);
+            note_import(job, &item);
         }
     }
     fmt_table_fail(&job->table, assay_buffer_err(&job->imports));
+}
+
+static const struct import_range *range_of(struct import_job *job,
+                                           const struct store_row *row)
+{
+    const struct import_range *ranges = system_array_items(&job->imports);
+    const struct store_row original = import_known_original(job, row);
+    const uint64_t seq = original.record.payload.seq;
+
+    for (size_t i = 0; i < job->imports.len / sizeof(*ranges); i++) {
+        if (ranges[i].log_lsn == original.log_lsn &&
+            ranges[i].first_seq <= seq && seq <= ranges[i].last_seq) {
+            return &ranges[i];
+        }
+    }
+    return NULL;
 }
 
 static void offer_claim(struct import_job *job)
@@ -193,6 +215,19 @@ static bool is_discarded(struct import_job *job, const struct store_item *item)
            !import_known_is_imported(job, item->row);
 }
 
+/* Members who take back their own import of a file may import it anew. */
+static bool needs_answer_to_return(struct import_job *job)
+{
+    const struct workflow_check *held = &job->held;
+
+    if (job->is_site) {
+        return workflow_article_of(job->room.view, &held->row.record).has_copy;
+    }
+    const struct import_range *range = range_of(job, &held->row);
+
+    return range != NULL && range->is_rejected && !range->is_of_site;
+}
+
 static void find_of_team(struct import_job *job, struct store_view *view,
                          const struct assay_id *team)
 {
@@ -214,45 +249,11 @@ static void find_of_team(struct import_job *job, struct store_view *view,
             add_held(job, is_ours);
         } else if (is_ours) {
             (void)import_removed_note(job, NULL);
-            if (job->is_site && held->check.is_verdict) {
-                import_pages_add_undone(job);
+            if (held->check.is_verdict && needs_answer_to_return(job)) {
+                import_undone_add(job);
             }
         }
     }
-}
-
-/* A source that went because its row dropped it comes back with it. */
-static bool is_cited_again(struct import_job *job, struct store_view *view,
-                           const struct store_row *source)
-{
-    struct store_row row = *source;
-    struct store_item item;
-
-    return has_found(job, store_item_fill(view, &row, false, &item)) &&
-           workflow_article_has_dropped(&item);
-}
-
-static enum import_source_state state_of(struct import_job *job,
-                                         struct store_view *view,
-                                         const struct store_row *row,
-                                         bool is_imported)
-{
-    struct store_stage stage;
-
-    if (!has_found(job, store_stage_of(view, row, &stage))) {
-        return IMPORT_SOURCE_GONE;
-    }
-    if (!stage.is_dropped) {
-        return stage.waits && !is_imported ? IMPORT_SOURCE_DRAFT
-                                           : IMPORT_SOURCE_HELD;
-    }
-    const bool is_undone =
-        !row->is_erased && (store_lsn_set_has(&job->undone, row->lsn) ||
-                            is_cited_again(job, view, row));
-    const bool is_ours =
-        stage.author != NULL && assay_id_equal(&stage.author->team, &job->team);
-    return job->is_forced || is_undone || !is_ours ? IMPORT_SOURCE_NEW
-                                                   : IMPORT_SOURCE_GONE;
 }
 
 static bool find_mark(struct import_job *job, const struct fmt_check *check,
@@ -588,22 +589,6 @@ struct store_row import_known_original(struct import_job *job,
     return original;
 }
 
-static const struct import_range *range_of(struct import_job *job,
-                                           const struct store_row *row)
-{
-    const struct import_range *ranges = system_array_items(&job->imports);
-    const struct store_row original = import_known_original(job, row);
-    const uint64_t seq = original.record.payload.seq;
-
-    for (size_t i = 0; i < job->imports.len / sizeof(*ranges); i++) {
-        if (ranges[i].log_lsn == original.log_lsn &&
-            ranges[i].first_seq <= seq && seq <= ranges[i].last_seq) {
-            return &ranges[i];
-        }
-    }
-    return NULL;
-}
-
 bool import_known_is_imported(struct import_job *job,
                               const struct store_row *row)
 {
@@ -703,66 +688,4 @@ bool import_known_is_from_source(struct import_job *job,
     return entry->has_mark &&
            assay_names_earlier(&job->held.row.record, &entry->mark.record) &&
            import_known_has_origin(job, entry, &entry->mark);
-}
-
-static enum import_source_state source_on(struct import_job *job,
-                                          struct store_view *view,
-                                          const struct assay_id *claim,
-                                          const struct fmt_check_source *given,
-                                          struct assay_id *id_out)
-{
-    enum import_source_state state = IMPORT_SOURCE_NEW;
-    struct store_mark_value mark;
-    struct assay_source source;
-    struct store_row row;
-    uint64_t cursor = 0;
-
-    for (unsigned form = 0; form < IMPORT_FORM_COUNT; form++) {
-        const bool had_user =
-            form != IMPORT_FORM_CURRENT && given->url_with_user.len > 0;
-        const struct assay_id key = import_identity_of_source(
-            claim, had_user ? given->url_with_user : given->url, form);
-
-        if (has_found(job, store_import_find_mark(view, &key, &mark)) &&
-            has_found(job, store_view_by_id(view, &mark.record, &row))) {
-            *id_out = mark.record;
-            state = state_of(job, view, &row, true);
-            break;
-        }
-    }
-    while (state == IMPORT_SOURCE_NEW &&
-           has_found(job, store_refs_next(view, claim, ASSAY_KIND_SOURCE,
-                                          &cursor, &row))) {
-        if (row.record.body.data != NULL &&
-            assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
-            fmt_url_is_same(given->url,
-                            workflow_check_address(view, &source.place))) {
-            *id_out = row.record.id;
-            state = state_of(job, view, &row, false);
-        }
-    }
-    return state;
-}
-
-enum import_source_state
-import_known_source(struct import_job *job, const struct assay_id *claim,
-                    const struct fmt_check_source *given,
-                    struct assay_id *id_out)
-{
-    struct store_view *view = job->room.view;
-    enum import_source_state state = source_on(job, view, claim, given, id_out);
-    struct store_wordings wordings;
-
-    /* A correction by hand leaves the sources on the earlier wording. */
-    if (state != IMPORT_SOURCE_NEW ||
-        !assay_id_equal(claim, &job->held.claim_id) ||
-        !has_found(job, store_wordings_find(view, claim, STORE_FOR_PUBLIC,
-                                            &wordings))) {
-        return state;
-    }
-    for (size_t i = 1; state == IMPORT_SOURCE_NEW && i < wordings.all.count;
-         i++) {
-        state = source_on(job, view, &wordings.all.claims[i].id, given, id_out);
-    }
-    return state;
 }

@@ -99,17 +99,4 @@ bool import_known_has_origin(const struct import_job *job,
 bool import_known_is_from_source(struct import_job *job,
                                  const struct import_entry *entry);
 
-enum import_source_state {
-    IMPORT_SOURCE_NEW,
-    IMPORT_SOURCE_HELD,
-    IMPORT_SOURCE_DRAFT, /* A colleague's: citing it would publish its note. */
-    IMPORT_SOURCE_GONE   /* Withdrawn or erased: it stays out. */
-};
-
-/* Looks for the source with an address among those of a claim. */
-enum import_source_state
-import_known_source(struct import_job *job, const struct assay_id *claim,
-                    const struct fmt_check_source *given,
-                    struct assay_id *id_out);
-
 #endif

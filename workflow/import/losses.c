@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "losses.h"
 
+#include "age.h"
 #include "compare.h"
 #include "identity.h"
 #include "known_checks.h"
+#include "known_sources.h"
 #include "last_signed.h"
 #include "notes.h"
 #include "protocol/hash.h"
@@ -42,32 +44,13 @@ static void add_loss(struct import_job *job, struct import_entry *entry,
     }
 }
 
-static bool lacks_columns(const struct import_job *job,
-                          const char *const *names)
-{
-    const struct fmt_check *held = &job->held.check;
-
-    return (names[FMT_FIELD_SPEAKER][0] == '\0' &&
-            held->texts[FMT_CHECK_SPEAKER].len > 0) ||
-           (names[FMT_FIELD_RATIONALE][0] == '\0' &&
-            (import_reasons_parts(held) & IMPORT_BODY) != 0 &&
-            names[FMT_FIELD_TITLE][0] == '\0');
-}
-
-/* A sheet may have been saved under another name. Then a cell counts as emptied
- * only if other rows use its column, and the sheet has the whole check. */
-static bool may_lose(const struct import_job *job,
-                     const struct import_entry *entry, enum fmt_field field)
+/* Formats differ in what they have. But a sheet that has the column may be the
+ * same one, saved under another name. */
+static bool may_lose(const struct import_entry *entry, enum fmt_field field)
 {
     const char *const *names = entry->row->names;
 
-    if (names == NULL) {
-        return entry->change->is_strict;
-    }
-    return names[field][0] != '\0' &&
-           (entry->change->is_strict ||
-            ((job->used_columns & 1U << field) != 0 &&
-             !lacks_columns(job, names)));
+    return names != NULL ? names[field][0] != '\0' : entry->change->is_strict;
 }
 
 /* Finds the version that has brought the speaker, or else a place. Returns
@@ -104,7 +87,7 @@ static void find_speaker(struct import_job *job, struct import_entry *entry)
 
     if (loss.text.len > 0 && entry->check.texts[FMT_CHECK_SPEAKER].len == 0 &&
         !entry->has_no_speaker && (job->is_site || !entry->is_unrelated) &&
-        may_lose(job, entry, FMT_FIELD_SPEAKER) &&
+        may_lose(entry, FMT_FIELD_SPEAKER) &&
         (find_first_with(job, NULL, &loss.record) ||
          (change->had_speaker && change->is_strict))) {
         add_loss(job, entry, loss);
@@ -112,19 +95,21 @@ static void find_speaker(struct import_job *job, struct import_entry *entry)
     }
 }
 
-/* A file's cell that still has some places drops the others as a minor edit. */
+/* If the check's own file still has some places, it drops the others as a minor
+ * edit. */
 static void find_appearances(struct import_job *job, struct import_entry *entry)
 {
     const struct fmt_check_texts *held = &job->held.check.appearances;
     const struct fmt_check_texts *row = &entry->check.appearances;
+    const bool asks =
+        job->is_site || row->count == 0 || !entry->change->is_strict;
 
-    for (size_t i = 0; i < held->count && (job->is_site || row->count == 0);
-         i++) {
+    for (size_t i = 0; asks && i < held->count; i++) {
         struct import_loss loss = {.part = "appearance",
                                    .text = held->items[i]};
 
         if (!import_list_has(row, loss.text, true) &&
-            may_lose(job, entry, FMT_FIELD_APPEARANCES) &&
+            may_lose(entry, FMT_FIELD_APPEARANCES) &&
             find_first_with(job, &loss.text, &loss.record)) {
             add_loss(job, entry, loss);
         }
@@ -274,13 +259,24 @@ static bool is_lost(const struct import_entry *entry, struct assay_bytes text)
     return loss != NULL;
 }
 
+/* A file that another has overtaken never had what that one has added. */
+static bool is_behind(struct import_job *job, const struct import_entry *entry)
+{
+    if (entry->change->is_strict) {
+        return false;
+    }
+    const enum import_age age = import_age_of(job, entry, IMPORT_ALL_FIELDS);
+
+    return !import_known_read(job, entry->known) || age == IMPORT_AGE_BEHIND;
+}
+
 void import_losses_find(struct import_job *job, struct import_entry *entry)
 {
-    if (entry->row->is_bare) {
+    if (entry->row->is_bare || is_behind(job, entry)) {
         return;
     }
     find_speaker(job, entry);
-    if (may_lose(job, entry, FMT_FIELD_SOURCES)) {
+    if (may_lose(entry, FMT_FIELD_SOURCES)) {
         find_sources(job, entry);
     }
     find_appearances(job, entry);

@@ -37,17 +37,6 @@
  * --force takes each field that a row has as it is.
  */
 
-static void note_columns(struct import_job *job, struct import_entry *entry)
-{
-    const struct fmt_check *check = &entry->check;
-
-    job->used_columns |=
-        (check->texts[FMT_CHECK_SPEAKER].len > 0 ? 1U << FMT_FIELD_SPEAKER
-                                                 : 0) |
-        (check->source_count > 0 ? 1U << FMT_FIELD_SOURCES : 0) |
-        (check->appearances.count > 0 ? 1U << FMT_FIELD_APPEARANCES : 0);
-}
-
 /* A withdrawn row brings nothing back, and has no change that could wait. */
 static void begin(struct import_job *job, struct import_entry *entry)
 {
@@ -124,7 +113,6 @@ static void make(struct import_job *job, struct store_view *view,
     }
     import_pages_link(job);
     import_entries_make(job, &profile, formatting);
-    for_each(job, note_columns);
     import_addresses_doubt(job);
     import_duplicates_settle(job);
 

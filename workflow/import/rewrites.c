@@ -10,6 +10,7 @@
 #include "protocol/reading/ascii.h"
 #include "signed_pages.h"
 #include "telltale_words.h"
+#include "undone.h"
 
 /* A desk corrects a rating or a speaker now and then, and seldom several at
  * once. */
@@ -359,7 +360,7 @@ void import_rewrites_doubt_changes(struct import_job *job)
 {
     doubt_shuffled(job);
     doubt_number(job);
-    ask_about(job, IMPORT_DOUBT_UNDONE, import_pages_find_undone);
+    ask_about(job, IMPORT_DOUBT_UNDONE, import_undone_find);
     ask_about(job, IMPORT_DOUBT_RETITLED, find_retitled);
     ask_about(job, IMPORT_DOUBT_OLDER, find_newer);
     ask_about(job, IMPORT_DOUBT_RESTORED, find_withdrawn);

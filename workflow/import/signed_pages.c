@@ -191,48 +191,6 @@ void import_pages_add(struct import_job *job, struct import_known *known)
     }
 }
 
-void import_pages_add_undone(struct import_job *job)
-{
-    const struct workflow_check *held = &job->held;
-    struct assay_id keys[IMPORT_KEY_COUNT];
-
-    if (!workflow_article_of(job->room.view, &held->row.record).has_copy) {
-        return;
-    }
-    import_identity_keys(job, &held->check, keys);
-    struct import_slot *slot = import_job_slot(job, &keys[IMPORT_KEY_WORDING]);
-    struct import_undone *undone =
-        fmt_table_alloc(&job->table, 1, sizeof(*undone));
-    if (slot != NULL && undone != NULL) {
-        *undone = (struct import_undone){
-            slot->undone, held->row.lsn,
-            import_job_keep(job, held->check.texts[FMT_CHECK_WORD]),
-            held->check.rating};
-        slot->undone = undone;
-    }
-}
-
-uint64_t import_pages_find_undone(struct import_job *job,
-                                  const struct import_entry *entry)
-{
-    const struct import_slot *slot = (struct import_slot *)assay_id_table_find(
-        job->slots, &entry->keys[IMPORT_KEY_WORDING]);
-    const uint64_t current = entry->known != NULL ? entry->known->lsn : 0;
-    const struct import_undone *undone = slot != NULL ? slot->undone : NULL;
-    const bool is_reworded = entry->known != NULL &&
-                             !assay_id_equal(&entry->known->wording,
-                                             &entry->keys[IMPORT_KEY_WORDING]);
-
-    for (; undone != NULL && undone->lsn > current; undone = undone->next) {
-        if (is_reworded || undone->rating == entry->check.rating ||
-            assay_bytes_equal(undone->word,
-                              entry->check.texts[FMT_CHECK_WORD])) {
-            return undone->lsn;
-        }
-    }
-    return 0;
-}
-
 uint32_t import_signed_code(struct import_job *job, uint64_t lsn)
 {
     struct store_row row;

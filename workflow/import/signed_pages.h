@@ -9,14 +9,6 @@
 
 #include "job.h"
 
-/* A verdict whose import was taken back. */
-struct import_undone {
-    struct import_undone *next;
-    uint64_t lsn;
-    struct assay_bytes word;
-    enum assay_rating rating;
-};
-
 struct import_page {
     struct assay_bytes url; /* Lent by the view, unless it is fetched. */
     struct import_known *checks;
@@ -31,13 +23,6 @@ struct import_page {
 
 /* Notes the check in job->held, which no other replaces. */
 void import_pages_add(struct import_job *job, struct import_known *known);
-
-/* The same for one whose import was taken back. */
-void import_pages_add_undone(struct import_job *job);
-
-/* The LSN of such a verdict that the row would sign again; or 0. */
-uint64_t import_pages_find_undone(struct import_job *job,
-                                  const struct import_entry *entry);
 
 /* A code for a question about a record, the same in each ledger of the desk. */
 uint32_t import_signed_code(struct import_job *job, uint64_t lsn);

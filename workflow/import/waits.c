@@ -77,6 +77,18 @@ static bool are_apart(const struct import_job *job,
            has_other_sense(job, entry);
 }
 
+/* A rating of the other side ends the old reasons. A file that has no column
+ * for them doesn't show the desk what it would lose. */
+static bool drops_unseen_reasons(const struct import_job *job,
+                                 const struct import_entry *entry)
+{
+    const char *const *names = entry->row->names;
+
+    return names != NULL && names[FMT_FIELD_RATIONALE][0] == '\0' &&
+           names[FMT_FIELD_TITLE][0] == '\0' &&
+           import_reasons_exist(&job->held.check);
+}
+
 /* A new title may replace the old one that a correction has left in place. */
 static bool splits_finding(struct import_job *job,
                            const struct import_entry *entry)
@@ -90,7 +102,7 @@ static bool splits_finding(struct import_job *job,
     }
     if ((changed & IMPORT_RATING) != 0) {
         return ((change->written | change->old) & IMPORT_BODY) != 0 ||
-               (change->written != 0 &&
+               ((change->written != 0 || drops_unseen_reasons(job, entry)) &&
                 assay_rating_side(rating) !=
                     assay_rating_side(job->held.check.rating));
     }

@@ -179,6 +179,46 @@ def a_rating_of_the_same_side_keeps_the_reasons(folder, _):
     check("changes sides" in str(report["remarks"]), report)
 
 
+def a_partial_file_asks_before_it_ends_the_reasons(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1)]), new=1)
+    partial = "Claim,Rating,URL\n{Claim},True,{URL}\n".format(**row(1))
+    key = only_question(takes(desk, partial, waiting=1), "conflict")
+    same(exported_column(desk, "rationale"), [row(1)["Explanation"]])
+    takes(desk, partial, f"--answer={key}=import", changed=1)
+    same(exported_column(desk, "assay-rating"), ["true"])
+
+
+def a_renamed_file_asks_about_what_it_has_lost(folder, _):
+    header = [*HEADER, "Appearances"]
+    first = row(1, Appearances="https://social.example/1\nhttps://forum.example/1")
+    for number, (column, cell) in enumerate((
+            ("Speaker", ""), ("Appearances", "https://social.example/1"),
+            ("Appearances", "https://social.example/1\nhttps://forum.example/2"))):
+        desk = desk_with_site(folder, f"desk{number}")
+        takes(desk, sheet([first], header), "--own", new=1)
+        later = sheet([{**first, column: cell}], header)
+        key = only_question(takes(desk, later, "--own", name="copy", waiting=1), "removed")
+        takes(desk, later, "--own", f"--answer={key}=import", name="copy", changed=1)
+        same(exported_column(desk, column.lower())[0].split(), cell.split())
+        takes(desk, later, "--own", name="copy", unchanged=1)
+
+
+def an_import_that_an_editor_has_rejected_needs_an_answer(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1)]), new=1)
+    desk.add_member("ben", "checker", "--signoffs", 1, by="ann")
+    rows = [row(1, Rating="True"), row(2)]
+    rejected = takes(desk, sheet(rows), "--as=ben", changed=1, new=1)["import"]
+    desk.run("retract", rejected, "--reason=Not ready.", "--as=ann")
+    text, cron = sheet([*rows, row(3)]), ("--as=ann", "--publish", *MAP)
+    key = only_question(takes(desk, text, *cron, waiting=2, new=1), "undone")
+    takes(desk, text, *cron, f"--answer={key}=skip", skipped=2, unchanged=1)
+    same(desk.run("import", desk.folder / "checks", *cron, "--quiet", cwd=desk.folder)
+         + desk.said, "")
+    takes(desk, text, *cron, f"--answer={key}=import", changed=1, new=1, unchanged=1)
+
+
 def a_takedown_holds_up_no_other_claim_of_the_article(folder, _):
     desk, url = desk_with_site(folder), "https://harbor.example/debate"
     takes(desk, sheet([row(1, URL=url)]), new=1)
@@ -220,7 +260,8 @@ def a_report_and_a_verdict_part_when_their_rows_do(folder, _):
     desk, theirs = desk_with_site(folder), row(1, URL="https://hill.example/1")
     takes(desk, sheet([theirs]), name="hill", new=1)
     takes(desk, sheet([row(1)]), new=1)
-    takes(desk, sheet([row(1, Speaker="Bob Stone")]), changed=1)
+    report = takes(desk, sheet([row(1, Speaker="Bob Stone")]), changed=1)
+    check("another desk's check" in str(report["remarks"]), report)
     takes(desk, sheet([theirs]), name="hill", changed=1)
     takes(desk, sheet([theirs]), name="hill", unchanged=1)
     same(sorted(exported_column(desk, "speaker")), ["Bob Stone", "Zoë Marsh"])
@@ -260,6 +301,8 @@ main([stray_quotation_marks_keep_tabbed_rows_apart, a_quoted_cell_of_a_tabbed_fi
       a_status_withdraws_only_with_an_answer, a_refused_removal_is_not_asked_again,
       a_changed_row_updates_the_report_of_a_partner, short_rows_and_quoted_tabs_are_told_apart,
       a_renamed_file_asks_before_it_moves_or_goes_back, a_rating_of_the_same_side_keeps_the_reasons,
+      a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
+      an_import_that_an_editor_has_rejected_needs_an_answer,
       a_takedown_holds_up_no_other_claim_of_the_article,
       a_removed_check_is_known_by_the_rest_of_its_row, a_blacked_out_link_is_no_removal,
       a_report_and_a_verdict_part_when_their_rows_do, each_file_has_its_own_rows_in_the_inbox,
