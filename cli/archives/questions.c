@@ -106,11 +106,11 @@ static const struct {
         {"These checks were withdrawn because they had left the website, and "
          "now they are back. Publish them again?",
          NULL, "yes, sign them again"},
-    [IMPORT_DOUBT_CONFLICT] = {"These checks have changed at their source, but "
-                               "Assay can't tell whether "
-                               "that is the last word. Take what the source "
-                               "says, in place of what was edited here?",
-                               NULL, "yes, sign what the source says"},
+    [IMPORT_DOUBT_CONFLICT] =
+        {"These checks have changed at their source, but Assay can't tell "
+         "whether that is the last word. Take what the source says, in place "
+         "of what readers have?",
+         NULL, "yes, sign what the source says"},
     [IMPORT_DOUBT_BLOCKED] = {"These changes can't be signed yet. Each is "
                               "taken up again once its obstacle is gone.",
                               NULL, NULL},

@@ -43,7 +43,7 @@ static bool is_from(const struct cli_args *args, size_t index,
     return found == index;
 }
 
-/* A doubt about a new row is no change that readers lack. */
+/* Other doubts about a new row are no change that readers lack. */
 static void list_changes(const struct import_job *job,
                          const struct import_question *question,
                          const struct cli_args *args, size_t index,
@@ -57,9 +57,37 @@ static void list_changes(const struct import_job *job,
 
         if (asked->answer == IMPORT_ANSWER_OPEN &&
             entry->status == IMPORT_ROW_STATUS_WAITING &&
-            (entry->known != NULL || entry->obstacle != IMPORT_NO_OBSTACLE) &&
+            (entry->known != NULL || entry->obstacle != IMPORT_NO_OBSTACLE ||
+             question->doubt == IMPORT_DOUBT_UNDONE) &&
             is_from(args, index, &job->table, entry->row)) {
             SYSTEM_ARRAY_ADD(changes, change);
+        }
+    }
+}
+
+static const char *cause_for_editor(const struct import_entry *entry)
+{
+    if (import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN)) {
+        return "gone";
+    }
+    return entry->difference.losses != NULL ? "removed" : "question";
+}
+
+static void list_for_editor(const struct import_job *job,
+                            const struct cli_args *args, size_t index,
+                            struct assay_buffer *changes)
+{
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        for (const struct import_entry *entry = &job->entries[i]; entry != NULL;
+             entry = entry->next_part) {
+            if (entry->needs_editor &&
+                is_from(args, index, &job->table, entry->row)) {
+                const struct workflow_waiting_change change = {
+                    entry->record, cause_for_editor(entry),
+                    import_entry_code(entry)};
+
+                SYSTEM_ARRAY_ADD(changes, change);
+            }
         }
     }
 }
@@ -81,6 +109,7 @@ static bool save(const struct cli_import *import, const struct cli_args *args,
     for (size_t i = 0; i < job->question_count; i++) {
         list_changes(job, &job->questions[i], args, index, &changes);
     }
+    list_for_editor(job, args, index, &changes);
     const bool is_saved =
         !changes.has_failed &&
         workflow_waiting_changes_save(

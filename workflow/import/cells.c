@@ -397,6 +397,17 @@ static void read_lists(const struct reader *reader, struct fmt_check *check)
     }
 }
 
+/* Of several files, only some may have the column. */
+static bool is_speaker_given(const struct import_job *job,
+                             const struct import_cell_rules *rules,
+                             const struct fmt_row *row)
+{
+    if (row->names != NULL && job->table.columns[FMT_FIELD_SPEAKER] != 0) {
+        return row->names[FMT_FIELD_SPEAKER][0] != '\0';
+    }
+    return rules->is_speaker_given;
+}
+
 struct import_cell_rules import_cell_rules_of(const struct import_job *job)
 {
     const struct fmt_table *table = &job->table;
@@ -448,7 +459,8 @@ void import_cells_read(struct import_job *job,
     if (fmt_url_is_archive(texts[FMT_CHECK_DESK])) {
         texts[FMT_CHECK_DESK] = ASSAY_BYTES_NONE;
     }
-    entry->has_no_speaker = job->is_forced && rules->is_speaker_given &&
+    entry->has_no_speaker = job->is_forced &&
+                            is_speaker_given(job, rules, entry->row) &&
                             texts[FMT_CHECK_SPEAKER].len == 0;
     if (texts[FMT_CHECK_CLAIM_LANG].len == 0 && !reader.is_exact &&
         !entry->row->is_bare &&

@@ -72,8 +72,7 @@ static struct fmt_check_texts merge_list(struct import_job *job,
     return all;
 }
 
-/* Returns the field if the list then differs from the check's. A file's cell
- * may drop some of its places. All others are losses, and are asked about. */
+/* Returns the field if the list then differs from the check's. */
 static unsigned take_list(struct import_job *job, struct import_entry *entry,
                           unsigned field, unsigned taken)
 {
@@ -93,10 +92,11 @@ static unsigned take_list(struct import_job *job, struct import_entry *entry,
 
     if (!(is_places && entry->is_unrelated) &&
         !(is_taken && job->is_forced && !job->is_site)) {
+        const bool drops = is_places ? import_losses_drops_places(job, entry)
+                                     : change->is_strict;
+
         lists[0].count = is_taken ? row->count : 0;
-        *row = merge_list(job, lists, is_places,
-                          is_taken && change->is_strict &&
-                              !(is_places && job->is_site));
+        *row = merge_list(job, lists, is_places, is_taken && drops);
     }
     return import_list_has_more(row, &lists[2], is_places) ||
                    import_list_has_more(&lists[2], row, is_places)

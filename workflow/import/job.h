@@ -195,6 +195,7 @@ struct import_entry {
     enum import_obstacle obstacle;
     struct import_difference difference;
     bool has_left_out;  /* Its remark names a change that is not signed. */
+    bool needs_editor;  /* It is refused only for the signer's role. */
     bool is_concealed;  /* It may have removed words, so its check is empty. */
     bool hides_page;    /* Its page is neither named, signed nor kept. */
     unsigned trail;     /* A bit for each key that is new to a removed check. */

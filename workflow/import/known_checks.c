@@ -221,7 +221,8 @@ static bool needs_answer_to_return(struct import_job *job)
     const struct workflow_check *held = &job->held;
 
     if (job->is_site) {
-        return workflow_article_of(job->room.view, &held->row.record).has_copy;
+        return held->check.is_verdict &&
+               workflow_article_of(job->room.view, &held->row.record).has_copy;
     }
     const struct import_range *range = range_of(job, &held->row);
 
@@ -249,7 +250,7 @@ static void find_of_team(struct import_job *job, struct store_view *view,
             add_held(job, is_ours);
         } else if (is_ours) {
             (void)import_removed_note(job, NULL);
-            if (held->check.is_verdict && needs_answer_to_return(job)) {
+            if (needs_answer_to_return(job)) {
                 import_undone_add(job);
             }
         }

@@ -18,6 +18,7 @@ enum {
     WAITED = 0x40,
     UPGRADED = 0x41,
     OLD_CELLS = 0x43,
+    KEPT_PLACES = 0x44,
     CAUGHT_UP = 0x80
 };
 
@@ -446,6 +447,7 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
                             !known->is_reworded &&
                             !assay_has_earlier(&job->held.row.record),
                         .open = IMPORT_ALL_FIELDS};
+    struct store_mark_value mark;
 
     entry->change = change;
     if (change == NULL) {
@@ -474,6 +476,8 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
     change->late = change->changed & ~IMPORT_LISTS &
                    (between | walk.overtaken | walk.unknown);
     change->unknown = walk.unknown;
+    change->has_kept_places = (differing & IMPORT_PLACES) != 0 &&
+                              find_mark(job, &entry->first, KEPT_PLACES, &mark);
     change->caught_up =
         known->is_reworded ? 0 : stated & agreeing & ~walk.as_base;
     change->written = (change->old | (walk.edited & ~(stated & agreeing))) &
@@ -557,6 +561,9 @@ void import_last_signed_mark(struct import_job *job,
         const struct assay_id cells = finding_cells(job, entry);
 
         leave_mark(job, marker, &cells, OLD_CELLS, entry->known->lsn);
+    }
+    if (verdict != NULL && (change->lost & fields & IMPORT_PLACES) != 0) {
+        leave_mark(job, marker, &entry->first, KEPT_PLACES, entry->known->lsn);
     }
     if (verdict == NULL && entry->obstacle != IMPORT_NO_OBSTACLE) {
         leave_mark(job, marker, NULL, WAITED, entry->known->lsn);

@@ -14,6 +14,7 @@
  *
  * - An import has signed a version with a field that the source didn't have.
  *   That field keeps its base. A hash of a finding's cells outlives that base.
+ * - Such a field has places whose removal is open or declined.
  * - The source has caught up with an edit. That version is the field's base.
  * - A change had to wait at a version. A later edit may be the last word.
  * - Another file has replaced a file's version. That file is behind, then, and
@@ -39,7 +40,8 @@ struct import_change {
     unsigned barred;   /* Of those; these three are waits.c's. */
     uint32_t barred_code;
     unsigned contested;
-    unsigned lost;  /* See losses.h. */
+    unsigned lost;        /* See losses.h. */
+    bool has_kept_places; /* Their removal was asked about, so it still is. */
     bool is_strict; /* The check was last imported from the row's source. */
 
     /* Of the bases: */

@@ -95,14 +95,11 @@ static void find_speaker(struct import_job *job, struct import_entry *entry)
     }
 }
 
-/* If the check's own file still has some places, it drops the others as a minor
- * edit. */
 static void find_appearances(struct import_job *job, struct import_entry *entry)
 {
     const struct fmt_check_texts *held = &job->held.check.appearances;
     const struct fmt_check_texts *row = &entry->check.appearances;
-    const bool asks =
-        job->is_site || row->count == 0 || !entry->change->is_strict;
+    const bool asks = !import_losses_drops_places(job, entry);
 
     for (size_t i = 0; asks && i < held->count; i++) {
         struct import_loss loss = {.part = "appearance",
@@ -112,6 +109,7 @@ static void find_appearances(struct import_job *job, struct import_entry *entry)
             may_lose(entry, FMT_FIELD_APPEARANCES) &&
             find_first_with(job, &loss.text, &loss.record)) {
             add_loss(job, entry, loss);
+            entry->change->lost |= IMPORT_PLACES;
         }
     }
 }
@@ -165,34 +163,6 @@ static bool read_link(const struct store_row *row,
            source_out->check.desk.data == NULL;
 }
 
-static bool find_link_mark(struct import_job *job, struct assay_bytes url,
-                           struct store_mark_value *mark_out)
-{
-    const struct assay_id key = import_identity_of_source(
-        &job->held.claim_id, url, IMPORT_FORM_CURRENT);
-
-    return import_job_has_found(
-        job, store_import_find_mark(job->room.view, &key, mark_out));
-}
-
-/* Whether a link has come from another file than one that the row has. */
-static bool was_added_apart(struct import_job *job, const struct fmt_check *row,
-                            struct assay_bytes url)
-{
-    struct store_mark_value lost;
-    struct store_mark_value kept;
-    bool is_apart = false;
-
-    if (job->is_site || !find_link_mark(job, url, &lost)) {
-        return false;
-    }
-    for (size_t i = 0; !is_apart && i < row->source_count; i++) {
-        is_apart = find_link_mark(job, row->sources[i].url, &kept) &&
-                   memcmp(kept.origin, lost.origin, sizeof(lost.origin)) != 0;
-    }
-    return is_apart;
-}
-
 /* An import that is taken back signs a source anew, so the one that is lost may
  * be another. With a note, a title or a saved copy, it is somebody's own work.
  */
@@ -209,7 +179,6 @@ static void look_at_source(struct import_job *job, struct import_entry *entry,
     if (on == NULL || !read_link(row, &imported) ||
         is_cited(entry, imported.place.url) ||
         !import_known_came_alike(job, row) ||
-        was_added_apart(job, &entry->check, imported.place.url) ||
         is_in_page(job, entry, imported.place.url)) {
         return;
     }
@@ -268,6 +237,14 @@ static bool is_behind(struct import_job *job, const struct import_entry *entry)
     const enum import_age age = import_age_of(job, entry, IMPORT_ALL_FIELDS);
 
     return !import_known_read(job, entry->known) || age == IMPORT_AGE_BEHIND;
+}
+
+bool import_losses_drops_places(const struct import_job *job,
+                                const struct import_entry *entry)
+{
+    return !job->is_site && entry->change->is_strict &&
+           entry->check.appearances.count > 0 &&
+           !entry->change->has_kept_places;
 }
 
 void import_losses_find(struct import_job *job, struct import_entry *entry)

@@ -9,6 +9,11 @@
 
 #include "job.h"
 
+/* Whether the row drops places without a question, as a minor edit. It must
+ * still have some, and be from the file that the check came from. */
+bool import_losses_drops_places(const struct import_job *job,
+                                const struct import_entry *entry);
+
 /* Lists them in the row's difference. The check is in job->held. */
 void import_losses_find(struct import_job *job, struct import_entry *entry);
 

@@ -26,6 +26,10 @@ void import_reasons_begin_with(struct import_job *job,
 bool import_reasons_have_title(const struct import_job *job,
                                struct assay_bytes title);
 
+/* Whether its rationale has more than such a title. */
+bool import_reasons_exceed(const struct import_job *job,
+                           struct assay_bytes title);
+
 /* Gives the entry the held reasons, under its own title in place of the old. */
 void import_reasons_retitle(struct import_job *job, struct import_entry *entry,
                             struct assay_bytes old_title);

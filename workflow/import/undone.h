@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * undone.h - verdicts whose import was taken back, and that a row doesn't
+ * undone.h - checks whose import was taken back, and that a row doesn't
  * sign again without an answer. The job's table has the memory.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_UNDONE_H
@@ -8,10 +8,10 @@
 
 #include "job.h"
 
-/* Notes the verdict in job->held. */
+/* Notes the check in job->held. */
 void import_undone_add(struct import_job *job);
 
-/* The LSN of such a verdict that the row would sign again; or 0. */
+/* The LSN of such a check that the row would sign again; or 0. */
 uint64_t import_undone_find(struct import_job *job,
                             const struct import_entry *entry);
 

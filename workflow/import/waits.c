@@ -38,8 +38,10 @@ static const struct {
          "The change may bring back words that were blacked out or erased. "
          "Remove them at the source, or make the change with assay edit."},
     [IMPORT_CONFLICT] =
-        {"conflict", "The row has changed, but its check was corrected here, "
-                     "taken down, blacked out or imported from another file."},
+        {"conflict",
+         "The row has changed, but its check was corrected here, taken down, "
+         "blacked out or imported from another file, or has reasons that a "
+         "rating of the other side would remove."},
     [IMPORT_RESEMBLES] = {
         "resembles",
         "This claim or address is much like one that is withdrawn, "
@@ -84,9 +86,12 @@ static bool drops_unseen_reasons(const struct import_job *job,
 {
     const char *const *names = entry->row->names;
 
-    return names != NULL && names[FMT_FIELD_RATIONALE][0] == '\0' &&
-           names[FMT_FIELD_TITLE][0] == '\0' &&
-           import_reasons_exist(&job->held.check);
+    if (names == NULL || names[FMT_FIELD_RATIONALE][0] != '\0') {
+        return false;
+    }
+    return names[FMT_FIELD_TITLE][0] != '\0'
+               ? import_reasons_exceed(job, entry->change->title)
+               : import_reasons_exist(&job->held.check);
 }
 
 /* A new title may replace the old one that a correction has left in place. */

@@ -234,6 +234,10 @@ void import_withdrawals_check_role(struct import_job *job,
         import_known_read(job, entry->known)) {
         count = import_withdrawals_list(job, ids);
     }
+    if (count == 0 && entry->known != NULL && !entry->known->is_verdict &&
+        entry->known->state == IMPORT_LIVE) {
+        ids[count++] = entry->record; /* A report's next version retracts it. */
+    }
     for (size_t i = 0; i < count; i++) {
         may &= may_retract(job, &ids[i]);
     }
@@ -242,7 +246,9 @@ void import_withdrawals_check_role(struct import_job *job,
         may &= !loss->is_source || may_retract(job, &loss->source);
     }
     if (!may) {
-        import_entry_refuse(entry, "Only an editor can withdraw this check or "
-                                   "its sources. Ask an editor to import it.");
+        import_entry_refuse(
+            entry, "Only an editor can withdraw this check or its sources, or "
+                   "replace a report. Ask an editor to import it.");
+        entry->needs_editor = true;
     }
 }

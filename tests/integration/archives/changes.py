@@ -219,6 +219,78 @@ def an_import_that_an_editor_has_rejected_needs_an_answer(folder, _):
     takes(desk, text, *cron, f"--answer={key}=import", changed=1, new=1, unchanged=1)
 
 
+def a_loss_under_a_new_name_outlasts_the_rest_of_its_row(folder, _):
+    header = [*HEADER, "Appearances"]
+    first = row(1, Appearances="https://social.example/1\nhttps://forum.example/1")
+    for column, cell in (("Appearances", "https://forum.example/1"),
+                         ("Sources", "https://port.example/new")):
+        desk = desk_with_site(folder, column.lower())
+        takes(desk, sheet([first], header), "--own", new=1)
+        path = desk.write("copy", sheet([{**first, column: cell, "Rating": "True"}], header))
+        for _ in range(2):
+            key = only_question(desk.json("import", path, "--own", code=5), "removed")
+        desk.run("import", path, "--own", f"--answer={key}=skip")
+        (cells,) = exported_rows(desk)
+        same(cells["assay-rating"], "true")
+        check(set(first[column].split()) <= set(cells[column.lower()].split()), cells)
+        desk.run("import", path, "--own", f"--answer={key}=import")
+        same(exported_column(desk, column.lower()), [cell])
+
+
+def a_file_with_only_titles_keeps_the_reasons(folder, _):
+    desk, head = desk_with_site(folder), ["Claim", "Rating", "URL", "Title"]
+    takes(desk, sheet([row(1, Title="No, it costs")], [*HEADER, "Title"]), new=1)
+
+    def partial(rating):
+        return sheet([dict(zip(head, (row(1)["Claim"], rating, row(1)["URL"], "No, it costs")))],
+                     head)
+    takes(desk, partial("Mostly false"), changed=1)
+    same(exported_column(desk, "rationale"), [row(1)["Explanation"]])
+    only_question(takes(desk, partial("True"), waiting=1), "conflict")
+
+
+def force_removes_no_speaker_for_a_file_without_the_column(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1), row(2)]), new=2)
+    desk.run("import", desk.write("a.csv", sheet([row(1)])),
+             desk.write("b.csv", "Claim,Rating,URL\n{Claim},{Rating},{URL}\n".format(**row(2))),
+             "--force")
+    same(exported_column(desk, "speaker"), [row(1)["Speaker"]] * 2)
+
+
+def waiting_causes(desk):
+    return sorted(each["cause"] for each in desk.json("inbox", "--as=ann")["desks"][0]["waiting"]
+                  if each["kind"] == "import-waits")
+
+
+def a_rejection_outlasts_small_changes_on_both_sides(folder, _):
+    desk, theirs = desk_with_site(folder), row(3, URL="https://hill.example/3")
+    takes(desk, sheet([row(1)]), new=1)
+    claim = newest(desk, "claim")
+    desk.add_member("ben", "checker", "--signoffs", 1, by="ann")
+    rows = [row(1, Explanation="A draft."), row(2), theirs]
+    rejected = takes(desk, sheet(rows), "--as=ben", changed=1, new=2)["import"]
+    desk.run("retract", rejected, "--reason=Not ready.", "--as=ann")
+    desk.run("edit", claim, "--topic=ferries", "--publish", "--as=ann")
+    rows[1] = row(2, Claim="Ferry 2 is free of charges.", Rating="Mostly false")
+    only_question(takes(desk, sheet(rows), "--as=ann", "--publish", waiting=3), "undone")
+    same(waiting_causes(desk), ["question"] * 3)
+
+
+def what_only_an_editor_may_sign_holds_up_nothing(folder, _):
+    desk, theirs = desk_with_site(folder), row(3, URL="https://hill.example/3")
+    takes(desk, sheet([row(1), theirs]), new=2)
+    desk.add_member("ben", "checker", "--signoffs", 1, by="ann")
+    text = sheet([row(1, Sources=""), row(2), {**theirs, "Rating": "True"}])
+    as_ben = ("--as=ben", "--refused", desk.write("refused.csv", ""))
+    plan = desk.json("import", desk.write("checks", text), "--dry-run", *as_ben, code=3)
+    answer = f"--answer={only_question(plan, 'removed')}=import"
+    takes(desk, text, *as_ben, answer, new=1, refused=2)
+    same(waiting_causes(desk), ["question", "removed"])
+    takes(desk, text, "--as=ann", "--publish", answer, changed=2, unchanged=1)
+    same(waiting_causes(desk), [])
+
+
 def a_takedown_holds_up_no_other_claim_of_the_article(folder, _):
     desk, url = desk_with_site(folder), "https://harbor.example/debate"
     takes(desk, sheet([row(1, URL=url)]), new=1)
@@ -303,6 +375,11 @@ main([stray_quotation_marks_keep_tabbed_rows_apart, a_quoted_cell_of_a_tabbed_fi
       a_renamed_file_asks_before_it_moves_or_goes_back, a_rating_of_the_same_side_keeps_the_reasons,
       a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
       an_import_that_an_editor_has_rejected_needs_an_answer,
+      a_loss_under_a_new_name_outlasts_the_rest_of_its_row,
+      a_file_with_only_titles_keeps_the_reasons,
+      force_removes_no_speaker_for_a_file_without_the_column,
+      a_rejection_outlasts_small_changes_on_both_sides,
+      what_only_an_editor_may_sign_holds_up_nothing,
       a_takedown_holds_up_no_other_claim_of_the_article,
       a_removed_check_is_known_by_the_rest_of_its_row, a_blacked_out_link_is_no_removal,
       a_report_and_a_verdict_part_when_their_rows_do, each_file_has_its_own_rows_in_the_inbox,
