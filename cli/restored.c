@@ -10,10 +10,12 @@
 #include "store/lists.h"
 #include "store/teams/follows.h"
 #include "store/teams/hosted.h"
+#include "store/teams/known_nodes.h"
 #include "store/teams/peer_state.h"
 #include "store/teams/restored.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <unistd.h>
 
 /* A little longer than a node waits for its peers. */
@@ -74,6 +76,31 @@ void cli_restored_wait(const struct cli_context *context)
         }
         (void)sleep(1);
     }
+}
+
+/* Only the node knows the peers in its configuration. */
+static bool has_met_peers(struct store_ledger *ledger)
+{
+    struct store_peer_states states = {.is_running = false};
+    const bool has_met =
+        store_peer_states_read(ledger, &states) == ASSAY_OK && states.count > 0;
+
+    store_peer_states_clear(&states);
+    return has_met;
+}
+
+bool cli_restored_awaits_peers(const struct cli_context *context)
+{
+    struct store_view *view = view_of(context);
+    struct store_known_nodes nodes = {NULL, 0};
+    const bool awaits =
+        view != NULL && store_restored_state(view) == STORE_BEHIND &&
+        (store_known_nodes_find(context->ledger, view, &nodes) != ASSAY_OK ||
+         nodes.count > 0 || has_met_peers(context->ledger));
+
+    free(nodes.list);
+    store_view_end(view);
+    return awaits;
 }
 
 void cli_restored_warn(const struct cli_context *context)

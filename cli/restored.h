@@ -12,6 +12,10 @@
 /* Waits while the open ledger's node runs and catches up. */
 void cli_restored_wait(const struct cli_context *context);
 
+/* Whether the open ledger has not caught up since its restore, and has other
+ * nodes to ask. */
+bool cli_restored_awaits_peers(const struct cli_context *context);
+
 /* Warns if the open ledger has not caught up since its restore. */
 void cli_restored_warn(const struct cli_context *context);
 

@@ -50,6 +50,18 @@ bool store_order_terms_kept(const struct store_order_terms *terms, size_t index,
                           KEPT_SIZE - 1, NULL, NULL, NULL) == 0;
 }
 
+bool store_order_terms_erase_edits(const struct store_order_terms *terms)
+{
+    struct assay_id id;
+
+    for (size_t i = 0; store_order_terms_kept(terms, i, &id); i++) {
+        if (assay_id_equal(&id, STORE_ORDER_ERASES_EDITS)) {
+            return terms->reach == STORE_ORDER_RECORDS;
+        }
+    }
+    return false;
+}
+
 void store_order_terms_write(struct assay_bytes reason,
                              enum store_order_reach reach,
                              const struct assay_buffer *kept_ids,

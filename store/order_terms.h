@@ -33,6 +33,13 @@ struct store_order_terms store_order_terms_read(struct assay_bytes stored);
 bool store_order_terms_kept(const struct store_order_terms *terms, size_t index,
                             struct assay_id *id_out);
 
+/* In the list of an order with STORE_ORDER_RECORDS, this id says that it also
+ * erases the minor edits that arrive later. Older programs take it for a record
+ * that they don't hold. */
+#define STORE_ORDER_ERASES_EDITS (&(const struct assay_id){{0}})
+
+bool store_order_terms_erase_edits(const struct store_order_terms *terms);
+
 /* Adds a reason with terms to out. With too many ids, it adds only the reason.
  */
 void store_order_terms_write(struct assay_bytes reason,

@@ -108,6 +108,11 @@ static const struct {
           "Copy the folder captures from a backup, or connect a peer that has "
           "them. See: assay check"},
          6 * HOUR_S},
+    [WORKFLOW_QUOTA_FULL] =
+        {{"quota-full", "A desk's quota for saved files is full.",
+          "Raise quota-per-team, or let the desk erase files that it doesn't "
+          "need. See: assay files status"},
+         0},
     [WORKFLOW_SANDBOX] = {{"sandbox",
                            "The sandbox doesn't work, so readers get no "
                            "pictures, and PDFs are not read.",

@@ -61,17 +61,24 @@ static void print_report(struct cli_term *term, struct assay_bytes desk,
     cli_node_end(term);
 }
 
-/* Prints the reports from the one at index on. */
-static void print_reports(struct assay_bytes desk, const json_t *list,
-                          size_t index)
+static enum assay_err print_reports(const struct desks *desks,
+                                    const struct assay_id *team,
+                                    bool wants_closed)
 {
+    json_t *list = json_array();
     struct cli_term term;
+    const enum assay_err err =
+        wants_closed ? web_reports_list_closed(desks->view, team, NULL, list)
+                     : web_reports_list(desks->ledger, team, list);
 
     cli_term_open(&term, stdout, NULL);
-    for (; index < json_array_size(list); index++) {
-        print_report(&term, desk, json_array_get(list, index));
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        print_report(&term, store_team_name(desks->view, team),
+                     json_array_get(list, i));
     }
     cli_term_close(&term);
+    json_decref(list);
+    return err;
 }
 
 static enum cli_exit list_all(const struct desks *desks, bool is_json,
@@ -85,14 +92,13 @@ static enum cli_exit list_all(const struct desks *desks, bool is_json,
 
     for (size_t index = 0; err == ASSAY_OK && index < desks->count; index++) {
         const struct assay_id *team = &desks->teams[index];
-        const size_t before = json_array_size(list);
 
         err = web_reports_list(desks->ledger, team, open);
         if (err == ASSAY_OK) {
             err = web_reports_list_closed(desks->view, team, NULL, closed);
         }
-        if (!is_json) {
-            print_reports(store_team_name(desks->view, team), list, before);
+        if (err == ASSAY_OK && !is_json) {
+            err = print_reports(desks, team, wants_closed);
         }
     }
     enum cli_exit code = json_array_size(list) > 0 ? CLI_DONE : CLI_NO;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * With --follow, the command checks the folder at least every 30 seconds, and
- * tries a failed bucket again every five. It reads language files only when it
- * starts.
+ * tries again every five after an error. It opens the ledger anew if a restore
+ * has replaced its database. It reads language files only when it starts.
  *
  * If the disk fills up, it deletes every file that it can't bring up to date,
  * and then fails.
@@ -13,29 +13,38 @@
 #include "../report.h"
 #include "../restored.h"
 #include "../static_room.h"
+#include "store/contents.h"
 #include "system/library.h"
 #include "system/sandbox.h"
 #include "web/html/messages.h"
 #include "web/html/preview.h"
 #include "web/site/bucket.h"
 #include "web/site/folder.h"
-#include "web/site/update.h"
+#include "web/site/hold.h"
 #include "workflow/bucket/settings.h"
 #include "workflow/conditions.h"
 
+#include <limits.h>
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
 #include <time.h>
 
 /* How often --follow looks for commits, and for files, which come without. */
 #define FOLLOW_MS 500
 #define FOLLOW_FILES_MS 30000
 
-/* How long --follow lets a store rest that has failed. */
+/* How long --follow waits after an error. */
 #define RETRY_MS 5000
 
 struct site {
+    struct cli_context *context;
+    struct cli_static_room room;
     struct web_update update;
+    bool follows;
+    bool is_held;         /* The ledger is catching up: see web/site/hold.h. */
+    struct stat database; /* Of the open ledger. */
     const char *name;
     bool is_bucket;
     struct bucket_address address;
@@ -72,9 +81,8 @@ static enum cli_exit report_failure(const struct site *site, enum assay_err err)
         return CLI_INTERRUPTED;
     }
     if (err == ASSAY_E_FULL) {
-        cli_report("the disk is full, so %s is not complete. Make room, and "
-                   "run the command again.",
-                   name);
+        cli_report("the disk is full, so %s is not complete. Make room%s.",
+                   name, site->follows ? "" : ", and run the command again");
         return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_REMOTE) {
@@ -91,6 +99,15 @@ static enum cli_exit report(const struct site *site, enum assay_err err)
 {
     if (err != ASSAY_OK) {
         return report_failure(site, err);
+    }
+    if (site->is_held) {
+        cli_note(
+            "Nothing was added to %s, and %zu files with removed text were "
+            "deleted. This ledger is from a backup, and may still have "
+            "what was taken down since. Its node asks its peers when it "
+            "runs. If nothing is missing: assay resume",
+            site->name, site->update.removed_count);
+        return CLI_WAITING;
     }
     printf("files: %zu written, %zu unchanged, %zu removed\n",
            site->update.written_count, site->update.unchanged_count,
@@ -120,12 +137,62 @@ static uint64_t visible_commits(struct store_ledger *ledger)
     return commits;
 }
 
+/* Zeros if there is none. */
+static struct stat find_database(const struct site *site)
+{
+    char *folder = cli_context_folder(site->context);
+    char path[PATH_MAX];
+    struct stat info = {0};
+
+    if (folder != NULL) {
+        (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_DATA, folder);
+        (void)stat(path, &info);
+    }
+    free(folder);
+    return info;
+}
+
+static bool is_replaced(const struct site *site)
+{
+    const struct stat now = find_database(site);
+
+    return now.st_ino != site->database.st_ino ||
+           now.st_dev != site->database.st_dev;
+}
+
+/* Returns whether a ledger is open. */
+static bool reopen_if_replaced(struct site *site)
+{
+    struct cli_context *context = site->context;
+
+    if (context->ledger != NULL && !is_replaced(site)) {
+        return true;
+    }
+    if (context->ledger != NULL) {
+        cli_note("The ledger's database was moved or replaced. %s is updated "
+                 "again once the new one can be opened.",
+                 site->name);
+    }
+    store_ledger_close(context->ledger);
+    context->ledger = NULL;
+    site->database = find_database(site);
+    site->update.is_full = true;
+    const bool is_open = site->database.st_ino != 0 &&
+                         cli_context_open(context, STORE_READ) == CLI_DONE;
+
+    site->room.room.ledger = context->ledger;
+    return is_open;
+}
+
 /* False after Ctrl-C. */
-static bool wait_for_change(struct store_ledger *ledger, uint64_t commits,
+static bool wait_for_change(const struct site *site, uint64_t commits,
                             int max_ms)
 {
-    for (int ms = 0; ms < max_ms && !cli_interrupt_has_come() &&
-                     store_ledger_commits(ledger) == commits;
+    struct store_ledger *ledger = site->context->ledger;
+
+    for (int ms = 0;
+         ms < max_ms && !cli_interrupt_has_come() && !is_replaced(site) &&
+         (ledger == NULL || store_ledger_commits(ledger) == commits);
          ms += FOLLOW_MS) {
         (void)poll(NULL, 0, FOLLOW_MS);
     }
@@ -136,7 +203,8 @@ static enum assay_err write_to(struct site *site, struct web_target *target)
 {
     site->is_new = target->is_new;
     site->update.target = target;
-    const enum assay_err err = web_update_run(&site->update);
+    const enum assay_err err =
+        (site->is_held ? web_hold_run : web_update_run)(&site->update);
 
     site->update.target = NULL;
     return err;
@@ -168,6 +236,7 @@ static enum assay_err write_once(struct site *site)
 {
     struct cli_watch watch;
 
+    site->is_held = cli_restored_awaits_peers(site->context);
     cli_watch_begin(&watch, "files");
     site->update.watch = &watch.store;
     const enum assay_err err =
@@ -178,29 +247,35 @@ static enum assay_err write_once(struct site *site)
     return err;
 }
 
-/* Outlasts a store that fails, and says so once. */
-static enum cli_exit follow(struct site *site, uint64_t commits)
+/* Outlasts errors, and tells each of them once. */
+static enum cli_exit follow(struct site *site, uint64_t commits,
+                            enum assay_err err)
 {
     struct web_update *update = &site->update;
-    struct store_ledger *ledger = update->room->ledger;
-    enum assay_err err = ASSAY_OK;
 
     update->is_full = false;
-    while (wait_for_change(ledger, commits,
+    while (wait_for_change(site, commits,
                            err == ASSAY_OK ? FOLLOW_FILES_MS : RETRY_MS)) {
         const enum assay_err last = err;
+        const bool was_held = site->is_held;
 
-        commits = visible_commits(ledger);
+        if (!reopen_if_replaced(site)) {
+            continue;
+        }
+        commits = visible_commits(update->room->ledger);
         update->now_s = (uint64_t)time(NULL);
         err = write_once(site);
-        if (err != ASSAY_OK && err != ASSAY_E_REMOTE) {
+        if (err == ASSAY_E_STOPPED) {
             return report(site, err);
         }
-        if (err != last ||
+        update->is_full &= err != ASSAY_OK;
+        if (err != last || site->is_held != was_held ||
             (err == ASSAY_OK &&
              update->written_count + update->removed_count > 0)) {
+            update->has_met_damage =
+                false; /* Else it is told only at the end. */
             (void)report(site, err);
-            (void)cli_bucket_tell_missed(ledger);
+            (void)cli_bucket_tell_missed(update->room->ledger);
         }
     }
     return CLI_INTERRUPTED;
@@ -225,21 +300,44 @@ static enum cli_exit check_bucket(struct store_ledger *ledger,
     return CLI_DONE;
 }
 
-static enum cli_exit write_site(struct site *site, bool follows)
+/* What must go doesn't wait for a node that is catching up. */
+static enum assay_err write_first(struct site *site, uint64_t *commits_out)
 {
-    struct store_ledger *ledger = site->update.room->ledger;
-    const uint64_t commits = visible_commits(ledger);
+    enum assay_err err = ASSAY_OK;
+
+    if (cli_restored_awaits_peers(site->context)) {
+        err = write_once(site);
+    }
+    if (err == ASSAY_OK) {
+        cli_restored_wait(site->context);
+    }
+    *commits_out = visible_commits(site->context->ledger);
+    if (err != ASSAY_OK ||
+        (site->is_held && cli_restored_awaits_peers(site->context))) {
+        return err;
+    }
+    cli_restored_warn(site->context);
+    return write_once(site);
+}
+
+static enum cli_exit write_site(struct site *site)
+{
+    struct store_ledger *ledger = site->context->ledger;
+    uint64_t commits = 0;
     enum cli_exit code =
         site->is_bucket ? check_bucket(ledger, &site->address) : CLI_DONE;
 
     if (code != CLI_DONE) {
         return code;
     }
-    code = report(site, write_once(site));
+    site->database = find_database(site);
+    const enum assay_err err = write_first(site, &commits);
+
+    code = report(site, err);
     const bool has_missed = cli_bucket_tell_missed(ledger);
 
-    if (code == CLI_DONE && follows) {
-        return follow(site, commits);
+    if (site->follows && (err == ASSAY_OK || err == ASSAY_E_FULL)) {
+        return follow(site, commits, err);
     }
     return code == CLI_DONE && has_missed ? CLI_ENVIRONMENT : code;
 }
@@ -275,19 +373,17 @@ static void choose_languages(struct web_languages *set,
 static enum cli_exit write_room(struct site *site, struct cli_context *context,
                                 const struct cli_args *args)
 {
-    struct cli_static_room room;
-    enum cli_exit code = cli_static_room_open(&room, context, args);
+    struct cli_static_room *room = &site->room;
+    enum cli_exit code = cli_static_room_open(room, context, args);
 
     if (code == CLI_DONE) {
-        cli_restored_wait(context);
-        cli_restored_warn(context);
-        choose_languages(room.languages, args);
-        room.room.previews = web_previews_new();
+        choose_languages(room->languages, args);
+        room->room.previews = web_previews_new();
         site->update =
-            (struct web_update){.room = &room.room,
+            (struct web_update){.room = &room->room,
                                 .now_s = context->now_s,
                                 .is_full = cli_args_has(args, "full")};
-        code = write_site(site, cli_args_has(args, "follow"));
+        code = write_site(site);
         site->update.room = NULL;
     }
     const enum assay_err sandbox =
@@ -304,12 +400,12 @@ static enum cli_exit write_room(struct site *site, struct cli_context *context,
             cli_note("Warning: %s %s", words->problem, words->advice);
         }
     }
-    if (web_previews_missing(room.room.previews) != NULL) {
+    if (web_previews_missing(room->room.previews) != NULL) {
         cli_note("Link previews have a plain picture without the finding: %s.",
-                 web_previews_missing(room.room.previews));
+                 web_previews_missing(room->room.previews));
     }
-    web_previews_free(room.room.previews);
-    cli_static_room_close(&room);
+    web_previews_free(room->room.previews);
+    cli_static_room_close(room);
     return code;
 }
 
@@ -317,7 +413,10 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const char *name = cli_args_positional(args, 0);
-    struct site site = {.name = name, .is_bucket = strstr(name, "://") != NULL};
+    struct site site = {.context = context,
+                        .follows = cli_args_has(args, "follow"),
+                        .name = name,
+                        .is_bucket = strstr(name, "://") != NULL};
     const enum cli_exit code =
         site.is_bucket ? cli_bucket_address(&site.address, name) : CLI_DONE;
 

@@ -167,6 +167,19 @@ static enum assay_err drop_some(struct cli_context *context,
     return store_batch_end(batch, err);
 }
 
+static bool keeps_all(struct cli_context *context, const struct assay_id *team)
+{
+    struct store_drop_plan plan = {.logs = NULL};
+    struct store_view *view = NULL;
+    const bool keeps =
+        store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_drop_plan_make(view, team, &plan) == ASSAY_OK && plan.keeps_all;
+
+    store_drop_plan_clear(&plan);
+    store_view_end(view);
+    return keeps;
+}
+
 static enum cli_exit drop_all(struct cli_context *context,
                               const struct assay_id *team, const char *text)
 {
@@ -185,6 +198,14 @@ static enum cli_exit drop_all(struct cli_context *context,
     }
     if (err != ASSAY_OK) {
         return cli_report_err(text, err, NULL);
+    }
+    if (keeps_all(context, team)) {
+        cli_note("The texts of %" PRIu64 " unpublished records were deleted. "
+                 "Other teams refer to this team's work, so its published "
+                 "records and files stay, with their corrections and removals. "
+                 "To keep all of them from readers: assay hide TEAM",
+                 all);
+        return CLI_DONE;
     }
     if (all == 0 && !was_trusted) {
         cli_report(
@@ -367,7 +388,8 @@ const struct cli_command cli_cmd_trust_remove = {
     .positional_max = 1,
     .options = remove_options,
     .details = "The team's records stay in this ledger unless you add --drop. "
-               "Even then, records that other teams refer to stay.",
+               "Even then, all that it has published stays if another team "
+               "refers to any of it.",
     .example = "assay trust remove team1qxy... --drop",
     .run = run_remove,
 };

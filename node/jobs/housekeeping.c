@@ -5,10 +5,14 @@
 #include "store/captures/upload.h"
 #include "store/desk/usage.h"
 #include "store/lists.h"
+#include "store/teams/own_teams_cache.h"
 #include "store/write/batch.h"
+#include "system/array.h"
+#include "web/desk/quota.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 /* A count looks at every capture. It gets a two-hundredth of one core. The time
  * that writing the result takes is not counted. */
@@ -72,16 +76,69 @@ void node_old_uploads_run(struct node_job_run *run)
 
 void node_quota_prepare(void *state, const struct node_job_shared *shared)
 {
-    uint64_t *quota = state;
+    struct web_desk_limits *limits = state;
 
-    *quota = node_config_team_quota(shared->config);
+    limits->team_quota = node_config_team_quota(shared->config);
+    limits->is_team_quota_set = shared->config->quota_per_team > 0;
+}
+
+static enum assay_err note_if_full(const struct node_job_run *run,
+                                   const struct store_usage *usage,
+                                   struct workflow_conditions *full)
+{
+    const struct web_desk_limits *limits = run->state;
+    struct workflow_condition condition = {.kind = WORKFLOW_QUOTA_FULL,
+                                           .desk = usage->team,
+                                           .since_s = node_clock_wall_s()};
+    uint64_t used = 0;
+
+    if (!web_quota_is_full(run->ledger, limits, usage, &used)) {
+        return ASSAY_OK;
+    }
+    (void)snprintf(condition.detail, sizeof(condition.detail),
+                   "Used: %" PRIu64 " of %" PRIu64 " KiB", used / 1024,
+                   limits->team_quota / 1024);
+    return SYSTEM_ARRAY_PUSH(full->list, full->count, &condition);
+}
+
+static enum assay_err find_full(const struct node_job_run *run,
+                                struct workflow_conditions *full)
+{
+    struct store_teams own = {NULL, 0};
+    struct assay_buffer usages = {0};
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(run->ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err = store_own_teams_cached(run->ledger, view, &own);
+    }
+    store_view_end(view);
+    if (err == ASSAY_OK && own.count > 0) {
+        err = store_usage_count(run->ledger, NULL, &usages);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < own.count; i++) {
+        const struct store_usage *usage = store_usage_of(&usages, &own.ids[i]);
+
+        err = usage != NULL ? note_if_full(run, usage, full) : ASSAY_E_NOMEM;
+    }
+    assay_buffer_clear(&usages);
+    store_teams_clear(&own);
+    return err;
 }
 
 void node_quota_run(struct node_job_run *run)
 {
-    const uint64_t *quota = run->state;
+    const struct web_desk_limits *limits = run->state;
+    struct workflow_conditions full = {NULL, 0};
 
-    store_usage_note_quota(run->ledger, *quota);
+    store_usage_note_quota(run->ledger, limits->team_quota);
+    const uint64_t began_ms = node_clock_ms();
+
+    if (find_full(run, &full) == ASSAY_OK) {
+        workflow_conditions_replace(run->ledger, WORKFLOW_QUOTA_FULL, &full);
+    }
+    run->pause_ms += COUNT_PAUSE_FACTOR * (node_clock_ms() - began_ms);
+    free(full.list);
 }
 
 void node_dead_readers_run(struct node_job_run *run)

@@ -16,7 +16,8 @@ void node_missing_files_publish(const void *state,
 /* Deletes uploads that were not completed or not signed in time. */
 void node_old_uploads_run(struct node_job_run *run);
 
-/* Notes the teams' quota for commands. The state is a uint64_t. */
+/* Notes the teams' quota for commands, and reports the desks that have filled
+ * it. The state is a struct web_desk_limits. */
 void node_quota_prepare(void *state, const struct node_job_shared *shared);
 void node_quota_run(struct node_job_run *run);
 

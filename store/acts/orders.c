@@ -82,6 +82,9 @@ enum assay_err store_order_reason(struct store_view *view,
     }
     if (err == ASSAY_OK && reach == STORE_ORDER_RECORDS) {
         err = keep_records(view, id, &log.team, &kept);
+        if (kept.len / ASSAY_ID_SIZE < STORE_ORDER_KEPT_MAX) {
+            SYSTEM_ARRAY_ADD(&kept, *STORE_ORDER_ERASES_EDITS);
+        }
     }
     if (err == ASSAY_OK) {
         err = assay_buffer_err(&kept);

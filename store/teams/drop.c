@@ -192,7 +192,6 @@ static bool waits(struct store_view *view, const struct store_row *row)
     bool is_waiting = true;
 
     return row->record.body.data != NULL &&
-           assay_holding_is_marked(&row->record) &&
            (store_view_validity(view, &validity) != ASSAY_OK ||
             assay_holding_waits(store_view_logs(view), validity, &row->record,
                                 &is_waiting) != ASSAY_OK ||
@@ -306,8 +305,10 @@ enum assay_err store_batch_drop_team(struct store_batch *batch,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = drop_logs(&drop, false);
-    if (err == ASSAY_OK) {
+    if (!drop.plan.keeps_all) {
+        err = drop_logs(&drop, false);
+    }
+    if (err == ASSAY_OK && !drop.plan.keeps_all) {
         err = drop_logs(&drop, true);
     }
     if (err == ASSAY_OK && drop.count == 0) {

@@ -3,10 +3,10 @@
  * drop.h - takes the records of a team out of the ledger, for one that is
  * followed no longer.
  *
- * What records of other teams name stays, with what it builds on: its log up
- * to there, and the grants that lead to it. So the ledger is as if the team
- * had never been followed. Of drafts that stay, the words go. Numbers of
- * dropped records are not given again.
+ * If a record of another team names one of its records, all of them stay, and
+ * only the words of drafts go: a shortened log would lack the corrections and
+ * removals of what stays. A founding record that others name stays alone.
+ * Numbers of dropped records are not given again.
  */
 #ifndef ASSAY_STORE_TEAMS_DROP_H
 #define ASSAY_STORE_TEAMS_DROP_H

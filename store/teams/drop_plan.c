@@ -2,6 +2,7 @@
 #include "drop_plan.h"
 
 #include "../entry.h"
+#include "../refs.h"
 #include "../rows.h"
 #include "drop.h"
 #include "system/array.h"
@@ -28,28 +29,11 @@ size_t store_drop_plan_find(const struct store_drop_plan *plan,
                : plan->log_count;
 }
 
-static size_t find_grant(const struct store_drop_plan *plan,
-                         const struct assay_id *grant)
-{
-    size_t index = 0;
-
-    while (index < plan->log_count &&
-           !assay_id_equal(&plan->logs[index].grant, grant)) {
-        index++;
-    }
-    return index;
-}
-
 static enum assay_err add_log(struct store_drop_plan *plan,
                               const struct store_log *log)
 {
-    const struct store_drop_log entry = {
-        .log_lsn = log->log_lsn,
-        .grant = log->grant,
-        .is_root = log->is_root,
-        .parent = plan->log_count,
-        .prior = plan->log_count,
-    };
+    const struct store_drop_log entry = {.log_lsn = log->log_lsn,
+                                         .is_root = log->is_root};
     enum assay_err err = SYSTEM_ARRAY_PUSH(plan->logs, plan->log_count, &entry);
 
     if (err != ASSAY_OK) {
@@ -105,24 +89,18 @@ static enum assay_err is_named(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-/* Notes where the grants of logs stand. */
-static void note_grant(struct store_drop_plan *plan, size_t index,
-                       const struct store_row *row)
+/* The founding record has the team's name, which may have been taken down. */
+static enum assay_err keep_founding(struct store_view *view,
+                                    struct store_drop_plan *plan, size_t index,
+                                    const struct assay_record *found)
 {
-    size_t granted = store_drop_plan_find(plan, row->lsn);
+    uint64_t count = 0;
+    const enum assay_err err =
+        store_refs_count(view, &found->id, ASSAY_KIND_TAKEDOWN, 0, 1, &count);
 
-    if (granted == plan->log_count) {
-        return;
-    }
-    plan->logs[granted].parent = index;
-    plan->logs[granted].parent_seq = row->record.payload.seq;
-    if (row->record.payload.kind == ASSAY_KIND_ROTATE) {
-        size_t prior = find_grant(plan, &row->record.payload.auth);
-
-        if (prior < plan->log_count) {
-            plan->logs[granted].prior = prior;
-        }
-    }
+    plan->logs[index].keep_seq = found->payload.seq;
+    plan->keeps_all |= count > 0;
+    return err;
 }
 
 static enum assay_err look_at_log(struct store_view *view,
@@ -130,57 +108,28 @@ static enum assay_err look_at_log(struct store_view *view,
 {
     struct store_log_cursor cursor = {0, 0};
     struct store_row row;
-    bool named = false;
-    enum assay_err err =
-        store_log_next_row(view, plan->logs[index].log_lsn, &cursor, &row);
+    enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK) {
-        note_grant(plan, index, &row);
+    while (err == ASSAY_OK && !plan->keeps_all &&
+           (err = store_log_next_row(view, plan->logs[index].log_lsn, &cursor,
+                                     &row)) == ASSAY_OK) {
+        bool named = false;
+
         err = is_named(view, plan, row.lsn, &named);
-        if (err == ASSAY_OK && named) {
-            plan->logs[index].keep_seq = row.record.payload.seq;
-        }
-        if (err == ASSAY_OK) {
-            err = store_log_next_row(view, plan->logs[index].log_lsn, &cursor,
-                                     &row);
+        if (named && row.record.payload.kind == ASSAY_KIND_FOUND) {
+            err = keep_founding(view, plan, index, &row.record);
+        } else {
+            plan->keeps_all = named;
         }
     }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
-static bool raise(uint64_t *seq, uint64_t least)
-{
-    bool is_raised = *seq < least;
-
-    *seq = is_raised ? least : *seq;
-    return is_raised;
-}
-
-/* What stays of a log needs its grant, and so on up to the founding record. */
-static void keep_grants(struct store_drop_plan *plan)
-{
-    bool has_changed = true;
-
-    while (has_changed) {
-        has_changed = false;
-        for (size_t i = 0; i < plan->log_count; i++) {
-            const struct store_drop_log *log = &plan->logs[i];
-
-            if (log->keep_seq == 0) {
-                continue;
-            }
-            has_changed |=
-                raise(&plan->logs[log->parent].keep_seq, log->parent_seq);
-            has_changed |= raise(&plan->logs[log->prior].keep_seq, 1);
-        }
-    }
+    return assay_allow_not_found(err);
 }
 
 enum assay_err store_drop_plan_make(struct store_view *view,
                                     const struct assay_id *team,
                                     struct store_drop_plan *plan_out)
 {
-    struct store_drop_plan plan = {NULL, 0, 0};
+    struct store_drop_plan plan = {.logs = NULL};
     enum assay_err err = find_logs(view, team, &plan);
 
     for (size_t i = 0; err == ASSAY_OK && i < plan.log_count; i++) {
@@ -190,7 +139,6 @@ enum assay_err store_drop_plan_make(struct store_view *view,
         store_drop_plan_clear(&plan);
         return err;
     }
-    keep_grants(&plan);
     *plan_out = plan;
     return ASSAY_OK;
 }
@@ -198,5 +146,5 @@ enum assay_err store_drop_plan_make(struct store_view *view,
 void store_drop_plan_clear(struct store_drop_plan *plan)
 {
     free(plan->logs);
-    *plan = (struct store_drop_plan){NULL, 0, 0};
+    *plan = (struct store_drop_plan){.logs = NULL};
 }

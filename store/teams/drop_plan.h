@@ -11,18 +11,15 @@
 /* A log of the team. */
 struct store_drop_log {
     uint64_t log_lsn;
-    struct assay_id grant;
     bool is_root;
-    uint64_t keep_seq;   /* What is beyond goes. */
-    size_t parent;       /* The log that its grant's record is in... */
-    uint64_t parent_seq; /* ...and where; 0 until it was met. */
-    size_t prior;        /* Of a rotated root: the root before; else itself. */
+    uint64_t keep_seq; /* What is beyond goes. */
 };
 
 struct store_drop_plan {
     struct store_drop_log *logs; /* By their LSN. */
     size_t log_count;
     uint64_t record_count;
+    bool keeps_all; /* Only the words of drafts go. */
 };
 
 /* Looks at all of the team's logs. ASSAY_E_NOT_FOUND where there is none;

@@ -7,6 +7,7 @@
 #include "../rows.h"
 #include "batch_internal.h"
 #include "erase_aside.h"
+#include "erase_edits.h"
 #include "erase_list.h"
 #include "protocol/rules/names.h"
 #include "protocol/rules/retraction.h"
@@ -145,6 +146,9 @@ enum assay_err store_erase_note(struct store_batch *batch,
     uint64_t kind = row->record.payload.kind;
     enum assay_err err = store_erase_list_obey(batch, &row->record.id);
 
+    if (err == ASSAY_OK) {
+        err = store_erase_if_edit(batch, &row->record);
+    }
     /* A profile can end the supervision of members, and a cancellation puts
      * drafts back within their reach. */
     batch->has_ending |=

@@ -49,13 +49,14 @@ struct memo_name {
     char text[sizeof("unsigned-") + ASSAY_ID_TEXT_MAX];
 };
 
-static struct memo_name memo_of(const struct account *account)
+/* The memos "unsigned" and "refused" of a team. */
+static struct memo_name memo_of(const char *word, const struct assay_id *team)
 {
     struct memo_name name;
-    char team[ASSAY_ID_TEXT_MAX];
+    char id[ASSAY_ID_TEXT_MAX];
 
-    assay_id_format(ASSAY_ID_TEAM, account->team.hash, team);
-    (void)snprintf(name.text, sizeof(name.text), "unsigned-%s", team);
+    assay_id_format(ASSAY_ID_TEAM, team->hash, id);
+    (void)snprintf(name.text, sizeof(name.text), "%s-%s", word, id);
     return name;
 }
 
@@ -63,7 +64,7 @@ static void save_unsigned(struct store_ledger *ledger,
                           const struct account *account)
 {
     store_memo_save(
-        ledger, memo_of(account).text,
+        ledger, memo_of("unsigned", &account->team).text,
         (struct assay_bytes){(const uint8_t *)account->files,
                              account->file_count * sizeof(*account->files)});
 }
@@ -72,7 +73,8 @@ static void load_unsigned(struct store_ledger *ledger, struct account *account)
 {
     struct assay_buffer memo = {0};
     struct unsigned_file file;
-    bool goes_on = store_memo_load(ledger, memo_of(account).text, &memo);
+    bool goes_on = store_memo_load(
+        ledger, memo_of("unsigned", &account->team).text, &memo);
 
     for (size_t at = 0; goes_on && at + sizeof(file) <= memo.len;
          at += sizeof(file)) {
@@ -214,7 +216,17 @@ static uint64_t left_of(struct web_quotas *quotas,
 static bool fits(struct web_quotas *quotas, const struct store_upload *upload,
                  uint64_t quota)
 {
-    return upload->size <= left_of(quotas, upload, quota);
+    const bool has_room = upload->size <= left_of(quotas, upload, quota);
+
+    /* A file that no desk could save doesn't show that this one is full. */
+    if (!has_room && upload->size <= quota) {
+        const uint64_t needed = upload->size + (quotas->team_quota - quota);
+
+        store_memo_save(
+            quotas->ledger, memo_of("refused", &upload->team).text,
+            (struct assay_bytes){(const uint8_t *)&needed, sizeof(needed)});
+    }
+    return has_room;
 }
 
 /* By default, the operator's own desks may save any number of ordinary files.
@@ -308,6 +320,37 @@ void web_quota_charge(struct web_quotas *quotas,
         save_unsigned(quotas->ledger, account);
     }
     (void)pthread_mutex_unlock(&quotas->lock);
+    store_memo_remove(quotas->ledger, memo_of("refused", &uploads->team).text);
+}
+
+bool web_quota_is_full(struct store_ledger *ledger,
+                       const struct web_desk_limits *limits,
+                       const struct store_usage *usage, uint64_t *used_out)
+{
+    const struct web_quotas quotas = {
+        .ledger = ledger, .binds_own_desks = limits->is_team_quota_set};
+    struct account account = {.team = usage->team};
+    struct assay_buffer refused = {0};
+    uint64_t needed = 0;
+
+    if (store_memo_load(ledger, memo_of("refused", &usage->team).text,
+                        &refused) &&
+        refused.len == sizeof(needed)) {
+        memcpy(&needed, refused.data, sizeof(needed));
+    }
+    assay_buffer_clear(&refused);
+    if (needed < limits->team_quota / 20 &&
+        binds_all_files(&quotas, &usage->team)) {
+        needed = limits->team_quota / 20;
+    }
+    if (needed == 0) {
+        return false;
+    }
+    load_unsigned(ledger, &account);
+    *used_out = usage->size + count_unsigned(ledger, &account) +
+                website_unsigned_size(ledger, &usage->team);
+    free(account.files);
+    return *used_out + needed > limits->team_quota;
 }
 
 bool web_quota_admits_desk(const struct web_quotas *quotas, bool is_guest,

@@ -16,6 +16,7 @@
 
 #include "call.h"
 #include "store/captures/upload.h"
+#include "store/desk/usage.h"
 
 /* NULL without memory. */
 struct web_quotas *web_quotas_new(struct store_ledger *ledger);
@@ -31,6 +32,13 @@ uint64_t web_quota_left(struct web_quotas *quotas,
 /* Notes one team's files that are stored, but not signed yet. */
 void web_quota_charge(struct web_quotas *quotas,
                       const struct store_upload *uploads, size_t count);
+
+/* Whether a team with these signed files has less than a twentieth of its quota
+ * left, or too little for the last file that was refused. If so, used_out gets
+ * the bytes of all its files. */
+bool web_quota_is_full(struct store_ledger *ledger,
+                       const struct web_desk_limits *limits,
+                       const struct store_usage *usage, uint64_t *used_out);
 
 /* Whether a new desk may bring so many bytes of files. */
 bool web_quota_admits_desk(const struct web_quotas *quotas, bool is_guest,
