@@ -33,8 +33,13 @@ static void note_comparison(void *context,
     struct comparisons *comparisons = context;
 
     comparisons->is_running |= peer->is_comparing;
+    const bool has_all =
+        peer->is_synced ||
+        assay_bytes_equal(peer->reason,
+                          assay_bytes_of(ASSAY_CONTROL_RECORDS_WAIT));
+
     comparisons->is_taken |=
-        peer->is_synced && !peer->shares_no_team && !peer->has_unfollowed;
+        has_all && !peer->shares_no_team && !peer->has_unfollowed;
 }
 
 static int compare_entries(const void *left, const void *right)

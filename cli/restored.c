@@ -9,6 +9,7 @@
 #include "store/erasure/takedown_notes.h"
 #include "store/lists.h"
 #include "store/teams/follows.h"
+#include "store/teams/former.h"
 #include "store/teams/hosted.h"
 #include "store/teams/known_nodes.h"
 #include "store/teams/peer_state.h"
@@ -53,7 +54,14 @@ enum cli_exit cli_restored_mark_if_new(struct cli_context *context)
 {
     const bool is_running = has_running_node(context->ledger);
     struct store_batch *batch = NULL;
-    enum cli_exit code = cli_context_batch(context, &batch);
+    /* The file lacks what former partners' rooms had told, so they are asked.
+     */
+    enum cli_exit code = cli_context_err(
+        context, store_former_begin(context->ledger, context->now_s, NULL));
+
+    if (code == CLI_DONE) {
+        code = cli_context_batch(context, &batch);
+    }
 
     if (code == CLI_DONE && !is_running &&
         store_view_last_lsn(store_batch_view(batch)) == 0) {

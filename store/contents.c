@@ -54,6 +54,7 @@ static const struct store_sort sorts[] = {
      ROOM | EXPORT | LEAVING | RECOVERY, .key_len = ID, .value_min = TIME},
     {"released page", STORE_LOCAL_RELEASED, ROOM | DESK, .key_len = ID,
      .value_min = TIME, .has_counter = true, .decisions = AS_RELEASED},
+    /* With the notes of teams/room_notes.h. */
     {"confirmed site", STORE_LOCAL_DOMAIN, ROOM, .key_len = ID,
      .value_min = TIME},
     {"import mark", STORE_LOCAL_IMPORTED,
@@ -104,6 +105,8 @@ static const struct store_sort sorts[] = {
     {"receipt", STORE_LOCAL_RECEIPTS, REPAIR, .key_len = STORE_ANY_LEN},
     {"note of a restore", STORE_LOCAL_RESTORED, REPAIR, .key_len = 1 + ID,
      .value_min = 1, .value_max = 1},
+    {"proof of an awaited change", STORE_LOCAL_PROOFS, REPAIR,
+     .key_len = ID + 1},
 };
 
 #define SORT_COUNT (sizeof(sorts) / sizeof(sorts[0]))

@@ -110,7 +110,8 @@ enum store_local_tag {
     STORE_LOCAL_SERIES = 24,
     STORE_LOCAL_WITNESSED = 25,
     STORE_LOCAL_RECEIPTS = 26,
-    STORE_LOCAL_RESTORED = 27
+    STORE_LOCAL_RESTORED = 27,
+    STORE_LOCAL_PROOFS = 28
 };
 
 /* The ways in which entries of the table local are copied. A backup has the

@@ -26,6 +26,10 @@ enum assay_err store_workers_start(pthread_t *threads, size_t count,
     int status;
 
     (void)sigfillset(&all);
+    /* If these were blocked, a damaged database would get past guard.h. */
+    (void)sigdelset(&all, SIGBUS);
+    (void)sigdelset(&all, SIGSEGV);
+    (void)sigdelset(&all, SIGFPE);
     status = pthread_sigmask(SIG_SETMASK, &all, &before);
     ASSAY_CHECK(status == 0);
     for (size_t i = 0; i < count && err == ASSAY_OK; i++) {

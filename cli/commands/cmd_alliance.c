@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay alliance: heeding a list of desks that one of them signs. */
 #include "../partners/entries.h"
+#include "../partners/former.h"
 #include "../partners/link.h"
 #include "../partners/separation.h"
 #include "../report.h"
@@ -223,8 +224,8 @@ static enum cli_exit leave_all(struct cli_context *context, const char *text,
 static void tell_effect(const struct leaving *leaving)
 {
     cli_note("The alliance's members no longer count here. They keep your "
-             "published checks, but get later corrections only through a desk "
-             "that you both still work with.");
+             "published checks, and learn of your later corrections by asking "
+             "your public site.");
     if (leaving->has_signed) {
         cli_note("The leaving is signed. The members stop counting you as soon "
                  "as your node has told one of them. If it is off or cut off "
@@ -244,12 +245,16 @@ static enum cli_exit run_leave(struct cli_context *context,
     enum cli_exit code = find_desks(context, &desks);
 
     if (code == CLI_DONE) {
+        code = cli_former_begin(context);
+    }
+    if (code == CLI_DONE) {
         code =
             leave_all(context, cli_args_positional(args, 0), &desks, &leaving);
     }
     assay_buffer_clear(&desks);
     if (code == CLI_DONE) {
         tell_effect(&leaving);
+        cli_former_tell(context);
     }
     return code;
 }

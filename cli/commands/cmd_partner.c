@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay partner: the desks whose verdicts one desk counts, by their links. */
 #include "../partners/entries.h"
+#include "../partners/former.h"
 #include "../partners/link.h"
 #include "../partners/separation.h"
 #include "../report.h"
@@ -233,6 +234,9 @@ static enum cli_exit run_remove(struct cli_context *context,
         find_entry(context, args, find_partner_or_request, &entry);
 
     if (code == CLI_DONE) {
+        code = cli_former_begin(context);
+    }
+    if (code == CLI_DONE) {
         code = end_entry(context, &entry);
     }
     if (code == CLI_DONE) {
@@ -241,9 +245,12 @@ static enum cli_exit run_remove(struct cli_context *context,
             "here.",
             entry.sort == STORE_PARTNER
                 ? "The partnership has ended. That desk keeps your published "
-                  "checks, and may not receive your later retractions and "
-                  "takedowns."
+                  "checks, and learns of your later corrections only by asking "
+                  "your public site."
                 : "The desk's request is declined.");
+    }
+    if (code == CLI_DONE && entry.sort == STORE_PARTNER) {
+        cli_former_tell(context);
     }
     return code;
 }

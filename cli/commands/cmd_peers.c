@@ -131,10 +131,19 @@ static void print_desks(const struct listing *listing,
     }
 }
 
+static bool is_waiting(const struct assay_control_peer *peer)
+{
+    return assay_bytes_equal(peer->reason,
+                             assay_bytes_of(ASSAY_CONTROL_RECORDS_WAIT));
+}
+
 static const char *step_words(const struct assay_control_peer *peer)
 {
     if (peer->is_comparing) {
         return ", still comparing";
+    }
+    if (is_waiting(peer)) {
+        return ", but other teams' records wait";
     }
     return peer->is_synced ? ", in step" : "";
 }
@@ -163,7 +172,7 @@ static void print_peer(const struct assay_control_peer *peer)
     if (version_of(peer->agent, version)) {
         (void)printf("  version %s\n", version);
     }
-    if (peer->reason.len > 0) {
+    if (peer->reason.len > 0 && !is_waiting(peer)) {
         print_absence(peer);
     }
     if (peer->shares_no_team) {
@@ -300,7 +309,9 @@ const struct cli_command cli_cmd_peers = {
     .options = options,
     .details =
         "A peer is \"in step\" if it has all records that this ledger has for "
-        "it. If the ledger has grown, the node first compares again, "
+        "it, and no record or correction of another team is still to come. "
+        "These may wait for the next day's named-quota. If the ledger has "
+        "grown, the node first compares again, "
         "which the command awaits for two seconds at most.",
     .example = "assay peers",
     .run = run,

@@ -7,6 +7,7 @@
 #include "../client.h"
 #include "../inbox/after_sync.h"
 #include "../partners/desk_peers.h"
+#include "../partners/former.h"
 #include "../partners/rooms.h"
 #include "../peer_list.h"
 #include "../render/json.h"
@@ -288,10 +289,14 @@ static enum cli_exit sync_and_renew(struct cli_context *context,
                                     const struct cli_args *args,
                                     const char *address)
 {
+    cli_former_before_sync(context);
     enum cli_exit code = sync_with(context, args, address);
 
     if (code == CLI_DONE && address != NULL) {
         cli_desk_peers_note_synced(context, address);
+    }
+    if (code != CLI_USAGE && code != CLI_INTERRUPTED) {
+        cli_former_ask(context);
     }
     if (code != CLI_USAGE && cli_after_sync(context)) {
         if (context->json && fflush(stdout) == 0) {
@@ -351,7 +356,9 @@ const struct cli_command cli_cmd_sync = {
         "rooms and desk nodes. The exit code is 1 if the ledgers still differ, "
         "and 4 if the node that you name cannot be reached.\n\nIf stricter "
         "terms have made work of a key in this ledger invalid, the command "
-        "signs that work again, as drafts, and sends it.",
+        "signs that work again, as drafts, and sends it. It also asks the "
+        "sites of former partners for corrections of the checks that are still "
+        "in use here.",
     .example = "assay sync node1qxy...@desk.example.org:7117",
     .run = run,
 };

@@ -56,7 +56,8 @@ static const char *detail_of(const struct listing *listing,
         [WEB_INBOX_LENT] = "inbox.lent",
         [WEB_INBOX_UNDELIVERED] = "notices.failure"};
 
-    if (item->kind == WEB_INBOX_STOPPED || item->kind == WEB_INBOX_WITHDRAWN) {
+    if (item->kind == WEB_INBOX_STOPPED || item->kind == WEB_INBOX_WITHDRAWN ||
+        item->kind == WEB_INBOX_FORMER) {
         return message(listing, "inbox.why", web_inbox_kind_name(item->kind));
     }
     if (item->kind == WEB_INBOX_STALE) {

@@ -195,6 +195,8 @@ static const struct step steps[] = {
      "to admit it to your alliance, open Partners in the app", "desk", NULL},
     {WEB_INBOX_LEFT, WHOLE_LEDGER, NULL,
      "to take it off your list, open Partners in the app", "desk", NULL},
+    {WEB_INBOX_FORMER, SIGNS, NULL, "to let your node ask its public site",
+     "inbox --confirm {row}", NULL},
     {WEB_INBOX_WEBSITE, SIGNS, NULL, "to import them", "import {url}", NULL},
     {WEB_INBOX_UNDELIVERED, WHOLE_LEDGER, NULL,
      "to change the address, open Settings in the app", "desk", NULL},

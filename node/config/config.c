@@ -154,6 +154,7 @@ enum assay_err node_config_init(struct node_config *config_out)
     }
     config_out->has_capture_size_max = false;
     config_out->has_media_size_max = false;
+    config_out->has_named_quota = false;
     ASSAY_CHECK(err == ASSAY_OK || err == ASSAY_E_NOMEM);
     if (err != ASSAY_OK) {
         node_config_clear(config_out);

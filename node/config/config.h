@@ -97,6 +97,7 @@ struct node_config {
     struct node_list mirror_of; /* One address, or none. */
     uint64_t is_open_at_room;   /* allow_all counts for WebSockets, too. */
     uint64_t allows_private;
+    uint64_t asks_former;
     uint64_t active_view;
     uint64_t connections_max;
     uint64_t connections_per_address;
@@ -114,6 +115,7 @@ struct node_config {
     uint64_t media_size_max;   /* See node_config_media_max. */
     bool has_capture_size_max; /* The operator has set it. */
     bool has_media_size_max;
+    bool has_named_quota;
     uint64_t captures_quota;
     uint64_t quota_per_team; /* See node_config_team_quota. */
     uint64_t captures_rate;  /* Bytes a second to one peer. */

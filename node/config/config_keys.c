@@ -58,6 +58,9 @@ static const struct node_config_key keys[] = {
     {"network", "private-links", NODE_CONFIG_WORD, "no | yes", "no",
      "Whether partners, allies and webhooks may have addresses on this machine or in a private network. With yes, any editor can make the node connect to such addresses.",
      false, AT(allows_private), 0, 0, yes_words},
+    {"network", "ask-former-partners", NODE_CONFIG_WORD, "no | yes", "yes",
+     "Whether to ask the public rooms of former partners and allies for corrections and removals of their checks that this node still shows. With no, those pages say since when they have not been updated.",
+     true, AT(asks_former), 0, 0, yes_words},
     {"network", "active-view", NODE_CONFIG_NUMBER, "N", "8",
      "The most neighbours to have besides the peers above, and in each alliance (1 to 48). The node "
      "finds them through other nodes, and remembers the rest as a reserve. If all nodes set 5 or less, a few may find only one neighbour.",
@@ -90,7 +93,7 @@ static const struct node_config_key keys[] = {
      "trusted nor vouched for.",
      true, AT(team_quota), 1, 100000000, NULL},
     {"policy", "named-quota", NODE_CONFIG_NUMBER, "N", "10000",
-     "The most records a day to keep from teams that the node doesn't follow. It keeps such records when others refer to them, and their corrections. The rest is fetched on later days.",
+     "The most records a day to keep from teams that the node doesn't follow. It keeps such records when others refer to them, and their corrections. The rest is fetched on later days. Unless you set this key, a record counts only by its size, as a part of the 32K that it may have, so about 300,000 ordinary records fit.",
      true, AT(named_quota), 0, 100000000, NULL},
     {"policy", "follow", NODE_CONFIG_TEAMS, "TEAM...", "",
      "Teams whose records to keep, although their verdicts do not count here.",

@@ -331,6 +331,8 @@ enum assay_err node_config_set(struct node_config *config,
         key->offset == offsetof(struct node_config, capture_size_max);
     config->has_media_size_max |=
         key->offset == offsetof(struct node_config, media_size_max);
+    config->has_named_quota |=
+        key->offset == offsetof(struct node_config, named_quota);
     switch (key->kind) {
     case NODE_CONFIG_PATH:
         return set_path(text, NODE_CONFIG_FIELD(config, key, char),

@@ -4,6 +4,7 @@
 #include "backups.h"
 #include "certificate.h"
 #include "contacts.h"
+#include "former_partners.h"
 #include "heartbeat.h"
 #include "housekeeping.h"
 #include "indexing.h"
@@ -76,6 +77,16 @@ const struct node_job node_jobs[] = {
      .prepare = node_contacts_prepare,
      .run = node_contacts_run,
      .finish = node_contacts_finish},
+
+    {.name = "former-partners",
+     .interval_ms = 2000,
+     .thread = NODE_JOB_OWN_THREAD,
+     .start = NODE_JOB_BEFORE_LOOP,
+     .state_size = sizeof(struct node_former_partners),
+     .is_enabled = is_server_but_no_mirror,
+     .prepare = node_former_partners_prepare,
+     .run = node_former_partners_run,
+     .finish = node_former_partners_finish},
 
     {.name = "websites",
      .interval_ms = 1000,

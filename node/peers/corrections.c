@@ -3,8 +3,11 @@
 
 #include "../process/clock.h"
 #include "protocol/key.h"
+#include "proving.h"
 #include "pump.h"
 #include "store/peers/corrections.h"
+#include "store/peers/proofs.h"
+#include "system/array.h"
 #include "waits.h"
 
 #include <stdlib.h>
@@ -24,6 +27,10 @@
 
 #define WARN_PAUSE_MS 3600000
 
+/* Proofs that this node has fetched are no new records, so it looks for them.
+ */
+#define LOOK_MS 2000
+
 /* A link that offers corrections. */
 struct talk {
     struct talk *next;
@@ -38,12 +45,14 @@ struct talk {
     uint64_t answer_ms; /* Until when its answer is awaited; 0: it has come. */
     uint64_t list_ms;   /* The same for the peer's first list. */
     bool has_list;      /* The peer's last list was not empty. */
+    struct assay_buffer heads; /* Of its offers since its last answer began. */
 
     /* The peer's list. These belong to the pool during a turn. */
     struct assay_buffer holds;
     bool needs_answer;
     uint64_t searched_lsn;
     uint64_t rest_ms;
+    struct node_proving proving;
 };
 
 struct node_corrections {
@@ -53,6 +62,7 @@ struct node_corrections {
     struct node_pump pump;
     struct talk *talks;
     uint64_t search_ms; /* When the next turn is due; 0: none is. */
+    uint64_t look_ms;   /* When to take one anyway, if a peer has a list. */
     uint64_t quiet_ms;  /* Until then a peer may ask for what was offered. */
     uint32_t taker;     /* The link whose offer was taken last, and when. */
     uint64_t taken_ms;
@@ -84,13 +94,36 @@ static void set_earlier(uint64_t *due_ms, uint64_t at_ms)
 
 /* --- Offering, on the pool */
 
-static void on_holds(void *context, uint32_t link,
-                     const struct assay_desk_message *message)
+static void take_proof(const struct node_corrections *corrections,
+                       struct assay_bytes file)
+{
+    const struct store_proof_source source = {.now_s = node_clock_wall_s()};
+    struct assay_proof *proof = NULL;
+    size_t count = 0;
+
+    if (assay_proof_open_any(file, &proof) != ASSAY_OK) {
+        return;
+    }
+    const enum assay_err err =
+        store_proofs_take(corrections->given->ledger, proof, source, &count);
+
+    if (err != ASSAY_OK) {
+        node_log_event(corrections->given->log, NODE_LOG_ERROR,
+                       "ledger-not-writable", "reason", assay_err_phrase(err));
+    }
+    assay_proof_free(proof);
+}
+
+static void on_message(void *context, uint32_t link,
+                       const struct assay_desk_message *message)
 {
     const struct node_corrections *corrections = context;
     struct talk *talk = find(corrections->searched, link);
 
-    if (talk != NULL) {
+    if (message->step == ASSAY_DESK_PROOF) {
+        take_proof(corrections, message->data);
+    } else if (talk != NULL) {
+        node_proving_note_list(&talk->proving, message->data);
         store_corrections_read_holds(message->data, &talk->holds);
         talk->needs_answer = true;
         talk->searched_lsn = 0;
@@ -118,7 +151,10 @@ static void search(struct node_corrections *corrections, struct talk *talk,
             &(struct assay_desk_message){.step = ASSAY_DESK_OFFER,
                                          .data = {space, offer.len}});
     }
-    corrections->has_offered |= offer.len > 0;
+    if (offer.len > 0) {
+        corrections->has_offered = true;
+        node_proving_note_offer(&talk->proving);
+    }
     talk->needs_answer = false;
     talk->rest_ms = node_clock_ms() + REST_TIMES * (node_clock_ms() - began_ms);
 }
@@ -128,7 +164,7 @@ static void run_turn(void *context)
     struct node_corrections *corrections = context;
     struct store_view *view = NULL;
 
-    node_pump_dispatch(&corrections->pump, on_holds, corrections);
+    node_pump_dispatch(&corrections->pump, on_message, corrections);
     if (store_view_begin(corrections->given->ledger, STORE_NOW, &view) !=
         ASSAY_OK) {
         corrections->again_ms = node_clock_ms() + PUT_OFF_MS;
@@ -136,16 +172,18 @@ static void run_turn(void *context)
     }
     for (struct talk *talk = corrections->searched; talk != NULL;
          talk = talk->next) {
-        if (!talk->needs_answer &&
-            (talk->holds.len == 0 ||
-             talk->searched_lsn == store_view_last_lsn(view))) {
-            continue;
-        }
-        if (node_clock_ms() < talk->rest_ms) {
+        const bool is_due = talk->needs_answer ||
+                            (talk->holds.len > 0 &&
+                             talk->searched_lsn != store_view_last_lsn(view));
+
+        if (is_due && node_clock_ms() < talk->rest_ms) {
             set_earlier(&corrections->again_ms, talk->rest_ms);
-        } else {
+        } else if (is_due) {
             search(corrections, talk, view);
         }
+        set_earlier(&corrections->again_ms,
+                    node_proving_run(&talk->proving, view, &talk->holds,
+                                     talk->link, &corrections->pump.replies));
     }
     store_view_end(view);
 }
@@ -157,7 +195,8 @@ static void end_turn(void *context)
     struct node_corrections *corrections = context;
 
     set_earlier(&corrections->search_ms, corrections->again_ms);
-    if (corrections->has_offered) {
+    if (corrections->has_offered &&
+        corrections->quiet_ms < node_clock_ms() + NODE_QUIET_MS) {
         corrections->quiet_ms = node_clock_ms() + NODE_QUIET_MS;
     }
 }
@@ -165,6 +204,8 @@ static void end_turn(void *context)
 static void free_talk(struct talk *talk)
 {
     assay_buffer_clear(&talk->holds);
+    assay_buffer_clear(&talk->heads);
+    store_proof_queue_clear(&talk->proving.queue);
     free(talk);
 }
 
@@ -188,6 +229,7 @@ static void drop_ended(struct node_corrections *corrections)
 static void begin_turn(struct node_corrections *corrections)
 {
     corrections->search_ms = 0;
+    corrections->look_ms = node_clock_ms() + LOOK_MS;
     corrections->searched = corrections->talks;
     corrections->again_ms = 0;
     corrections->has_offered = false;
@@ -278,6 +320,8 @@ static bool has_quota(struct node_corrections *corrections,
     if (node_records_expect(corrections->records, team)) {
         return true;
     }
+    /* A link that exists only for a sync must stay until the proofs come. */
+    corrections->quiet_ms = now_ms + 2 * NODE_PROVING_DELAY_MS;
     if (now_ms >= corrections->warn_ms) {
         corrections->warn_ms = now_ms + WARN_PAUSE_MS;
         assay_id_format(ASSAY_ID_TEAM, team->hash, text);
@@ -298,6 +342,10 @@ static void take_offer(struct node_corrections *corrections, struct talk *talk,
     if (talk->answer_ms != 0 && talk->cursor != 0) {
         set_earlier(&talk->send_ms, node_clock_ms()); /* The list goes on. */
     }
+    if (talk->answer_ms != 0 ||
+        talk->heads.len > STORE_OFFER_MAX * sizeof(head)) {
+        assay_buffer_clear(&talk->heads);
+    }
     talk->answer_ms = 0;
     assay_cbor_reader_init(&offer, data);
     for (size_t i = 0; i < STORE_OFFER_MAX &&
@@ -306,6 +354,7 @@ static void take_offer(struct node_corrections *corrections, struct talk *talk,
         if (!is_wanted(corrections, &team, &head)) {
             continue;
         }
+        SYSTEM_ARRAY_ADD(&talk->heads, head);
         /* Whatever comes of it, the next list is sent even if it is the same.
          */
         memset(talk->sent, 0, sizeof(talk->sent));
@@ -391,8 +440,7 @@ bool node_corrections_take(struct node_corrections *corrections,
     struct assay_desk_message message;
 
     if (assay_desk_message_read(bytes, &message) != ASSAY_OK ||
-        (message.step != ASSAY_DESK_HOLDS &&
-         message.step != ASSAY_DESK_OFFER)) {
+        message.step < ASSAY_DESK_HOLDS || message.step > ASSAY_DESK_PROOF) {
         return false;
     }
     struct talk *talk = talk_of(corrections, link);
@@ -404,8 +452,10 @@ bool node_corrections_take(struct node_corrections *corrections,
     if (message.step == ASSAY_DESK_OFFER) {
         take_offer(corrections, talk, session, message.data);
     } else if (node_pump_receive(&corrections->pump, link->number, bytes)) {
-        talk->list_ms = 0;
-        talk->has_list = message.data.len > 0;
+        if (message.step == ASSAY_DESK_HOLDS) {
+            talk->list_ms = 0;
+            talk->has_list = message.data.len > 0;
+        }
         set_earlier(&corrections->search_ms, node_clock_ms());
     }
     return true;
@@ -443,6 +493,16 @@ static uint64_t look_at(struct node_corrections *corrections, struct talk *talk,
     return due_ms;
 }
 
+static bool has_any_list(const struct node_corrections *corrections)
+{
+    const struct talk *talk = corrections->talks;
+
+    while (talk != NULL && !talk->has_list) {
+        talk = talk->next;
+    }
+    return talk != NULL;
+}
+
 uint64_t node_corrections_work(struct node_corrections *corrections)
 {
     const uint64_t now_ms = node_clock_ms();
@@ -454,10 +514,14 @@ uint64_t node_corrections_work(struct node_corrections *corrections)
     }
     if (node_pump_is_ready(&corrections->pump)) {
         drop_ended(corrections);
-        if (corrections->search_ms != 0 && corrections->search_ms <= now_ms) {
+        uint64_t turn_ms = has_any_list(corrections) ? corrections->look_ms : 0;
+
+        set_earlier(&turn_ms, corrections->search_ms);
+        if (turn_ms != 0 && turn_ms <= now_ms) {
             begin_turn(corrections);
+        } else {
+            set_earlier(&due_ms, turn_ms);
         }
-        set_earlier(&due_ms, corrections->search_ms);
     }
     for (struct talk *talk = corrections->talks; talk != NULL;
          talk = talk->next) {
@@ -465,6 +529,30 @@ uint64_t node_corrections_work(struct node_corrections *corrections)
     }
     set_earlier(&due_ms, node_pump_send(&corrections->pump));
     return due_ms;
+}
+
+bool node_corrections_are_awaited(const struct node_corrections *corrections,
+                                  const struct node_link *link)
+{
+    const struct talk *talk = find(corrections->talks, link->number);
+    struct store_view *view = NULL;
+    struct store_row row;
+    bool is_missing = false;
+
+    if (talk == NULL || talk->heads.len == 0 ||
+        store_view_begin(corrections->given->ledger, STORE_NOW, &view) !=
+            ASSAY_OK) {
+        return false;
+    }
+    const struct assay_id *heads = system_array_items(&talk->heads);
+
+    for (size_t i = 0; !is_missing && i < talk->heads.len / sizeof(*heads);
+         i++) {
+        is_missing =
+            store_view_by_id(view, &heads[i], &row) == ASSAY_E_NOT_FOUND;
+    }
+    store_view_end(view);
+    return is_missing;
 }
 
 bool node_corrections_are_idle(const struct node_corrections *corrections)

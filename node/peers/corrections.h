@@ -7,6 +7,7 @@
  *   this node                          a peer
  *   holds: its logs of such teams  ->  keeps the list while the link lasts
  *   fetches the heads it lacks     <-  offer: now, and when it gets more
+ *   withholds the records meanwhile <- proof: if the fetch takes long
  *
  * Both sides play both parts. This file has the links and the time;
  * store/peers/corrections.h finds the corrections, on the pool.
@@ -40,6 +41,11 @@ void node_corrections_news(struct node_corrections *corrections,
 
 /* Does what is due, and tells when more will be; UINT64_MAX: never. */
 uint64_t node_corrections_work(struct node_corrections *corrections);
+
+/* Whether the peer has offered a correction that has not arrived. No view may
+ * be open. */
+bool node_corrections_are_awaited(const struct node_corrections *corrections,
+                                  const struct node_link *link);
 
 /* Whether a link that exists only for a sync may be closed. */
 bool node_corrections_are_idle(const struct node_corrections *corrections);

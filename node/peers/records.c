@@ -583,6 +583,14 @@ bool node_records_expect(struct node_records *records,
     return node_policy_expect(records->policy, team);
 }
 
+bool node_records_are_waiting(const struct node_records *records)
+{
+    struct node_records_counts counts;
+
+    node_records_count(records, &counts);
+    return counts.ingest.waiting > 0 || node_policy_has_spent(records->policy);
+}
+
 bool node_records_are_idle(const struct node_records *records)
 {
     return node_missing_is_idle(&records->missing);

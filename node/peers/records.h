@@ -55,6 +55,9 @@ node_records_followed(const struct node_records *records);
 bool node_records_expect(struct node_records *records,
                          const struct assay_id *team);
 
+/* Whether records wait for those before them, or for the next day's quota. */
+bool node_records_are_waiting(const struct node_records *records);
+
 /* Whether no pass over the missing bodies is under way. */
 bool node_records_are_idle(const struct node_records *records);
 

@@ -106,6 +106,12 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
         .score = stats.score,
         .agent = assay_bytes_of(link->agent),
         .shares_no_team = link->shares_no_team};
+    if (peer->is_synced &&
+        (node_records_are_waiting(peers->records) ||
+         node_corrections_are_awaited(peers->corrections, link))) {
+        peer->is_synced = false;
+        peer->reason = assay_bytes_of(ASSAY_CONTROL_RECORDS_WAIT);
+    }
     if (link->state >= NODE_LINK_OPEN) {
         peer->heard_s = node_link_heard_s(link);
     }

@@ -41,8 +41,9 @@ struct node_policy {
     bool is_open;
     unsigned steps;
     uint64_t quota;
-    uint64_t named_quota;
-    struct node_id_set *spent;      /* Teams that have used it up. */
+    struct node_named_quota named_quota;
+    struct node_id_set *spent; /* As node_named_next_spent gives them. */
+    bool has_spent;
     struct assay_buffer expected;   /* Of team ids, for the writer. */
     struct store_teams more;        /* Named in the configuration. */
     struct store_teams teams;       /* Sessions use this list. */
@@ -159,7 +160,8 @@ enum assay_err node_policy_configure(struct node_policy *policy,
                         ? (unsigned)config->vouched_steps
                         : 0;
     policy->quota = config->team_quota;
-    policy->named_quota = config->named_quota;
+    policy->named_quota = (struct node_named_quota){config->named_quota,
+                                                    !config->has_named_quota};
     policy->has_news = true;
     return ASSAY_OK;
 }
@@ -341,6 +343,11 @@ bool node_policy_expect(struct node_policy *policy, const struct assay_id *team)
     return true;
 }
 
+bool node_policy_has_spent(const struct node_policy *policy)
+{
+    return policy->has_spent;
+}
+
 static void hand_over_expected(struct node_policy *policy)
 {
     const struct assay_id *teams = system_array_items(&policy->expected);
@@ -390,6 +397,7 @@ void node_policy_rest(struct node_policy *policy, uint64_t now_s)
         writer->quota = policy->quota;
         node_named_set_quota(writer->named, policy->named_quota);
         node_id_set_empty(policy->spent); /* The quota may have changed. */
+        policy->has_spent = false;
         writer->over_quota.count = 0;
         policy->has_news = false;
     }
@@ -398,10 +406,12 @@ void node_policy_rest(struct node_policy *policy, uint64_t now_s)
         node_id_set_empty(writer->counts);
         writer->over_quota.count = 0;
         node_id_set_empty(policy->spent);
+        policy->has_spent = false;
         node_named_begin_day(writer->named);
     }
     while (node_named_next_spent(writer->named, &spent)) {
         node_id_set_put(policy->spent, &spent, 0);
+        policy->has_spent = true;
     }
     hand_over_expected(policy);
     node_id_set_keep(writer->counts);
@@ -430,12 +440,12 @@ static bool is_named_wanted(struct writer_side *writer,
     struct node_reasons reasons = {writer->is_open, &writer->teams};
     struct store_view *view = store_batch_view(batch);
     struct store_row row;
-    struct assay_id team;
+    struct assay_id team = {{0}};
+    const bool has_team = find_team(batch, record, &team);
 
     return store_view_by_id(view, &record->id, &row) == ASSAY_OK ||
-           (find_team(batch, record, &team) &&
-            node_named_is_expected(writer->named, &team)) ||
-           node_named_is_wanted(writer->named, &reasons, view, record);
+           (has_team && node_named_is_expected(writer->named, &team)) ||
+           node_named_is_wanted(writer->named, &reasons, view, record, &team);
 }
 
 static void note_over_quota(struct writer_side *writer,
@@ -509,7 +519,7 @@ static void charge(void *context, struct store_batch *batch,
     struct assay_id team;
 
     if (!arrival->is_followed) {
-        node_named_charge(writer->named);
+        node_named_charge(writer->named, record);
     } else if (writer->is_open && find_team(batch, record, &team) &&
                !store_teams_have(&writer->teams, &team)) {
         const uint64_t *count = node_id_set_find(writer->counts, &team);

@@ -73,6 +73,9 @@ bool node_policy_asks_for(const struct node_policy *policy,
 bool node_policy_expect(struct node_policy *policy,
                         const struct assay_id *team);
 
+/* Whether a quota for such records was used up today. */
+bool node_policy_has_spent(const struct node_policy *policy);
+
 /* The same policy for the writer, which must stop before it is freed. */
 struct store_writer_policy node_policy_for_writer(struct node_policy *policy);
 

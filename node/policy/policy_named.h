@@ -4,7 +4,9 @@
  * followed team names them, and what they build on.
  *
  * The team that names them has a quota a day, so that nobody can make a node
- * fetch everything. What such records name in turn is not fetched.
+ * fetch everything. What such records name in turn is not fetched. One team's
+ * log takes at most nine tenths of what the others have left of that quota, so
+ * that other teams' records don't wait behind an archive.
  *
  * What a named record builds on arrives later. So this remembers for which team
  * its log and its grant are fetched.
@@ -38,18 +40,28 @@ ASSAY_MUST_CHECK
 enum assay_err node_named_new(struct node_named **named_out);
 void node_named_free(struct node_named *named);
 
-/* Records a day that are kept on behalf of a team. */
-void node_named_set_quota(struct node_named *named, uint64_t quota);
+/* What is kept a day on behalf of a team. */
+struct node_named_quota {
+    uint64_t records;
+    /* A record counts only by its share of the largest size. The disk's worst
+     * case is the same, and an ordinary archive fits. */
+    bool goes_by_size;
+};
+
+void node_named_set_quota(struct node_named *named,
+                          struct node_named_quota quota);
 
 /* A new day: all quotas are whole again. */
 void node_named_begin_day(struct node_named *named);
 
 /* Whether to keep a record that was asked for: a record of a team with quota
- * left names it, or names something that builds on it. */
+ * left names it, or names something that builds on it. team is the record's,
+ * or zeros while its grant is missing. */
 bool node_named_is_wanted(struct node_named *named,
                           const struct node_reasons *reasons,
                           struct store_view *view,
-                          const struct assay_record *record);
+                          const struct assay_record *record,
+                          const struct assay_id *team);
 
 /* From now on and for the rest of the day, any record of a team that is asked
  * for is wanted, on that team's own quota. */
@@ -58,17 +70,19 @@ bool node_named_is_expected(struct node_named *named,
                             const struct assay_id *team);
 
 /* The record that was wanted last is stored: takes it off the team's quota. */
-void node_named_charge(struct node_named *named);
+void node_named_charge(struct node_named *named,
+                       const struct assay_record *record);
 
 /* Undo takes back the charges since the last keep: the batch has failed. */
 void node_named_keep(struct node_named *named);
 void node_named_undo(struct node_named *named);
 
-/* The next team that has used up its quota; false: no more. */
+/* The next team that has used up its quota, or record that names a log which
+ * has had its share; false: no more. */
 bool node_named_next_spent(struct node_named *named, struct assay_id *team_out);
 
-/* Whether to ask for a record that is not held: a team that is not in spent
- * names it. */
+/* Whether to ask for a record that is not held: a record names it, and
+ * neither that record nor its team is in spent. */
 bool node_named_has_reason(const struct node_reasons *reasons,
                            struct node_id_set *spent, struct store_view *view,
                            const struct assay_id *id);

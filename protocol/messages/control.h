@@ -118,6 +118,10 @@ struct assay_control_status {
     size_t listen_count;
 };
 
+/* The reason of a connected peer that has all records, while this node still
+ * lacks some of teams that it doesn't follow. */
+#define ASSAY_CONTROL_RECORDS_WAIT "records-wait"
+
 struct assay_control_peer {
     uint64_t state; /* enum assay_control_peer_state, or one not known. */
     bool has_key;

@@ -22,8 +22,9 @@ enum assay_desk_step {
     ASSAY_DESK_MOVED, /* The sender has handed the desk over. */
     ASSAY_DESK_WANT_RECEIPTS, /* These two are about no team (7.4). */
     ASSAY_DESK_RECEIPTS,
-    ASSAY_DESK_HOLDS, /* Nor are these two (5.7). */
-    ASSAY_DESK_OFFER
+    ASSAY_DESK_HOLDS, /* Nor are these three (5.7). */
+    ASSAY_DESK_OFFER,
+    ASSAY_DESK_PROOF
 };
 
 enum assay_desk_list {

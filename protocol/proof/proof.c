@@ -12,6 +12,7 @@
 #include "../rules/supersedes.h"
 #include "../rules/team_name.h"
 #include "../rules/versions.h"
+#include "changes.h"
 #include "proof_form.h"
 #include "proof_read.h"
 #include "wordings.h"
@@ -27,9 +28,10 @@ struct assay_proof {
     struct assay_id desk;
 };
 
-enum assay_err assay_proof_open(struct assay_bytes file,
-                                struct assay_proof **proof_out,
-                                struct assay_fault *fault_out)
+static enum assay_err open_of_kind(struct assay_bytes file,
+                                   enum assay_kind kind,
+                                   struct assay_proof **proof_out,
+                                   struct assay_fault *fault_out)
 {
     struct assay_proof *proof = calloc(1, sizeof(*proof));
     struct assay_id claim;
@@ -40,8 +42,7 @@ enum assay_err assay_proof_open(struct assay_bytes file,
     }
     proof->file = file;
     assay_proof_set_init(&proof->set);
-    err = assay_proof_read(file, ASSAY_KIND_CLAIM, &proof->set, &claim,
-                           fault_out);
+    err = assay_proof_read(file, kind, &proof->set, &claim, fault_out);
     if (err == ASSAY_OK) {
         proof->claim = assay_proof_set_find(&proof->set, &claim);
         err = assay_validity_new(&proof->set.view, &proof->validity);
@@ -54,6 +55,19 @@ enum assay_err assay_proof_open(struct assay_bytes file,
                                           &proof->desk);
     *proof_out = proof;
     return ASSAY_OK;
+}
+
+enum assay_err assay_proof_open(struct assay_bytes file,
+                                struct assay_proof **proof_out,
+                                struct assay_fault *fault_out)
+{
+    return open_of_kind(file, ASSAY_KIND_CLAIM, proof_out, fault_out);
+}
+
+enum assay_err assay_proof_open_any(struct assay_bytes file,
+                                    struct assay_proof **proof_out)
+{
+    return open_of_kind(file, 0, proof_out, NULL);
 }
 
 void assay_proof_free(struct assay_proof *proof)

@@ -203,7 +203,8 @@ static void read_end(struct assay_cbor_reader *reader,
         fail(reader, at, ASSAY_E_MALFORMED,
              "the end mark has the number of records");
     }
-    if (record == NULL || record->payload.kind != subject->kind) {
+    if (record == NULL ||
+        (subject->kind != 0 && record->payload.kind != subject->kind)) {
         fail(reader, at, ASSAY_E_MALFORMED, "a proof holds its claim");
     }
 }

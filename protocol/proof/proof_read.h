@@ -10,8 +10,8 @@
 /*
  * Adds the file's records and steps to a set that was just begun, and finishes
  * it. Each record is opened: form, signature, key, the hash of its body. The
- * subject must be of the kind. The set borrows from the file. The first fault
- * ends it all: see proof.h.
+ * subject must be of the kind, unless that is 0. The set borrows from the file.
+ * The first fault ends it all: see proof.h.
  */
 ASSAY_MUST_CHECK
 enum assay_err assay_proof_read(struct assay_bytes file, enum assay_kind kind,

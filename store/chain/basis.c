@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "basis.h"
 
+#include "../teams/awaited.h"
 #include "../view_memo.h"
 #include "protocol/rules/review.h"
 #include "takedown.h"
@@ -25,7 +26,8 @@ typedef enum assay_err (*test_fn)(struct store_view *view,
                                   const struct assay_id *team);
 
 /* ASSAY_OK if a verdict that nothing supersedes is not its desk's finding all
- * the same. Only its wordings tell that, and a proof may lack those. */
+ * the same. Only its wordings or an awaited change tell that, and a proof may
+ * lack those. */
 static enum assay_err is_left_behind(struct store_view *view,
                                      const struct assay_record *verdict,
                                      const struct assay_id *team)
@@ -33,9 +35,14 @@ static enum assay_err is_left_behind(struct store_view *view,
     enum store_version_state state = STORE_VERSION_NONE;
     struct assay_id current;
     struct store_row row;
-    enum assay_err err = store_version_state(view, verdict, &state);
+    enum assay_err err =
+        store_awaited_reaches(view, &verdict->id, ASSAY_PROVED_REPLACED);
 
     (void)team;
+    if (err != ASSAY_E_NOT_FOUND) {
+        return err;
+    }
+    err = store_version_state(view, verdict, &state);
     if (err != ASSAY_OK || state == STORE_VERSION_OUTDATED) {
         return err;
     }

@@ -3,6 +3,7 @@
 
 #include "../lists.h"
 #include "../refs.h"
+#include "../teams/awaited.h"
 #include "protocol/record/grant.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/retraction.h"
@@ -71,6 +72,25 @@ static enum assay_err find_author(struct store_view *view,
     return awaits_last_good(view, &result.cut_by);
 }
 
+enum assay_err store_takedown_awaited(struct store_view *view,
+                                      const struct assay_id *on,
+                                      bool is_takedown,
+                                      struct store_takedown *takedown_out)
+{
+    struct store_awaited entry = {.on = *on, .is_takedown = is_takedown};
+    const enum assay_err err = store_awaited_find(view, &entry);
+
+    if (err == ASSAY_OK) {
+        *takedown_out = (struct store_takedown){.id = entry.cause,
+                                                .on = *on,
+                                                .team = entry.team,
+                                                .time_s = entry.time_s,
+                                                .main = entry.cause,
+                                                .is_awaited = true};
+    }
+    return err;
+}
+
 enum assay_err store_takedown_next(struct store_view *view,
                                    const struct assay_id *on,
                                    struct store_takedown *takedown)
@@ -95,13 +115,14 @@ enum assay_err store_takedown_next(struct store_view *view,
         }
         err = find_author(view, &row.record, &by);
         if (err == ASSAY_OK) {
-            *takedown = (struct store_takedown){
-                row.lsn,
-                row.record.id,
-                *subject,
-                by->team,
-                row.record.payload.time_s,
-                *assay_edits_main_takedown(&row.record)};
+            *takedown =
+                (struct store_takedown){row.lsn,
+                                        row.record.id,
+                                        *subject,
+                                        by->team,
+                                        row.record.payload.time_s,
+                                        *assay_edits_main_takedown(&row.record),
+                                        false};
         }
         if (err != ASSAY_E_NOT_FOUND) {
             return err;
@@ -120,7 +141,12 @@ enum assay_err store_takedown_by_team(struct store_view *view,
     do {
         err = store_takedown_next(view, on, takedown_out);
     } while (err == ASSAY_OK && !assay_id_equal(&takedown_out->team, team));
-    return err;
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = store_takedown_awaited(view, on, true, takedown_out);
+    }
+    return err == ASSAY_OK && !assay_id_equal(&takedown_out->team, team)
+               ? ASSAY_E_NOT_FOUND
+               : err;
 }
 
 enum assay_err store_takedown_next_earlier(struct store_view *view,

@@ -17,7 +17,17 @@ struct store_takedown {
     struct assay_id team;
     uint64_t time_s;
     struct assay_id main; /* The takedown with which it was signed; or id. */
+    bool is_awaited;      /* The ledger lacks it, so it has no LSN
+                             (../teams/awaited.h). */
 };
+
+/* What stands for a record's awaited takedown, or for its other awaited change.
+ * ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedown_awaited(struct store_view *view,
+                                      const struct assay_id *on,
+                                      bool is_takedown,
+                                      struct store_takedown *takedown_out);
 
 /* Moves to the next takedown in force, of any team, on that very record; with
  * NULL, on any. Begin with zeros. ASSAY_E_NOT_FOUND at the end. */
@@ -26,7 +36,8 @@ enum assay_err store_takedown_next(struct store_view *view,
                                    const struct assay_id *on,
                                    struct store_takedown *takedown);
 
-/* Finds the first of them that a team has signed. ASSAY_E_NOT_FOUND. */
+/* Finds the first of them that a team has signed, or else an awaited one.
+ * ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err store_takedown_by_team(struct store_view *view,
                                       const struct assay_id *on,

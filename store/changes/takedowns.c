@@ -5,6 +5,7 @@
 #include "../internal.h"
 #include "../lists.h"
 #include "../local.h"
+#include "../teams/awaited.h"
 #include "../teams/choices.h"
 #include "../teams/mirrored.h"
 #include "protocol/key.h"
@@ -43,7 +44,10 @@ enum assay_err store_takedowns_list_signed(struct store_view *view,
             SYSTEM_ARRAY_ADD(ids, *on);
         }
     }
-    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = store_awaited_list(view, ids);
+    }
+    return err;
 }
 
 enum assay_err store_takedowns_list(struct store_view *view,
@@ -61,12 +65,15 @@ enum assay_err store_takedowns_version(struct store_view *view,
                                        uint64_t *version_out)
 {
     struct store_cursor_base base = {.erasures = 0};
-    const enum assay_err err = store_mirrored_base(view, &base);
+    enum assay_err err = store_mirrored_base(view, &base);
     const uint64_t numbers[] = {base.erasures, store_heard_changes(view)};
     uint8_t hash[ASSAY_HASH_SIZE];
 
     assay_hash((struct assay_bytes){(const uint8_t *)numbers, sizeof(numbers)},
                hash);
+    if (err == ASSAY_OK && (err = store_awaited_exist(view)) == ASSAY_OK) {
+        err = store_local_hash(view, STORE_LOCAL_DOMAIN, hash);
+    }
     *version_out = store_get_u64(hash);
-    return err;
+    return assay_allow_not_found(err);
 }

@@ -15,7 +15,8 @@ ASSAY_MUST_CHECK
 enum assay_err store_takedowns_list(struct store_view *view,
                                     struct assay_buffer *ids);
 
-/* The same for those that a takedown record names, be it in force or not. */
+/* The same for those that a takedown record names, be it in force or not, and
+ * those of which a change has been awaited. */
 ASSAY_MUST_CHECK
 enum assay_err store_takedowns_list_signed(struct store_view *view,
                                            struct assay_buffer *ids);

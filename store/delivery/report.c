@@ -8,6 +8,7 @@
 
 #include "../chain/wordings.h"
 #include "../desk/stage.h"
+#include "../teams/former.h"
 #include "recipients.h"
 #include "system/array.h"
 
@@ -38,6 +39,37 @@ static enum assay_err load_answers(struct facts *facts)
 static bool has_chosen(const struct facts *facts)
 {
     return memchr(facts->is_chosen, true, sizeof(facts->is_chosen)) != NULL;
+}
+
+/* Nobody can be asked for them, so they have no nodes. */
+static enum assay_err add_former(struct facts *facts)
+{
+    const struct store_delivery_question *question = facts->question;
+    struct store_recipients *recipients = &facts->recipients;
+    struct assay_id desk = *question->desk;
+    struct assay_buffer found = {0};
+    enum assay_err err = store_former_list(
+        question->view, &(struct store_teams){&desk, 1}, NULL, &found);
+    const struct store_former *formers = system_array_items(&found);
+
+    for (size_t i = 0; err == ASSAY_OK && i < found.len / sizeof(*formers);
+         i++) {
+        const struct store_recipient former = {.team = formers[i].team};
+        size_t at = 0;
+
+        while (at < recipients->count &&
+               !assay_id_equal(&recipients->list[at].team, &former.team)) {
+            at++;
+        }
+        if (at == recipients->count) {
+            err =
+                SYSTEM_ARRAY_PUSH(recipients->list, recipients->count, &former);
+        } else if (formers[i].is_tied) {
+            recipients->list[at] = former;
+        }
+    }
+    assay_buffer_clear(&found);
+    return err;
 }
 
 static enum assay_err load_recipients(struct facts *facts)
@@ -258,6 +290,9 @@ store_delivery_of_check(const struct store_delivery_question *question,
     enum assay_err err = load_recipients(&facts);
 
     *delivery_out = (struct store_delivery){.count = 0};
+    if (err == ASSAY_OK) {
+        err = add_former(&facts);
+    }
     if (err == ASSAY_OK && facts.recipients.count > 0) {
         err = load_answers(&facts);
     }

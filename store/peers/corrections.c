@@ -24,6 +24,7 @@ struct search {
     uint64_t after_lsn;
     struct assay_id team;
     size_t offered_count;
+    struct assay_buffer *corrected; /* Unless NULL, all corrections are read. */
     enum assay_err err;
 };
 
@@ -166,6 +167,72 @@ static bool fits_a_row(struct search *search, const struct assay_record *record)
     }
 }
 
+/* --- What a correction is about */
+
+static void add_if_held(struct search *search, const struct assay_id *id)
+{
+    if (is_held(search, id)) {
+        SYSTEM_ARRAY_ADD(search->corrected, *id);
+    }
+}
+
+static void add_named(struct search *search, const struct assay_record *record)
+{
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        if (is_correcting(record, record->payload.about[i].relation)) {
+            add_if_held(search, &record->payload.about[i].id);
+        }
+    }
+}
+
+/* Only an ended log has fallen records. */
+static void add_fallen(struct search *search)
+{
+    const struct store_log_query query = {.team = &search->team};
+    struct store_log log;
+    struct store_row row;
+    uint64_t after = 0;
+
+    while (
+        is_ok(search, store_log_next_of(search->view, &query, &after, &log))) {
+        const uint64_t held_seq = find_held(search->holds, &log.grant).seq;
+        struct store_log standing = log;
+        enum store_extent extent = STORE_LOG_WHOLE;
+        struct store_log_cursor at = {0, 0};
+
+        is_ok(search, store_standing_log(search->view, &standing, &extent));
+        while (extent != STORE_LOG_WHOLE &&
+               is_ok(search, store_log_next_row(search->view, log.log_lsn, &at,
+                                                &row)) &&
+               at.seq <= held_seq) {
+            if (!stands_for_team(search, &row.record)) {
+                add_if_held(search, &row.record.id);
+            }
+        }
+    }
+}
+
+static void add_corrected(struct search *search,
+                          const struct assay_record *record)
+{
+    const uint64_t kind = record->payload.kind;
+    struct store_row row;
+
+    if (kind == ASSAY_KIND_REVOKE || kind == ASSAY_KIND_ROTATE) {
+        add_fallen(search);
+    } else if (kind != ASSAY_KIND_PUBLISH && kind != ASSAY_KIND_ENDORSE) {
+        add_named(search, record);
+    } else {
+        for (size_t i = 0; i < record->payload.about_count; i++) {
+            if (is_ok(search,
+                      store_view_by_id(search->view,
+                                       &record->payload.about[i].id, &row))) {
+                add_named(search, &row.record);
+            }
+        }
+    }
+}
+
 /* --- Which records to read */
 
 /* Looks at the records with a seq above one and up to another, and counts them.
@@ -184,7 +251,10 @@ static bool has_correction_in(struct search *search,
             is_ok(search, store_view_by_lsn(search->view, at.lsn, &row)) &&
             fits_a_row(search, &row.record) &&
             stands_for_team(search, &row.record)) {
-            return true;
+            if (search->corrected == NULL) {
+                return true;
+            }
+            add_corrected(search, &row.record);
         }
     }
     return false;
@@ -348,6 +418,36 @@ enum assay_err store_corrections_write_offer(struct store_view *view,
     }
     store_teams_clear(&teams);
     return search.err;
+}
+
+enum assay_err
+store_corrections_list_corrected(struct store_view *view,
+                                 const struct assay_buffer *holds,
+                                 struct assay_buffer *ids)
+{
+    struct search search = {.view = view, .holds = holds, .corrected = ids};
+    struct store_teams teams = {NULL, 0};
+
+    if (is_ok(&search, store_view_validity(view, &search.validity))) {
+        is_ok(&search, find_teams(view, holds, &teams));
+    }
+    for (size_t i = 0; search.err == ASSAY_OK && i < teams.count; i++) {
+        search.team = teams.ids[i];
+        (void)team_has_correction(&search);
+    }
+    store_teams_clear(&teams);
+    return search.err == ASSAY_OK ? assay_buffer_err(ids) : search.err;
+}
+
+bool store_corrections_peer_holds(struct store_view *view,
+                                  const struct assay_buffer *holds,
+                                  const struct assay_id *id)
+{
+    struct store_row row;
+
+    return store_view_by_id(view, id, &row) == ASSAY_OK &&
+           row.record.payload.seq <=
+               find_held(holds, assay_record_log(&row.record)).seq;
 }
 
 bool store_corrections_read_offer(struct assay_cbor_reader *offer,

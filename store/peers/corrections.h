@@ -46,6 +46,19 @@ enum assay_err store_corrections_write_offer(struct store_view *view,
                                              uint64_t after_lsn,
                                              struct assay_cbor_writer *offer);
 
+/* Adds to an array the ids of the peer's records whose correction it lacks. The
+ * newest correction of a log comes last, and an id may come twice. */
+ASSAY_MUST_CHECK
+enum assay_err
+store_corrections_list_corrected(struct store_view *view,
+                                 const struct assay_buffer *holds,
+                                 struct assay_buffer *ids);
+
+/* Whether a record is in the ledger and in the peer's list. */
+bool store_corrections_peer_holds(struct store_view *view,
+                                  const struct assay_buffer *holds,
+                                  const struct assay_id *id);
+
 /* Reads the next entry of an offer; false at its end. */
 bool store_corrections_read_offer(struct assay_cbor_reader *offer,
                                   struct assay_id *team_out,

@@ -4,6 +4,7 @@
 #include "../chain/chain.h"
 #include "../chain/stale_copy.h"
 #include "../chain/takedown.h"
+#include "../teams/awaited.h"
 #include "../view_memo.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
@@ -168,6 +169,9 @@ static bool is_removed(struct store_visibility *visibility,
 
     return basis->validity.state != ASSAY_STANDS ||
            (is_erased && basis->erasure.has_by) ||
+           store_visibility_is_ok(
+               visibility, store_awaited_reaches(visibility->view, &basis->id,
+                                                 ASSAY_PROVED_REMOVED)) ||
            store_visibility_is_ok(
                visibility, store_takedown_of_verdict(
                                visibility->view, &basis->row->record, team)) ||

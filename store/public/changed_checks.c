@@ -6,6 +6,7 @@
 #include "../desk/stale_causes.h"
 #include "../lsn_set.h"
 #include "../refs.h"
+#include "../teams/awaited.h"
 #include "../view_memo.h"
 #include "cover.h"
 #include "own_chain.h"
@@ -62,6 +63,19 @@ static enum assay_err add_cause(struct search *search, uint64_t lsn)
                : err;
 }
 
+static enum assay_err add_awaited(struct search *search)
+{
+    struct assay_buffer awaited = {0};
+    enum assay_err err = store_awaited_list(search->view, &awaited);
+    const struct assay_id *ids = system_array_items(&awaited);
+
+    for (size_t i = 0; err == ASSAY_OK && i < awaited.len / sizeof(*ids); i++) {
+        err = add_verdicts_naming(search, &ids[i]);
+    }
+    assay_buffer_clear(&awaited);
+    return err;
+}
+
 static bool is_of(const struct store_chain *claim, const struct assay_id *team)
 {
     const struct assay_authority *author = claim->item.validity.authority;
@@ -113,6 +127,14 @@ static enum store_check_change by_other_desk(struct store_visibility *room,
                                 : STORE_CHECK_UNCHANGED;
 }
 
+static bool is_awaited(struct store_visibility *room, const struct assay_id *id)
+{
+    struct store_cover cover;
+
+    return store_cover_find_id(room, id, &cover) && cover.is_taken_down &&
+           cover.takedown.is_awaited;
+}
+
 static enum store_check_change change_of(struct store_visibility *room,
                                          const struct store_item *verdict,
                                          const struct store_chain *claim)
@@ -130,6 +152,11 @@ static enum store_check_change change_of(struct store_visibility *room,
             return STORE_CHECK_COPY_WITHHELD;
         }
         return is_inherited ? STORE_CHECK_HIDDEN : STORE_CHECK_UNCHANGED;
+    }
+    if (is_awaited(room, &claim->item.id) ||
+        (verdict->basis.is_repeat &&
+         is_awaited(room, &verdict->basis.newest))) {
+        return STORE_CHECK_AWAITED;
     }
     if (is_of(claim, room->team)) {
         return by_rewording(claim);
@@ -217,6 +244,9 @@ enum assay_err store_changed_checks_list(struct store_view *view,
     for (size_t i = 0; err == ASSAY_OK && i < causes.len / sizeof(*lsns); i++) {
         err = add_cause(&search, lsns[i]);
     }
+    if (err == ASSAY_OK) {
+        err = add_awaited(&search);
+    }
     store_lsn_set_sort(&search.verdicts);
     for (size_t i = search.verdicts.count; err == ASSAY_OK && i > 0; i--) {
         err = add_if_changed(&search, search.verdicts.list[i - 1], checks);
@@ -229,8 +259,9 @@ enum assay_err store_changed_checks_list(struct store_view *view,
 const char *store_check_change_name(enum store_check_change change)
 {
     static const char *const names[] = {
-        NULL,       "copy-withheld", "words-removed", "withdrawn",
-        "reworded", "blacked-out",   "unrated",       "hidden"};
+        NULL,        "copy-withheld", "words-removed",
+        "withdrawn", "reworded",      "blacked-out",
+        "awaited",   "unrated",       "hidden"};
 
     return names[change];
 }

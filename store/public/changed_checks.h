@@ -18,6 +18,8 @@ enum store_check_change {
     STORE_CHECK_WITHDRAWN,
     STORE_CHECK_REWORDED,
     STORE_CHECK_BLACKED_OUT,
+    STORE_CHECK_AWAITED, /* Or of its basis: only a proof of the change is here.
+                          */
     /* Also of its own: */
     STORE_CHECK_UNRATED, /* It was reworded, and not rated again. */
     STORE_CHECK_HIDDEN   /* With an earlier wording. */

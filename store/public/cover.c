@@ -19,6 +19,7 @@
 #include "../handle.h"
 #include "../lists.h"
 #include "../order_terms.h"
+#include "../teams/awaited.h"
 #include "borrowed_words.h"
 #include "late.h"
 #include "originals.h"
@@ -83,6 +84,18 @@ static void heed(struct question *question,
     }
 }
 
+static void look_for_awaited(struct question *question,
+                             const struct assay_id *id, bool is_takedown)
+{
+    struct store_takedown takedown;
+
+    if (question->visibility->has_awaited &&
+        is_ok(question, store_takedown_awaited(question->visibility->view, id,
+                                               is_takedown, &takedown))) {
+        heed(question, &takedown, &question->cover);
+    }
+}
+
 static void look_for_takedowns(struct question *question,
                                const struct assay_id *id)
 {
@@ -93,6 +106,7 @@ static void look_for_takedowns(struct question *question,
                                                &takedown))) {
         heed(question, &takedown, &question->cover);
     }
+    look_for_awaited(question, id, true);
 }
 
 static void look_at_earlier_versions(struct question *question,
@@ -387,6 +401,8 @@ bool store_cover_find(struct store_visibility *visibility,
         !is_known_uncovered(visibility, &record->id)) {
         (void)store_visibility_find_team(visibility, record, &question.team);
         walk(&question, record);
+        /* Only a takedown passes on to other records. */
+        look_for_awaited(&question, &record->id, false);
         if (question.as_edit.is_taken_down && !question.cover.is_taken_down) {
             question.cover.is_down_only_as_edit =
                 !store_cover_is_any(question.cover);
@@ -499,10 +515,12 @@ bool store_cover_is_possible(struct store_visibility *visibility)
         visibility->has_removals = store_late_is_possible(visibility);
         visibility->has_erasures = store_visibility_is_ok(
             visibility, store_erased_next(view, &erased));
-        visibility->may_cover = visibility->has_takedowns ||
-                                visibility->has_removals ||
-                                visibility->has_erasures ||
-                                store_visibility_hides_anything(visibility);
+        visibility->has_awaited =
+            store_visibility_is_ok(visibility, store_awaited_exist(view));
+        visibility->may_cover =
+            visibility->has_takedowns || visibility->has_awaited ||
+            visibility->has_removals || visibility->has_erasures ||
+            store_visibility_hides_anything(visibility);
     }
     return visibility->may_cover;
 }

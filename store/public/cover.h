@@ -12,7 +12,7 @@
 
 /* Several can hold at once; undoing one leaves the others. */
 struct store_cover {
-    bool is_taken_down;
+    bool is_taken_down;             /* Or its own team's change is awaited. */
     struct store_takedown takedown; /* Of several, the oldest. */
     /* Nothing covers it but the takedown of a version of which it is an edit.
        Releases before 0.5.0 show it. */

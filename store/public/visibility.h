@@ -37,11 +37,12 @@ struct store_visibility {
     bool has_own;
     bool has_hiding;
     bool hides_anything;
-    bool knows_covers; /* These seven are cover.c's. */
+    bool knows_covers; /* These eight are cover.c's. */
     bool may_cover;
     bool has_takedowns;
     bool has_removals;
     bool has_erasures;
+    bool has_awaited;
     struct assay_id_entry *uncovered; /* Each entry is malloc'ed. */
     struct store_lineage untouched;   /* Wordings without any decision. */
     struct assay_id_entry *judged;    /* late.c's; each entry is malloc'ed. */

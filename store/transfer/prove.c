@@ -23,6 +23,7 @@
 #include "protocol/rules/profile.h"
 #include "protocol/rules/publication.h"
 #include "protocol/rules/team_name.h"
+#include "prove_change.h"
 #include "prove_paths.h"
 #include "prove_receipts.h"
 #include "system/array.h"
@@ -33,6 +34,7 @@ struct maker {
     enum assay_err (*add_subject)(struct maker *maker,
                                   const struct assay_id *subject);
     const struct store_prove_options *options;
+    bool is_wordless;
     struct store_evidence_choice choice;
     struct store_view *view;
     struct assay_validity *validity;
@@ -238,7 +240,7 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
     if (err == ASSAY_OK) {
         err = add_admissions(maker, record);
     }
-    if (err == ASSAY_OK && record->body.data == NULL) {
+    if (err == ASSAY_OK && (record->body.data == NULL || maker->is_wordless)) {
         err = store_evidence_release(maker->view, record, &maker->records);
     }
     return err == ASSAY_OK ? add_history(maker, record) : err;
@@ -430,6 +432,11 @@ static enum assay_err add_taken_down(struct maker *maker,
     return err;
 }
 
+static enum assay_err add_change(struct maker *maker, const struct assay_id *id)
+{
+    return store_change_gather(maker->view, id, &maker->records);
+}
+
 static enum assay_err gather(struct maker *maker,
                              const struct assay_id *subject)
 {
@@ -480,7 +487,9 @@ static enum assay_err write_records(struct maker *maker)
         if (err == ASSAY_OK) {
             err = store_gate_row(maker->view, STORE_ANYBODY, &row);
         }
-        if (err == ASSAY_OK && store_row_has_changed_body(&row)) {
+        if (maker->is_wordless) {
+            row.record.body = ASSAY_BYTES_NONE;
+        } else if (err == ASSAY_OK && store_row_has_changed_body(&row)) {
             err = ASSAY_E_CORRUPT;
         }
         if (err == ASSAY_OK) {
@@ -646,6 +655,19 @@ enum assay_err store_prove_takedown(struct store_view *view,
         .add_subject = add_taken_down, .options = &options, .view = view};
 
     return prove(maker, claim, proof_out);
+}
+
+enum assay_err store_prove_change(struct store_view *view,
+                                  const struct assay_id *id,
+                                  struct store_proof *proof_out)
+{
+    const struct store_prove_options options = {0};
+    const struct maker maker = {.add_subject = add_change,
+                                .options = &options,
+                                .is_wordless = true,
+                                .view = view};
+
+    return prove(maker, id, proof_out);
 }
 
 void store_proof_clear(struct store_proof *proof)

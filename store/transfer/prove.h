@@ -66,6 +66,13 @@ enum assay_err store_prove_takedown(struct store_view *view,
                                     const struct assay_id *claim,
                                     struct store_proof *proof_out);
 
+/* Proves, without any body, what a record's team has done to it: what
+ * protocol/proof/changes.h reads. ASSAY_E_NOT_FOUND for a draft. */
+ASSAY_MUST_CHECK
+enum assay_err store_prove_change(struct store_view *view,
+                                  const struct assay_id *id,
+                                  struct store_proof *proof_out);
+
 /* Accepts a zeroed proof. */
 void store_proof_clear(struct store_proof *proof);
 

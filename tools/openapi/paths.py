@@ -129,6 +129,8 @@ OPERATIONS = [
      "id", ["application/cose"]),
     ("records/{id}/body", "getBody", "The body whose hash the envelope has",
      "id", ["application/cbor"]),
+    ("records/{id}/changes", "getChangeProof",
+     "The proof of what a record's own desk has done to it", "id", ["application/cbor-seq"]),
     ("captures/{id}/bytes", "getCapture", "A saved page that was released",
      "id", ["application/octet-stream"]),
     ("captures/{id}/picture", "getPicture", "The picture of a saved page",

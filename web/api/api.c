@@ -37,6 +37,7 @@ static const struct route routes[] = {
     {V1 "teams/{}/feed.json", ASSAY_ID_TEAM, web_api_datafeed},
     {V1 "records/{}/record.json", ASSAY_ID_RECORD, web_api_record},
     {V1 "records/{}/envelope", ASSAY_ID_RECORD, web_api_envelope},
+    {V1 "records/{}/changes", ASSAY_ID_RECORD, web_api_change_proof},
     {V1 "records/{}/body", ASSAY_ID_RECORD, web_api_body},
     {V1 "captures/{}/bytes", ASSAY_ID_CAPTURE, web_api_capture},
     {V1 "captures/{}/picture", ASSAY_ID_CAPTURE, web_api_picture},

@@ -88,6 +88,12 @@ enum assay_err web_api_takedown_proof(struct web_call *call)
                                    &call->response->body);
 }
 
+enum assay_err web_api_change_proof(struct web_call *call)
+{
+    call->response->media_type = WEB_PROOF_MEDIA_TYPE;
+    return web_proof_make_change(call->visit, &call->id, &call->response->body);
+}
+
 enum assay_err web_api_revocation(struct web_call *call)
 {
     call->response->media_type = WEB_PROOF_MEDIA_TYPE;

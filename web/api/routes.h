@@ -18,6 +18,7 @@ enum assay_err web_api_chain(struct web_call *call);
 enum assay_err web_api_proof(struct web_call *call);
 enum assay_err web_api_revocation(struct web_call *call);
 enum assay_err web_api_takedown_proof(struct web_call *call);
+enum assay_err web_api_change_proof(struct web_call *call);
 
 /* reviews.c */
 enum assay_err web_api_review(struct web_call *call);

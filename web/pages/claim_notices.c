@@ -4,6 +4,7 @@
 #include "basis.h"
 #include "changes.h"
 #include "formats/text/display.h"
+#include "other_desks.h"
 #include "parts.h"
 #include "store/chain/links.h"
 #include "store/fact_check/history.h"
@@ -223,6 +224,7 @@ void web_claim_notices_write_state(struct web_page *page,
                  "<p class='notice'><b>{claim.corrected-elsewhere}</b></p>\n");
     }
     web_taken_down_notice(page, &item->row->record);
+    web_other_desks_notices(page, chain);
 }
 
 void web_claim_notices_write_edits(struct web_page *page,

@@ -26,8 +26,8 @@ bool web_taken_down_page(struct web_page *page, const struct assay_id *claim)
              "<h1>{}</h1><p class='said'>{}</p>"
              "<p class='acts'><a href='{~}'>{room.front}</a></p>",
              head.title,
-             WEB_SAY("down.text", web_desk_name(page, desk),
-                     web_day(takedown.time_s)));
+             WEB_SAY(takedown.is_awaited ? "awaited.text" : "down.text",
+                     web_desk_name(page, desk), web_day(takedown.time_s)));
     web_page_end(page);
     return true;
 }
@@ -39,7 +39,7 @@ void web_taken_down_notice(struct web_page *page,
 
     if (claim->body.data != NULL ||
         !store_cover_find(page->visit->visibility, claim, &cover) ||
-        !cover.is_taken_down) {
+        !cover.is_taken_down || cover.takedown.is_awaited) {
         return;
     }
     const struct assay_bytes desk =

@@ -380,6 +380,29 @@ enum assay_err web_proof_make_takedown(struct web_visit *visit,
     return hand_over(err, &proof, out);
 }
 
+enum assay_err web_proof_make_change(struct web_visit *visit,
+                                     const struct assay_id *id,
+                                     struct assay_buffer *out)
+{
+    struct store_view *view = visit->visibility->view;
+    struct store_visibility uncovered = {.ledger = visit->room->ledger,
+                                         .view = view,
+                                         .team = visit->room->team,
+                                         .ignores_covers = true};
+    struct store_proof proof = {0};
+    struct store_row row;
+    enum assay_err err = store_view_by_id(view, id, &row);
+
+    if (err == ASSAY_OK) {
+        err = store_visibility_may_have_shown(&uncovered, &row.record)
+                  ? store_prove_change(view, id, &proof)
+                  : ASSAY_E_NOT_FOUND;
+    }
+    store_visibility_clear(&uncovered);
+    return hand_over(uncovered.err != ASSAY_OK ? uncovered.err : err, &proof,
+                     out);
+}
+
 enum assay_err web_proof_make_team(struct web_visit *visit,
                                    const struct assay_id *team,
                                    struct assay_buffer *out)

@@ -38,4 +38,11 @@ enum assay_err web_proof_make_team(struct web_visit *visit,
                                    const struct assay_id *team,
                                    struct assay_buffer *out);
 
+/* The proof, without words, of what a record's own team has done to it.
+ * ASSAY_E_NOT_FOUND unless the room may have shown the record. */
+ASSAY_MUST_CHECK
+enum assay_err web_proof_make_change(struct web_visit *visit,
+                                     const struct assay_id *id,
+                                     struct assay_buffer *out);
+
 #endif

@@ -172,6 +172,8 @@ static enum assay_err mark_if_naming(struct hold *hold, struct web_path *path,
         web_path_is_saved_file(path->text) ? ASSAY_OK : load(hold, path, &held);
     const struct assay_bytes text = assay_buffer_bytes(&held);
 
+    /* A desk's feed of ClaimReview has no ids. */
+    path->is_file = strcmp(strrchr(path->text, '/'), "/feed.json") != 0;
     for (size_t at = 0; at < ids->len && path->is_file;
          at += ASSAY_ID_TEXT_MAX) {
         path->is_file =

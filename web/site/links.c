@@ -11,6 +11,7 @@
 #include "store/damaged.h"
 #include "store/desk/stale_causes.h"
 #include "store/public/cover.h"
+#include "store/teams/awaited.h"
 #include "system/array.h"
 
 #include <stdio.h>
@@ -205,6 +206,20 @@ static enum assay_err add_kept_fallen(struct web_links *links,
     return err == ASSAY_OK ? room->err : err;
 }
 
+static enum assay_err add_kept_awaited(struct web_links *links,
+                                       struct store_visibility *room)
+{
+    struct assay_buffer awaited = {0};
+    enum assay_err err = store_awaited_list(room->view, &awaited);
+    const struct assay_id *ids = system_array_items(&awaited);
+
+    for (size_t i = 0; err == ASSAY_OK && i < awaited.len / sizeof(*ids); i++) {
+        err = add_kept_wordings(links, room, &ids[i]);
+    }
+    assay_buffer_clear(&awaited);
+    return err;
+}
+
 enum assay_err web_links_add_wordless(struct web_links *links)
 {
     struct store_takedown takedown = {0};
@@ -221,6 +236,9 @@ enum assay_err web_links_add_wordless(struct web_links *links)
     }
     if (err == ASSAY_E_NOT_FOUND) {
         err = add_kept_fallen(links, visit.visibility);
+    }
+    if (err == ASSAY_OK) {
+        err = add_kept_awaited(links, visit.visibility);
     }
     web_visit_end(&visit);
     return assay_allow_not_found(err);

@@ -42,9 +42,11 @@ await check("a guest's files count, whichever way they come", async () => {
   await refuses(FULL, guest.keepOriginal(sound(8 * KIB)));
   await refuses(FULL, guest.captureUrl(page.url));
   assert.equal(page.visits, 0);
+  await condition(host.ledger, "quota-full");
   await guest.claim({ text: "Writing goes on." });
   await guest.retract(first, "Too large.", { erase: true });
   await guest.captureUrl(page.url);
+  await condition(host.ledger, "quota-full", false);
 });
 
 await check("files count although nobody signs them", async () => {

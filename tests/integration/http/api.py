@@ -92,6 +92,7 @@ def a_team_has_the_history_of_its_keys(api, team):
     api.get(f"claims/{claim}/takedown", 404)
     run("takedown", claim, "--as=harbor")
     same(b"Private" in api.get(f"claims/{claim}/takedown"), False)
+    same(b"Private" in api.get(f"records/{claim}/changes"), False)
     run("team", "rotate", "--no-passphrase", "--as=harbor")
     same(team in [one["id"] for one in api.get("teams.json")["teams"]], True)
     grants = api.get(f"teams/{team}/team.json")["grants"]

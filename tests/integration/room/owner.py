@@ -49,6 +49,20 @@ def only_the_teams_own_file_confirms(folder, _):
     web.close()
 
 
+def each_report_stands_once_under_its_desk(folder, start):
+    room = ReadingRoom(folder, start)
+    claim = Check(room, "a").claim
+    first = room.team
+    second = room.new_team("Inland", key="inland")
+    room.run("verdict", "add", claim, "--rating", "true", "--rationale", "So.", "--as=inland")
+    for number, team in enumerate([first, second] * 2):
+        room.get(f"/claim/{claim}/report/", {"team": team, "text": f"Report {number}."})
+    listed = room.run("room", "reports")
+    inland = listed[listed.index("Inland"):]
+    check([(listed.count(f"Report {number}."), f"Report {number}." in inland)
+           for number in range(4)] == [(1, False), (1, True)] * 2, listed)
+
+
 def a_report_reaches_its_team_alone(folder, start):
     room = ReadingRoom(folder, start)
     claim = Check(room, "a").claim
@@ -123,4 +137,5 @@ def a_split_claim_is_listed_once(folder, start):
 
 
 main([choices_outlast_a_repair, only_the_teams_own_file_confirms,
+      each_report_stands_once_under_its_desk,
       a_report_reaches_its_team_alone, a_split_claim_is_listed_once])

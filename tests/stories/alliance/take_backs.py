@@ -2,11 +2,12 @@
 """What a desk takes back is gone wherever its words went.
 
 Builds a random network of two alliances and of partners. Desks publish, borrow each
-other's checks, leave and end partnerships. Some are cut off, and then checks are
-corrected, blacked out, taken down or erased. After the heal, no node that has a path
-to the desk, through nodes that hold the check, may show what was taken back, and no
-node may have another desk's draft. The desk is never told that another has what it
-lacks, and after the heal it is told that all its partners and allies have it.
+other's checks, import archives that are beyond some nodes' quotas, leave, are expelled,
+end partnerships and drop each other's records. Some are cut off, and then checks are
+corrected, blacked out, taken down or erased. After the heal, no room may show what was
+taken back, and no node may have another desk's draft. The desk is never told that
+another has what it lacks, and after the heal it is told that all its partners and allies
+have it.
 """
 
 import argparse
@@ -36,7 +37,12 @@ class World:
         self.chance, self.faults = chance, Faults()
         self.desks = [Desk(number) for number in range(count)]
         self.checks, self.partners, self.alliances = [], set(), []
-        self.dropped_by = {}  # Such a desk still lists its former partner.
+        self.former = set()  # Pairs that have worked together.
+        self.thrifty = chance.sample(self.desks, count // 3)
+        stop(self.thrifty)
+        for desk in self.thrifty:
+            desk.settings = ["[policy]", "named-quota = 300"]
+        start(self.thrifty)
         for desk in self.desks:
             desk.run("desk", "add")
         self.found("Coast", self.desks[:count * 5 // 8])
@@ -75,16 +81,39 @@ class World:
             if frozenset((desk, borrower)) in self.partners:
                 until(lambda: has_words(desk, made.claim), f"{desk} fetches {made}")
 
+    def import_archive(self, desk):
+        rows = "".join(f"Pier {n} of {desk.name} cost {n} pounds,false,https://{desk.name}.example/"
+                       f"{n},2020-01-02,We checked it.\n" for n in range(400))
+        sheet = desk.ledger.write(f"{desk.name}.csv", "claim,rating,url,published,rationale\n" + rows)
+        desk.ledger.run("import", sheet, "--own", "--publish", "--yes")
+
+    def take_out(self, alliance):
+        desk = self.chance.choice(alliance.members[1:])
+        alliance.members.remove(desk)
+        self.former |= {frozenset((desk, other)) for other in alliance.members}
+        return desk
+
+    def expel(self):
+        alliance = self.alliances[1]
+        self.take_out(alliance)
+        alliance.sign_roster()
+
+    def drop(self):
+        """The records of those that a desk no longer works with."""
+        for pair in sorted(self.former, key=lambda pair: sorted(map(repr, pair))):
+            one, other = self.chance.sample(sorted(pair, key=repr), 2)
+            if other not in self.ties_of(one):
+                one.run("trust", "remove", other.team, "--drop", code=None)
+
     def leave(self):
         alliance = self.alliances[0]
-        desk = self.chance.choice(alliance.members[1:])
+        desk = self.take_out(alliance)
         is_off = self.chance.random() < 0.5
         if is_off:
             stop([desk])
         desk.run("alliance", "leave", alliance.name)
         if is_off:
             start([desk])
-        alliance.members.remove(desk)
         for member in alliance.members:
             hears(member, desk)
 
@@ -93,15 +122,7 @@ class World:
         one, other = sorted(pair, key=repr)
         one.run("partner", "remove", other.team)
         self.partners.remove(pair)
-        self.dropped_by[other] = [one]
-
-    def reached(self, made):
-        """The desks that have a path to a check's desk, through those that hold it."""
-        found = [made.desk]
-        for desk in found:
-            found += [other for other in self.ties_of(desk)
-                      if other not in found and other.ledger.has_record(made.claim)]
-        return found
+        self.former.add(pair)
 
 
 def has_words(desk, record):
@@ -124,23 +145,23 @@ def take_back(made, way):
 
 
 def has_heard(desk, made):
-    if made.way in ("correct", "reword"):
-        page = desk.get(f"/claim/{made.claim}/")
-        is_told = ("<title>False" not in page if made.way == "correct"
-                   else made.name not in page or "corrected" in page)
-        return is_told and (not desk.ledger.has_record(made.verdict)
-                            or desk.ledger.json("show", made.verdict)["version"]["state"] != "current")
-    pages = [desk.get(path) for path in ("/", f"/claim/{made.claim}/", "/feed.atom",
+    """A desk that has only a proof keeps the words on its disk."""
+    page = desk.get(f"/claim/{made.claim}/")
+    if made.way == "correct":
+        return "<title>False" not in page
+    if made.way == "reword":
+        return made.name not in page or "corrected" in page
+    pages = [desk.get(path) for path in ("/", "/feed.atom",
                                          f"/api/v1/claims/{made.claim}/chain.json")]
-    return made.name not in "".join(pages) and (
-        made.way == "take down" or not has_words(desk, made.claim))
+    return made.name not in page + "".join(pages)
 
 
 def check_delivery(world, made):
     """Returns whether all partners and allies are said to have it."""
     has, count, others = made.desk.delivery(made.claim)
     ties = world.ties_of(made.desk)
-    listed = {*ties, *world.dropped_by.get(made.desk, [])}
+    listed = {*ties, *(desk for desk in world.desks
+                       if frozenset((desk, made.desk)) in world.former)}
     same([count, has], [len(listed), len(listed) - len(others)])
     for desk in listed:
         check(desk.title in others or has_records(desk, made), f"{desk} is said to have {made}")
@@ -165,7 +186,10 @@ def play(seed, count):
     for made in list(world.checks):
         world.borrow(made)
         world.publish(made.desk)  # So that holders lack a part of its log.
+    for desk in chance.sample(world.desks, count // 3):
+        world.import_archive(desk)
     world.leave()
+    world.expel()
     world.separate()
     taken = world.checks[:count]
     mend = world.faults.refuse(chance.sample(world.desks, count // 3))
@@ -177,10 +201,14 @@ def play(seed, count):
         until(lambda: check_delivery(world, made), f"all desks are said to have {made}")
     far_count = 0
     for made in taken:
-        for desk in world.reached(made):
+        for desk in world.desks:
             until(lambda: has_heard(desk, made), f"{desk} hears of {made}")
-            far_count += desk not in [made.desk, *world.ties_of(made.desk)]
+            far_count += (desk not in [made.desk, *world.ties_of(made.desk)]
+                          and desk.ledger.has_record(made.claim))
+    world.drop()
     for desk in world.desks:
+        for made in taken:
+            check(has_heard(desk, made), f"A drop at {desk} has brought {made} back.")
         for other in world.desks:
             check(desk is other or not files_with(desk.ledger, f"Unpublished-{other.name}-"),
                   f"{desk} has a draft of {other}")

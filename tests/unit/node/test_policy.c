@@ -240,6 +240,7 @@ static void a_team_has_a_quota_of_what_it_names(void **state)
 
     theirs[2] = history_claim(fixture->history, fixture->stranger);
     theirs[3] = history_claim(fixture->history, fixture->stranger);
+    fixture->config.has_named_quota = true;
     fixture->config.named_quota = 3;
     configure(fixture);
     name(fixture, theirs[3]);
@@ -476,6 +477,7 @@ static void what_is_named_and_not_stored_costs_no_quota(void **state)
     struct fixture *fixture = *state;
     size_t named[] = {fixture->stranger, fixture->claim};
 
+    fixture->config.has_named_quota = true;
     fixture->config.named_quota = 2;
     configure(fixture);
     name(fixture, fixture->claim);

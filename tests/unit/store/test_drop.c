@@ -70,8 +70,8 @@ static void fill(struct fixture *fixture)
                      history_count(fixture->history));
 }
 
-/* What another team's record names stays, with its log up to there and the
- * grants that lead to it; all else of the team goes. */
+/* If another team's record names one of its records, the later ones stay too,
+ * since they may correct it. */
 static void keeps_what_others_refer_to(void **state)
 {
     struct fixture *fixture = *state;
@@ -89,11 +89,11 @@ static void keeps_what_others_refer_to(void **state)
 
     fill(fixture);
     assert_int_equal(drop(&fixture->test, &history_item(history, theirs)->id),
-                     3);
+                     0);
     assert_true(has(fixture, theirs) && has(fixture, first));
     assert_true(has(fixture, before) && has(fixture, named));
-    assert_false(has(fixture, behind) || has(fixture, second) ||
-                 has(fixture, other));
+    assert_true(has(fixture, behind) && has(fixture, second) &&
+                has(fixture, other));
     assert_true(has(fixture, ours) && has(fixture, verdict));
     test_ledger_check(&fixture->test);
 }

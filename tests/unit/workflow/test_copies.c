@@ -191,7 +191,8 @@ static const char harmless[] =
     "code or invitation|another desk's request|undone hiding|"
     "count of decisions|waiting decision|other decision from another node|"
     "move under way|mirror's role|first node's desk|first node's hidden page|"
-    "series of receipts|witnessed record|receipt|note of a restore|";
+    "series of receipts|witnessed record|receipt|note of a restore|"
+    "proof of an awaited change|";
 
 /* What released mirrors take; they refuse any other. */
 static const char mirrored[] =

@@ -265,6 +265,15 @@ const ROWS = {
   "not-arrived": notArrivedRow,
   partner: (_, item) => linkRow(item),
   left: (_, item) => linkRow(item, item.subject && said(deskOf(item.subject))),
+  former(session, item) {
+    const agree = () =>
+      session.desk.markDone({ ...item, key: "ask" }).then(refresh);
+    return [
+      linkRow(item, item.subject && said(deskOf(item.subject))),
+      h("p", "small", t("inbox.why.former")),
+      acts(button("inbox.former.do", agree)),
+    ];
+  },
   website: (_, item) => linkRow(item),
   undelivered: undeliveredRow,
   condition: conditionRow,

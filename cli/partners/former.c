@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "former.h"
+
+#include "../optional_ledger.h"
+#include "../report.h"
+#include "../terminal/term.h"
+#include "store/chain/chain.h"
+#include "system/array.h"
+#include "web/desk/former.h"
+#include "workflow/partners/ask_former.h"
+
+enum cli_exit cli_former_begin(struct cli_context *context)
+{
+    const enum cli_exit code = cli_context_open(context, STORE_WRITE);
+
+    return code == CLI_DONE
+               ? cli_context_err(
+                     context,
+                     store_former_begin(context->ledger, context->now_s, NULL))
+               : code;
+}
+
+void cli_former_tell(const struct cli_context *context)
+{
+    struct store_view *view = NULL;
+
+    if (store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_former_settings(view).is_off) {
+        cli_note("With ask-former-partners = no, your node won't learn of "
+                 "their later "
+                 "corrections. Pages that use their checks say so.");
+    } else {
+        cli_note(
+            "Where your checks use theirs, your node goes on asking their "
+            "public "
+            "site for corrections and removals, as any reader may. To stop "
+            "that, "
+            "set ask-former-partners = no in the node's section [network].");
+    }
+    store_view_end(view);
+}
+
+static void tell_outcome(const struct partners_asking *asking,
+                         const struct assay_id *team)
+{
+    struct store_view *view = NULL;
+    struct cli_term term;
+
+    if ((!asking->has_failed && asking->change_count == 0) ||
+        store_view_begin(asking->ledger, STORE_NOW, &view) != ASSAY_OK) {
+        return;
+    }
+    cli_term_open(&term, stderr, NULL);
+    cli_put(&term, CLI_PLAIN, "Your former partner ");
+    cli_put_text(&term, CLI_PLAIN, store_team_name(view, team), CLI_LINE);
+    cli_put(&term, CLI_PLAIN,
+            asking->has_failed
+                ? " could not be asked for corrections. Pages that use its "
+                  "checks say so."
+                : " has changed checks that are in use here. See: assay inbox");
+    cli_end(&term);
+    cli_term_close(&term);
+    store_view_end(view);
+}
+
+static enum assay_err ask_all(struct partners_asking *asking,
+                              const struct assay_buffer *found)
+{
+    const struct store_former *formers = system_array_items(found);
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < found->len / sizeof(*formers);
+         i++) {
+        asking->has_yes = web_former_has_yes(asking->ledger, &formers[i].team);
+        err = partners_former_ask(asking, &formers[i]);
+        if (err == ASSAY_OK) {
+            tell_outcome(asking, &formers[i].team);
+        }
+    }
+    return err;
+}
+
+void cli_former_before_sync(const struct cli_context *context)
+{
+    struct store_ledger *ledger = cli_optional_ledger_write(context);
+
+    if (ledger != NULL) {
+        (void)!store_former_begin(ledger, context->now_s, NULL);
+    }
+    store_ledger_close(ledger);
+}
+
+void cli_former_ask(const struct cli_context *context)
+{
+    struct partners_asking asking = {
+        .ledger = cli_optional_ledger_write(context), .now_s = context->now_s};
+    struct assay_buffer found = {0};
+
+    if (asking.ledger == NULL) {
+        return;
+    }
+    enum assay_err err =
+        partners_former_find(asking.ledger, asking.now_s, &found);
+
+    if (err == ASSAY_OK) {
+        err = ask_all(&asking, &found);
+    }
+    if (err != ASSAY_OK && found.len > 0) {
+        cli_note("Former partners were not asked for corrections: %s.",
+                 assay_err_phrase(err));
+    }
+    assay_buffer_clear(&found);
+    store_ledger_close(asking.ledger);
+}

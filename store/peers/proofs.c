@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "proofs.h"
+
+#include "../chain/withheld.h"
+#include "../local.h"
+#include "../teams/awaited.h"
+#include "../teams/own_teams_cache.h"
+#include "../write/batch_end.h"
+#include "protocol/kind_row.h"
+#include "protocol/messages/desk.h"
+#include "system/array.h"
+
+struct taking {
+    const struct assay_proof *proof;
+    struct store_proof_source source;
+    struct store_view *view;
+    struct store_batch *batch; /* NULL: the entries are only counted. */
+    struct store_teams own;
+    size_t count;
+    enum assay_err err; /* The first. */
+};
+
+static bool is_ok(struct taking *taking, enum assay_err err)
+{
+    if (taking->err == ASSAY_OK) {
+        taking->err = assay_allow_not_found(err);
+    }
+    return err == ASSAY_OK && taking->err == ASSAY_OK;
+}
+
+static struct assay_validity_result judge(struct taking *taking,
+                                          const struct assay_record *record)
+{
+    struct assay_validity_result result = {.state = ASSAY_AUTHORITY_MISSING};
+
+    is_ok(taking, assay_validity_of(assay_proof_validity(taking->proof), record,
+                                    &result));
+    return result;
+}
+
+static bool has_words(uint64_t kind)
+{
+    return kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_VERDICT ||
+           kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_CAPTURE ||
+           assay_kind_is_objection(kind);
+}
+
+/* A last good record that the ledger lacks is later than all that it holds. */
+static bool is_beyond_cut(struct taking *taking,
+                          const struct assay_record *record,
+                          const struct assay_record *ending)
+{
+    const enum assay_validity_state state = judge(taking, record).state;
+    uint64_t seq = 0;
+
+    if (state == ASSAY_GRANT_FELL) {
+        record = assay_proof_find(taking->proof, &record->payload.auth);
+    }
+    return record != NULL && state != ASSAY_ROOT_NOT_IN_FORCE &&
+           is_ok(taking, store_awaited_find_cut(taking->view, ending, &seq)) &&
+           record->payload.seq > seq;
+}
+
+static void await(struct taking *taking, const struct assay_record *record,
+                  struct store_awaited *entry)
+{
+    const struct assay_authority *by = judge(taking, record).authority;
+    struct store_row row;
+
+    if (by != NULL && assay_id_equal(&by->team, &entry->team) &&
+        entry->record_count < STORE_AWAITED_RECORDS_MAX &&
+        !is_ok(taking, store_view_by_id(taking->view, &record->id, &row))) {
+        entry->records[entry->record_count].id = record->id;
+        entry->records[entry->record_count++].grant = record->payload.auth;
+    }
+}
+
+static void await_naming(struct taking *taking, enum assay_kind kind,
+                         struct store_awaited *entry)
+{
+    const struct assay_log_view *logs = assay_proof_view(taking->proof);
+    struct assay_record record;
+    uint64_t cursor = 0;
+
+    while (logs->next_naming(logs->context, &entry->cause, kind, &cursor,
+                             &record) == ASSAY_OK) {
+        await(taking, &record, entry);
+    }
+}
+
+/* Completes an entry. False if the change has arrived, or never will. */
+static bool make_entry(struct taking *taking,
+                       const struct assay_proved_change *change,
+                       struct store_awaited *entry)
+{
+    const struct assay_record *cause = change->cause;
+    struct store_row row;
+
+    entry->level = change->level;
+    entry->cause = cause->id;
+    entry->time_s = cause->payload.time_s;
+    entry->record_count = 0;
+    if (is_ok(taking, store_view_by_id(taking->view, &cause->id, &row)) &&
+        store_why_withheld(taking->view, &row.record,
+                           STORE_IS_DRAFT | STORE_IS_UNAPPROVED) == 0) {
+        return false;
+    }
+    await(taking, cause, entry);
+    await_naming(taking, ASSAY_KIND_PUBLISH, entry);
+    await_naming(taking, ASSAY_KIND_ENDORSE, entry);
+    return is_ok(taking, store_awaited_check(taking->view, entry));
+}
+
+/* The level stays NONE if there is none. old has been undone if its is NONE. */
+static struct store_awaited find_strongest(struct taking *taking,
+                                           const struct assay_record *record,
+                                           const struct store_awaited *old)
+{
+    struct store_awaited best = *old;
+    struct assay_buffer found = {0};
+
+    best.level = ASSAY_PROVED_NONE;
+    assay_proof_changes(taking->proof, record, &found);
+    const struct assay_proved_change *changes = system_array_items(&found);
+
+    for (size_t i = 0; i < found.len / sizeof(*changes); i++) {
+        const struct assay_proved_change *change = &changes[i];
+        struct store_awaited entry = best;
+
+        if (change->level > best.level &&
+            (change->level == ASSAY_PROVED_TAKEN_DOWN) == old->is_takedown &&
+            (old->level != ASSAY_PROVED_NONE ||
+             !assay_id_equal(&change->cause->id, &old->cause)) &&
+            (!assay_kind_is_authority(change->cause->payload.kind) ||
+             is_beyond_cut(taking, record, change->cause)) &&
+            make_entry(taking, change, &entry)) {
+            best = entry;
+        }
+    }
+    is_ok(taking, assay_buffer_err(&found));
+    assay_buffer_clear(&found);
+    return best;
+}
+
+/* Whether the team's own room shows that the key of a change was stolen. */
+static bool is_disowned(struct taking *taking,
+                        const struct store_awaited *entry)
+{
+    const struct assay_record *cause =
+        assay_proof_find(taking->proof, &entry->cause);
+
+    return taking->source.room_of != NULL &&
+           assay_id_equal(taking->source.room_of, &entry->team) &&
+           cause != NULL && judge(taking, cause).authority != NULL &&
+           judge(taking, cause).state != ASSAY_STANDS;
+}
+
+/* Without bodies, a proof would make an amended verdict a replaced one. */
+static enum assay_err keep_proof(const struct taking *taking,
+                                 const struct assay_record *record,
+                                 const struct store_awaited *entry)
+{
+    uint8_t key[ASSAY_ID_SIZE + 1];
+    struct assay_buffer file = {0};
+    enum assay_err err = entry->level == ASSAY_PROVED_AMENDED
+                             ? ASSAY_E_LIMIT
+                             : assay_proof_strip(taking->proof, record,
+                                                 ASSAY_DESK_DATA_MAX, &file);
+
+    memcpy(key, entry->on.hash, ASSAY_ID_SIZE);
+    key[ASSAY_ID_SIZE] = entry->is_takedown;
+    if (err == ASSAY_OK) {
+        err = store_local_put(taking->view, STORE_LOCAL_PROOFS,
+                              (struct assay_bytes){key, sizeof(key)},
+                              assay_buffer_bytes(&file));
+    }
+    assay_buffer_clear(&file);
+    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
+}
+
+/* old has the record, the team and is_takedown. */
+static void renew_entry(struct taking *taking,
+                        const struct assay_record *record,
+                        struct store_awaited old)
+{
+    const bool is_in_force =
+        is_ok(taking, store_awaited_find(taking->view, &old));
+    const bool is_undone =
+        is_in_force && (assay_proof_undoes(taking->proof, &old.cause) ||
+                        is_disowned(taking, &old));
+    const struct store_awaited entry = find_strongest(taking, record, &old);
+    const enum assay_proved_level to_beat =
+        is_in_force ? old.level : ASSAY_PROVED_NONE;
+
+    if (!is_undone && entry.level <= to_beat) {
+        return;
+    }
+    taking->count++;
+    if (taking->batch != NULL &&
+        is_ok(taking, store_awaited_put(taking->batch, &entry))) {
+        is_ok(taking, keep_proof(taking, record, &entry));
+    }
+}
+
+static void take_record(struct taking *taking,
+                        const struct assay_record *record)
+{
+    const struct assay_authority *of = judge(taking, record).authority;
+    struct store_row row;
+
+    if (of == NULL || !has_words(record->payload.kind) ||
+        store_teams_have(&taking->own, &of->team) ||
+        !is_ok(taking, store_view_by_id(taking->view, &record->id, &row))) {
+        return;
+    }
+    struct store_awaited entry = {.on = record->id, .team = of->team};
+
+    renew_entry(taking, record, entry);
+    entry.is_takedown = true;
+    renew_entry(taking, record, entry);
+}
+
+static enum assay_err take_all(struct taking *taking)
+{
+    taking->count = 0;
+    for (size_t i = 0; i < assay_proof_record_count(taking->proof); i++) {
+        take_record(taking, assay_proof_record(taking->proof, i));
+    }
+    return taking->err;
+}
+
+/* Most proofs bring nothing new, and must cost no write. */
+enum assay_err store_proofs_take(struct store_ledger *ledger,
+                                 const struct assay_proof *proof,
+                                 struct store_proof_source source,
+                                 size_t *count)
+{
+    struct taking taking = {.proof = proof, .source = source};
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &taking.view);
+
+    if (err == ASSAY_OK) {
+        err = store_own_teams_cached(ledger, taking.view, &taking.own);
+    }
+    if (err == ASSAY_OK) {
+        err = take_all(&taking);
+    }
+    store_view_end(taking.view);
+    if (err == ASSAY_OK && taking.count > 0 &&
+        (err = store_batch_begin(ledger, source.now_s, &taking.batch)) ==
+            ASSAY_OK) {
+        taking.view = store_batch_view(taking.batch);
+        err = store_batch_end(taking.batch, take_all(&taking));
+    }
+    store_teams_clear(&taking.own);
+    *count += err == ASSAY_OK ? taking.count : 0;
+    return err;
+}

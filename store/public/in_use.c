@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "in_use.h"
+
+#include "../chain/withheld.h"
+#include "../log.h"
+#include "../refs.h"
+#include "../teams/choices.h"
+#include "../teams/trust.h"
+#include "system/array.h"
+
+#define UNPUBLISHED (STORE_IS_DRAFT | STORE_IS_UNAPPROVED)
+
+struct search {
+    struct store_view *view;
+    const struct assay_id *team;
+    bool takes_all;
+    struct assay_buffer *records;
+};
+
+static bool is_of_team(const struct search *search,
+                       const struct assay_record *record)
+{
+    struct store_log log;
+
+    return store_log_find(search->view, assay_record_log(record), &log) ==
+               ASSAY_OK &&
+           assay_id_equal(&log.team, search->team);
+}
+
+static bool is_used_by_others(const struct search *search,
+                              const struct assay_id *id)
+{
+    static const enum assay_kind kinds[] = {
+        ASSAY_KIND_VERDICT, ASSAY_KIND_SOURCE, ASSAY_KIND_LINK,
+        ASSAY_KIND_CLAIM,   ASSAY_KIND_CARRY,  ASSAY_KIND_CHALLENGE};
+    struct store_row row;
+
+    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+        for (uint64_t lsn = 0; store_refs_next(search->view, id, kinds[i], &lsn,
+                                               &row) == ASSAY_OK;) {
+            if (!is_of_team(search, &row.record) &&
+                store_why_withheld(search->view, &row.record, UNPUBLISHED) ==
+                    0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void add_files(const struct search *search,
+                      const struct assay_record *record)
+{
+    struct store_row row;
+
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        const struct store_in_use file = {.id = record->payload.about[i].id};
+
+        if (store_view_by_id(search->view, &file.id, &row) == ASSAY_OK &&
+            row.record.payload.kind == ASSAY_KIND_CAPTURE &&
+            is_of_team(search, &row.record)) {
+            SYSTEM_ARRAY_ADD(search->records, file);
+        }
+    }
+}
+
+static void add_if_used(const struct search *search,
+                        const struct assay_record *record)
+{
+    const uint64_t kind = record->payload.kind;
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_in_use used = {.id = record->id};
+
+    if (kind == ASSAY_KIND_CLAIM) {
+        used.claim = record->id;
+    } else if (on != NULL &&
+               (kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_SOURCE)) {
+        used.claim = *on;
+    } else if (kind != ASSAY_KIND_CAPTURE || search->takes_all) {
+        return;
+    }
+    if ((search->takes_all || is_used_by_others(search, &record->id)) &&
+        store_why_withheld(search->view, record, UNPUBLISHED) == 0) {
+        SYSTEM_ARRAY_ADD(search->records, used);
+        add_files(search, record);
+    }
+}
+
+static bool is_chosen(struct store_view *view, const struct assay_id *team)
+{
+    struct store_choice choice;
+
+    return store_choice_get(view, STORE_CHOICE_TEAM, team, &choice) ==
+               ASSAY_OK &&
+           choice.value.len > 0 && choice.value.data[0] != 0;
+}
+
+static int compare_records(const void *left, const void *right)
+{
+    return memcmp(left, right, sizeof(struct store_in_use));
+}
+
+enum assay_err store_in_use_list(struct store_view *view,
+                                 const struct store_former *former,
+                                 struct assay_buffer *records,
+                                 uint64_t *last_s_out)
+{
+    const struct search search = {
+        .view = view,
+        .team = &former->team,
+        .takes_all = former->is_tied || store_trust_has(view, &former->team) ||
+                     is_chosen(view, &former->team),
+        .records = records};
+    const struct store_log_query query = {.team = search.team};
+    struct store_log log;
+    struct store_row row;
+    uint64_t after = 0;
+    enum assay_err err = ASSAY_OK;
+
+    *last_s_out = 0;
+    while (err == ASSAY_OK &&
+           (err = store_log_next_of(view, &query, &after, &log)) == ASSAY_OK) {
+        struct store_log_cursor at = {0, 0};
+
+        while ((err = store_log_next_row(view, log.log_lsn, &at, &row)) ==
+               ASSAY_OK) {
+            *last_s_out =
+                row.received_s > *last_s_out ? row.received_s : *last_s_out;
+            add_if_used(&search, &row.record);
+        }
+        err = assay_allow_not_found(err);
+    }
+    (void)system_array_unique(records, sizeof(struct store_in_use),
+                              compare_records);
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = store_view_err(view);
+    }
+    return err == ASSAY_OK ? assay_buffer_err(records) : err;
+}

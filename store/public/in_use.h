@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * in_use.h - the records of a former partner that rooms here may still show.
+ * Not installed.
+ */
+#ifndef ASSAY_STORE_PUBLIC_IN_USE_H
+#define ASSAY_STORE_PUBLIC_IN_USE_H
+
+#include "../teams/former.h"
+
+struct store_in_use {
+    struct assay_id claim; /* That it is, or is on; zeros for a saved file. */
+    struct assay_id id;
+};
+
+/* Fills an empty array, sorted by claim, with the team's claims, verdicts and
+ * sources, and their files. Unless the team still counts here, it takes only
+ * those that another team's published record names, so that asking about them
+ * gives no draft away. Reads all of the team's records. *last_s_out is when the
+ * last of them arrived. The view's errors; ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err store_in_use_list(struct store_view *view,
+                                 const struct store_former *former,
+                                 struct assay_buffer *records,
+                                 uint64_t *last_s_out);
+
+#endif

@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What is noted of former partners. */
+#include "former.h"
+
+#include "../numbers.h"
+#include "../write/batch_end.h"
+#include "room_notes.h"
+#include "system/array.h"
+
+enum { NEEDS_YES = 1, IS_SHOWN = 2 };
+enum { IS_OFF = 1, ALLOWS_PRIVATE = 2 };
+
+/* The flags and the time, before the room. */
+#define HEAD_SIZE (1 + 8)
+#define VALUE_MAX (HEAD_SIZE + STORE_FORMER_ROOM_SIZE)
+
+static enum assay_err read_state(const struct store_room_note *note,
+                                 struct store_former_state *state_out)
+{
+    const struct assay_bytes value = note->value;
+
+    if (value.len < HEAD_SIZE || value.len >= VALUE_MAX) {
+        return ASSAY_E_CORRUPT;
+    }
+    *state_out = (struct store_former_state){
+        .team = note->id,
+        .needs_yes = (value.data[0] & NEEDS_YES) != 0,
+        .is_shown = (value.data[0] & IS_SHOWN) != 0,
+        .cut_off_s = store_get_u64(value.data + 1)};
+    memcpy(state_out->room, value.data + HEAD_SIZE, value.len - HEAD_SIZE);
+    return ASSAY_OK;
+}
+
+static struct store_room_note note_of(const struct store_former_state *state,
+                                      uint8_t space[VALUE_MAX])
+{
+    const size_t len = strlen(state->room);
+
+    space[0] = (uint8_t)((state->needs_yes ? NEEDS_YES : 0) |
+                         (state->is_shown ? IS_SHOWN : 0));
+    store_put_u64(space + 1, state->cut_off_s);
+    memcpy(space + HEAD_SIZE, state->room, len);
+    return (struct store_room_note){
+        STORE_NOTE_FORMER, state->team, {space, HEAD_SIZE + len}};
+}
+
+/* A write makes all kept pages and static files out of date. */
+static bool is_stored(struct store_ledger *ledger,
+                      const struct store_room_note *note)
+{
+    struct store_room_note stored = *note;
+    struct store_view *view = NULL;
+    const bool is_same =
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_room_note_get(view, &stored) == ASSAY_OK &&
+        (note->value.len == 0 || assay_bytes_equal(stored.value, note->value));
+
+    store_view_end(view);
+    return is_same;
+}
+
+static enum assay_err mark_earlier(struct store_ledger *ledger,
+                                   struct store_batch *batch)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct store_teams own = {NULL, 0};
+    struct assay_buffer found = {0};
+    enum assay_err err = store_own_teams(ledger, view, &own);
+
+    if (err == ASSAY_OK) {
+        err = store_former_list(view, &own, NULL, &found);
+    }
+    const struct store_former *formers = system_array_items(&found);
+
+    for (size_t i = 0; err == ASSAY_OK && i < found.len / sizeof(*formers);
+         i++) {
+        const struct store_former_state state = {.team = formers[i].team,
+                                                 .needs_yes = true};
+        uint8_t space[VALUE_MAX];
+        const struct store_room_note note = note_of(&state, space);
+
+        err = store_room_note_put(batch, &note);
+    }
+    assay_buffer_clear(&found);
+    store_teams_clear(&own);
+    return err;
+}
+
+enum assay_err store_former_state_get(struct store_view *view,
+                                      struct store_former_state *state)
+{
+    struct store_room_note note = {.sort = STORE_NOTE_FORMER,
+                                   .id = state->team};
+    const enum assay_err err = store_room_note_get(view, &note);
+
+    return err == ASSAY_OK ? read_state(&note, state) : err;
+}
+
+enum assay_err store_former_state_next(struct store_view *view,
+                                       struct store_former_state *state)
+{
+    const bool is_first = assay_id_equal(&state->team, &(struct assay_id){{0}});
+    struct store_room_note note = {.sort = is_first ? 0 : STORE_NOTE_FORMER,
+                                   .id = state->team};
+    enum assay_err err;
+
+    do {
+        err = store_room_note_next(view, &note);
+    } while (err == ASSAY_OK && note.sort != STORE_NOTE_FORMER);
+    return err == ASSAY_OK ? read_state(&note, state) : err;
+}
+
+enum assay_err store_former_state_put(struct store_ledger *ledger,
+                                      uint64_t now_s,
+                                      const struct store_former_state *state)
+{
+    uint8_t space[VALUE_MAX];
+    const struct store_room_note note = note_of(state, space);
+    struct store_batch *batch = NULL;
+
+    if (is_stored(ledger, &note)) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = store_batch_begin(ledger, now_s, &batch);
+
+    return err == ASSAY_OK
+               ? store_batch_end(batch, store_room_note_put(batch, &note))
+               : err;
+}
+
+enum assay_err store_former_state_remove(struct store_ledger *ledger,
+                                         uint64_t now_s,
+                                         const struct assay_id *team)
+{
+    const struct store_room_note note = {.sort = STORE_NOTE_FORMER,
+                                         .id = *team};
+    struct store_batch *batch = NULL;
+    const enum assay_err err = store_batch_begin(ledger, now_s, &batch);
+
+    return assay_allow_not_found(
+        err == ASSAY_OK
+            ? store_batch_end(batch, store_room_note_remove(batch, &note))
+            : err);
+}
+
+struct store_former_settings store_former_settings(struct store_view *view)
+{
+    struct store_room_note note = {.sort = STORE_NOTE_ASKING};
+    const bool has_note =
+        store_room_note_get(view, &note) == ASSAY_OK && note.value.len > 0;
+    const unsigned flags = has_note ? note.value.data[0] : 0;
+
+    return (struct store_former_settings){.is_off = (flags & IS_OFF) != 0,
+                                          .allows_private =
+                                              (flags & ALLOWS_PRIVATE) != 0};
+}
+
+enum assay_err store_former_begin(struct store_ledger *ledger, uint64_t now_s,
+                                  const struct store_former_settings *settings)
+{
+    struct store_room_note note = {.sort = STORE_NOTE_ASKING};
+    struct store_room_note old = note;
+    struct store_batch *batch = NULL;
+    uint8_t flags = 0;
+
+    if (settings != NULL) {
+        flags = (uint8_t)((settings->is_off ? IS_OFF : 0) |
+                          (settings->allows_private ? ALLOWS_PRIVATE : 0));
+        note.value = (struct assay_bytes){&flags, 1};
+    }
+    if (is_stored(ledger, &note)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = store_batch_begin(ledger, now_s, &batch);
+
+    if (err == ASSAY_OK &&
+        (err = store_room_note_get(store_batch_view(batch), &old)) ==
+            ASSAY_E_NOT_FOUND) {
+        err = mark_earlier(ledger, batch);
+    }
+    if (err == ASSAY_OK) {
+        err = store_room_note_put(batch, &note);
+    }
+    return store_batch_end(batch, err);
+}

@@ -1,0 +1,176 @@
+# SPDX-License-Identifier: Apache-2.0
+"""After a parting, a room learns of corrections by asking the author's public room."""
+
+from newsroom import NAME, Newsroom, has_heard, lend_one_for_each_way, take_all_back
+
+from driver import check, main, same, until
+
+CUT_OFF = "has not been updated here since"
+
+
+def scene(folder, start, *settings):
+    harbor = Newsroom(folder, start, "harbor")
+    inland = Newsroom(folder, start, "inland", *settings)
+    inland.partner(harbor)
+    return harbor, inland
+
+
+def lend(harbor, inland, reasons="We looked it up."):
+    claim, verdict = harbor.check(f"{NAME} stole the bell.", reasons)
+    inland.borrow(claim, verdict)
+    return claim, verdict
+
+
+def every_way_of_taking_back_arrives_and_nothing_else(folder, start):
+    harbor, inland = scene(folder, start)
+    coast = Newsroom(folder, start, "coast")
+    coast.partner(inland)
+    checks = lend_one_for_each_way(harbor, inland)
+    until(lambda: all(coast.is_rated(each[0]) for each in checks.values()), "the checks")
+    inland.part_from(harbor)
+    inland.sync()
+    new, _ = harbor.check("The mill has burnt.")
+    ours, _ = inland.check("The tide is high.")
+    take_all_back(harbor, checks)
+    inland.sync()
+    for way, (claim, _, words) in checks.items():
+        check(has_heard(inland, way, claim, words), f"Inland has not heard: {way}")
+        inland.keeps_its_page(claim)
+        check(harbor.link in inland.page(claim), "The page has no link to the author.")
+        until(lambda: has_heard(coast, way, claim, words), f"Inland's partner hears: {way}")
+    check(("changed", "awaited") in inland.rows(), "The inbox doesn't tell.")
+    check(not inland.ledger.has_record(new) and not harbor.ledger.has_record(ours),
+          "Records have passed.")
+    inland.run("check")
+
+
+def a_node_asks_by_itself_and_at_its_start(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, _ = lend(harbor, inland)
+    inland.part_from(harbor)
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    until(lambda: not inland.shows(claim, NAME), "the takedown")
+    inland.node.end()
+    harbor.by_root("takedown", claim, "--undo")
+    inland.start()
+    until(lambda: inland.shows(claim, NAME) and inland.is_rated(claim), "its end")
+
+
+def the_side_that_was_left_asks_too(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, verdict = harbor.check(f"{NAME} stole the bell.")
+    until(lambda: inland.ledger.has_record(verdict), "the check")
+    inland.node.end()
+    harbor.by_root("partner", "remove", inland.team)
+    harbor.by_root("retract", claim, "--erase", "--all", "--reason", "A minor.")
+    inland.start()
+    until(lambda: not inland.shows(claim, NAME), "the erasure")
+
+
+def an_update_with_the_same_rating_keeps_ours(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, _ = lend(harbor, inland)
+    inland.part_from(harbor)
+    harbor.by_root("edit", claim, "--rationale", "We looked it up!", "--minor", "--publish")
+    inland.sync()
+    check("has only proof" not in inland.page(claim), "A minor edit is told.")
+    harbor.by_root("edit", claim, "--rationale", "More is known.", "--update", "News.", "--publish")
+    inland.sync()
+    check(inland.is_rated(claim) and "has only proof" in inland.page(claim), "The update is lost.")
+    harbor.by_root("edit", claim, "--rating", "true", "--correction", "No.", "--publish")
+    inland.sync()
+    check(not inland.is_rated(claim), "The later correction is lost.")
+
+
+def copied_reasons_and_cited_sources_go_with_their_original(folder, start):
+    harbor, inland = scene(folder, start)
+    reasons = "A neighbour says that Ulmar Reed was there at night."
+    copied, verdict = harbor.check("The gate is broken.", reasons)
+    inland.borrow(copied, verdict, reasons)
+    claim, _ = harbor.check("The bell is gone.")
+    source = harbor.by_root("source", "add", claim, "--stance", "refutes", "--title", NAME,
+                            "--url", "https://port.example/").split()[0]
+    until(lambda: inland.ledger.has_record(source), "the source")
+    inland.by_root("verdict", "add", claim, "--rating", "false", "--rationale", "See there.",
+                   "--cite", source, "--publish")
+    inland.part_from(harbor)
+    check(inland.shows(claim, NAME) and inland.shows(copied, "Ulmar"), "They are not shown.")
+    harbor.by_root("takedown", source, "--reason", "A minor.")
+    harbor.by_root("blackout", copied, "--words", "Ulmar Reed")
+    inland.sync()
+    check(not inland.shows(claim, NAME) and inland.is_rated(claim), "The source stays.")
+    check(not inland.shows(copied, "Ulmar"), "The copy stays.")
+
+
+def a_page_says_when_no_path_is_left(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, _ = lend(harbor, inland)
+    ours, _ = inland.check("The tide is high.")
+    inland.part_from(harbor)
+    harbor.node.end()
+    check("could not be asked" in " ".join(inland.sync().split()), "The command doesn't tell.")
+    check(CUT_OFF in inland.page(claim) and harbor.link in inland.page(claim), "No notice.")
+    check(CUT_OFF not in inland.page(ours) and inland.is_rated(claim), "Too much is marked.")
+    harbor.start()
+    inland.sync()
+    until(lambda: CUT_OFF not in inland.page(claim), "the notice ends")
+
+
+def one_setting_turns_it_off(folder, start):
+    harbor, inland = scene(folder, start, "ask-former-partners = no")
+    claim, _ = lend(harbor, inland)
+    inland.part_from(harbor)
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    inland.sync()
+    check(inland.shows(claim, NAME) and CUT_OFF in inland.page(claim), "It has asked.")
+
+
+def a_draft_is_no_reason_to_ask(folder, start):
+    harbor, inland = scene(folder, start)
+    inland.by_root("team", "profile", "--hold", "yes")
+    claim, verdict = harbor.check("The mill has burnt.")
+    until(lambda: inland.ledger.has_record(verdict), "the check")
+    inland.by_root("verdict", "add", claim, "--rating", "true", "--rationale", "Not yet.")
+    inland.part_from(harbor)
+    harbor.node.end()
+    check("could not be asked" not in " ".join(inland.sync().split()), "It has tried to ask.")
+
+
+def the_author_sees_a_former_partner_as_unknown(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, _ = lend(harbor, inland)
+    harbor.part_from(inland)
+    harbor.by_root("edit", claim, "--rating", "true", "--correction", "No.", "--publish")
+    harbor.run("chain", claim, "--full")
+    check("One is unknown: Inland" in " ".join(harbor.ledger.said.split()), harbor.ledger.said)
+
+
+def partners_again_get_the_correction_itself(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, _ = lend(harbor, inland)
+    inland.part_from(harbor)
+    harbor.by_root("edit", claim, "--rating", "true", "--correction", "We erred.", "--publish")
+    inland.sync()
+    inland.by_root("partner", "add", harbor.link, "--allow-private", "--yes")
+    until(lambda: "We erred." in inland.page(claim), "the correction")
+    same([words in inland.page(claim) for words in ("has only proof", CUT_OFF)], [False, False])
+
+
+def the_proof_of_changes_has_no_words_and_no_draft(folder, start):
+    harbor = Newsroom(folder, start, "harbor")
+    claim, verdict = harbor.check(f"{NAME} stole the bell.")
+    harbor.by_root("team", "profile", "--hold", "yes")
+    draft = harbor.ledger.add_claim("Unpublished zebra.", by="harbor")
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    for record in (claim, verdict):
+        status, proof = harbor.node.get(f"/api/v1/records/{record}/changes")
+        same([status, NAME.encode() in proof, b"looked" in proof], [200, False, False])
+    same(harbor.node.get(f"/api/v1/records/{draft}/changes")[0], 404)
+
+
+main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_and_at_its_start,
+      the_side_that_was_left_asks_too, an_update_with_the_same_rating_keeps_ours,
+      copied_reasons_and_cited_sources_go_with_their_original, a_page_says_when_no_path_is_left,
+      one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
+      the_author_sees_a_former_partner_as_unknown, partners_again_get_the_correction_itself,
+      the_proof_of_changes_has_no_words_and_no_draft])

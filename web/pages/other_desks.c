@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "other_desks.h"
+
+#include "parts.h"
+#include "store/log.h"
+#include "store/public/cover.h"
+#include "store/teams/former.h"
+#include "system/array.h"
+
+struct notice {
+    struct assay_id team;
+    struct assay_id claim; /* At the team's site. */
+    uint64_t changed_s;    /* Of an awaited change; or 0. */
+};
+
+/* Of several records of one desk, an awaited one decides. */
+static void look_at(struct web_page *page, const struct assay_id *id,
+                    struct assay_buffer *notices)
+{
+    struct store_visibility *room = page->visit->visibility;
+    struct notice *list = system_array_items(notices);
+    const size_t count = notices->len / sizeof(*list);
+    struct store_cover cover;
+    struct store_row row;
+    struct store_log log;
+    size_t at = 0;
+
+    if (!web_page_is_ok(page, store_view_by_id(room->view, id, &row)) ||
+        !web_page_is_ok(
+            page,
+            store_log_find(room->view, assay_record_log(&row.record), &log))) {
+        return;
+    }
+    const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
+    struct notice notice = {.team = log.team, .claim = on != NULL ? *on : *id};
+
+    if (store_cover_find(room, &row.record, &cover) &&
+        cover.takedown.is_awaited) {
+        notice.changed_s = cover.takedown.time_s;
+    }
+    while (at < count && !assay_id_equal(&list[at].team, &log.team)) {
+        at++;
+    }
+    if (at == count) {
+        SYSTEM_ARRAY_ADD(notices, notice);
+    } else if (list[at].changed_s == 0 && notice.changed_s != 0) {
+        list[at] = notice;
+    }
+}
+
+static void look_at_verdict(struct web_page *page,
+                            const struct store_chain_verdict *verdict,
+                            struct assay_buffer *notices)
+{
+    look_at(page, &verdict->item.id, notices);
+    if (verdict->item.basis.state != ASSAY_BASIS_NONE) {
+        look_at(page, &verdict->item.basis.newest, notices);
+    }
+    for (size_t i = 0; i < verdict->cite_count; i++) {
+        look_at(page, &verdict->cites[i], notices);
+    }
+}
+
+static void write_notice(struct web_page *page, const struct notice *notice)
+{
+    struct store_view *view = page->visit->visibility->view;
+    struct store_former_state state = {.team = notice->team};
+
+    (void)web_page_is_ok(page, store_former_state_get(view, &state));
+    if (notice->changed_s == 0 && state.cut_off_s == 0) {
+        return;
+    }
+    const struct web_value desk =
+        web_desk_name(page, store_team_name(page->visit->view, &notice->team));
+
+    if (state.room[0] == '\0') {
+        store_former_room(view, &(struct store_former){.team = notice->team},
+                          state.room);
+    }
+    WEB_HTML(&page->html, "<p class='notice'>");
+    if (notice->changed_s != 0) {
+        WEB_HTML(&page->html, "{}",
+                 WEB_SAY("awaited.text", desk, web_day(notice->changed_s)));
+    } else {
+        WEB_HTML(&page->html, "{}",
+                 WEB_SAY("awaited.cut-off", desk, web_day(state.cut_off_s)));
+    }
+    if (state.room[0] != '\0') {
+        WEB_HTML(&page->html, " <a href='{}claim/{}/' rel='nofollow'>{}</a>",
+                 web_string(state.room), web_id(ASSAY_ID_CLAIM, &notice->claim),
+                 WEB_SAY("awaited.link", desk));
+    }
+    WEB_HTML(&page->html, "</p>\n");
+}
+
+void web_other_desks_notices(struct web_page *page,
+                             const struct store_chain *chain)
+{
+    struct assay_buffer notices = {0};
+
+    look_at(page, &chain->item.id, &notices);
+    for (size_t i = 0; i <= chain->joined_count; i++) {
+        const struct store_chain *claim = store_chain_at(chain, i);
+
+        for (size_t at = 0; at < claim->verdict_count; at++) {
+            if (!claim->verdicts[at].is_superseded) {
+                look_at_verdict(page, &claim->verdicts[at], &notices);
+            }
+        }
+    }
+    const struct notice *list = system_array_items(&notices);
+
+    for (size_t i = 0; i < notices.len / sizeof(*list); i++) {
+        write_notice(page, &list[i]);
+    }
+    assay_buffer_clear_for(&notices, page->html.out);
+}

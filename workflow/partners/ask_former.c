@@ -1,0 +1,318 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "ask_former.h"
+
+#include "protocol/key.h"
+#include "protocol/record/envelope.h"
+#include "room_reader.h"
+#include "store/memo.h"
+#include "store/peers/proofs.h"
+#include "store/public/in_use.h"
+#include "store/teams/awaited.h"
+#include "store/teams/own_teams_cache.h"
+#include "system/array.h"
+
+#include <poll.h>
+#include <stdio.h>
+
+#define DAY_S 86400
+
+struct memo {
+    uint64_t heard_s; /* When all was last known. */
+    uint64_t whole_s; /* When all claims were last asked about. */
+    uint8_t in_use[ASSAY_HASH_SIZE]; /* The hash of their list. */
+    struct partners_cursor cursor;
+};
+
+struct round {
+    struct partners_asking *asking;
+    struct partners_reader reader;
+    struct store_former_settings settings;
+    struct store_former_state state;
+    struct assay_buffer in_use;
+    uint64_t last_s; /* When the team's last record arrived. */
+    char memo_name[sizeof("former-") + ASSAY_ID_TEXT_MAX];
+    struct memo memo;
+    enum assay_err err;
+};
+
+static bool is_listed(const struct assay_buffer *formers,
+                      const struct assay_id *team)
+{
+    const struct store_former *list = system_array_items(formers);
+
+    for (size_t i = 0; i < formers->len / sizeof(*list); i++) {
+        if (assay_id_equal(&list[i].team, team)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
+                           struct assay_buffer *formers,
+                           struct assay_buffer *others)
+{
+    struct store_peer_states peers = {.is_running = false};
+    struct store_former_state state = {.needs_yes = false};
+    struct store_teams own = {NULL, 0};
+    enum assay_err err = store_own_teams_cached(ledger, view, &own);
+
+    if (err == ASSAY_OK) {
+        err = store_peer_states_read(ledger, &peers);
+    }
+    if (err == ASSAY_OK) {
+        err = store_former_list(view, &own, &peers, formers);
+    }
+    while (err == ASSAY_OK &&
+           (err = store_former_state_next(view, &state)) == ASSAY_OK) {
+        if (!is_listed(formers, &state.team)) {
+            SYSTEM_ARRAY_ADD(others, state.team);
+        }
+    }
+    store_peer_states_clear(&peers);
+    store_teams_clear(&own);
+    return assay_allow_not_found(err);
+}
+
+enum assay_err partners_former_find(struct store_ledger *ledger, uint64_t now_s,
+                                    struct assay_buffer *formers)
+{
+    struct assay_buffer others = {0};
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err = find(ledger, view, formers, &others);
+    }
+    store_view_end(view);
+    const struct assay_id *teams = system_array_items(&others);
+
+    for (size_t i = 0; err == ASSAY_OK && i < others.len / sizeof(*teams);
+         i++) {
+        err = store_former_state_remove(ledger, now_s, &teams[i]);
+    }
+    assay_buffer_clear(&others);
+    return err;
+}
+
+/* --- Asking */
+
+/* Returns a proof that it has taken in, or NULL. */
+static struct assay_proof *take(struct round *round, const char *list,
+                                const char *id, const char *what,
+                                struct assay_buffer *file)
+{
+    const struct store_proof_source source = {&round->state.team,
+                                              round->asking->now_s};
+    struct assay_proof *proof =
+        partners_reader_proof(&round->reader, list, id, what, file);
+
+    if (proof != NULL && round->err == ASSAY_OK) {
+        round->err = store_proofs_take(round->asking->ledger, proof, source,
+                                       &round->asking->change_count);
+    }
+    return proof;
+}
+
+static struct assay_proof *ask_about_claim(struct round *round,
+                                           const struct assay_id *claim,
+                                           struct assay_buffer *file)
+{
+    static const char *const proofs[] = {"proof", "takedown", "revocation"};
+    struct assay_proof *proof = NULL;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_CLAIM, claim->hash, id);
+    for (size_t i = 0; proof == NULL && i < sizeof(proofs) / sizeof(proofs[0]);
+         i++) {
+        proof = take(round, "claims", id, proofs[i], file);
+    }
+    return proof;
+}
+
+static void ask_about_record(struct round *round, const struct assay_id *record)
+{
+    struct assay_buffer file = {0};
+    char id[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_RECORD, record->hash, id);
+    assay_proof_free(take(round, "records", id, "changes", &file));
+    assay_buffer_clear(&file);
+}
+
+/* A claim's proof may lack what has undone a change. */
+static bool is_noted(const struct round *round, const struct assay_id *id)
+{
+    struct store_awaited takedown = {.on = *id, .is_takedown = true};
+    struct store_view *view = NULL;
+    const bool is_found =
+        store_view_begin(round->asking->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        (store_awaited_find(view, &takedown) == ASSAY_OK ||
+         store_awaited_reaches(view, id, ASSAY_PROVED_REPLACED) == ASSAY_OK);
+
+    store_view_end(view);
+    return is_found;
+}
+
+/* The records have one claim, or none. Its proof leaves out what the room no
+ * longer shows. */
+static void ask_about_check(struct round *round,
+                            const struct store_in_use *records, size_t count)
+{
+    const bool has_claim =
+        !assay_id_equal(&records->claim, &(struct assay_id){{0}});
+    struct assay_buffer file = {0};
+    struct assay_proof *proof =
+        has_claim ? ask_about_claim(round, &records->claim, &file) : NULL;
+
+    for (size_t i = 0; i < count; i++) {
+        const struct assay_id *id = &records[i].id;
+        const struct assay_record *given =
+            proof != NULL ? assay_proof_find(proof, id) : NULL;
+
+        if (given == NULL || given->body.data == NULL || is_noted(round, id)) {
+            ask_about_record(round, id);
+        }
+    }
+    assay_proof_free(proof);
+    assay_buffer_clear(&file);
+}
+
+static bool has_id(const struct assay_buffer *sorted, const struct assay_id *id)
+{
+    return sorted->len > 0 &&
+           bsearch(id, sorted->data, sorted->len / sizeof(*id), sizeof(*id),
+                   assay_envelope_compare_ids) != NULL;
+}
+
+/* With NULL, it asks about all records. */
+static void ask_about_changed(struct round *round,
+                              const struct assay_buffer *changed)
+{
+    const struct store_in_use *records = system_array_items(&round->in_use);
+    const size_t count = round->in_use.len / sizeof(*records);
+
+    for (size_t at = 0, end = 0; at < count && round->err == ASSAY_OK;
+         at = end) {
+        const bool has_claim =
+            !assay_id_equal(&records[at].claim, &(struct assay_id){{0}});
+        bool is_due = changed == NULL || has_id(changed, &records[at].claim);
+
+        do {
+            is_due = is_due || has_id(changed, &records[end].id);
+        } while (++end < count && has_claim &&
+                 assay_id_equal(&records[end].claim, &records[at].claim));
+        if (is_due) {
+            ask_about_check(round, &records[at], end - at);
+        }
+    }
+}
+
+static void ask(struct round *round)
+{
+    const uint64_t now_s = round->asking->now_s;
+    struct memo memo = round->memo;
+    struct assay_buffer changed = {0};
+
+    assay_hash(assay_buffer_bytes(&round->in_use), memo.in_use);
+    const bool knows_changes =
+        partners_reader_changes(&round->reader, &memo.cursor, &changed) &&
+        now_s - memo.whole_s < DAY_S &&
+        memcmp(memo.in_use, round->memo.in_use, sizeof(memo.in_use)) == 0;
+
+    (void)system_array_unique(&changed, ASSAY_ID_SIZE,
+                              assay_envelope_compare_ids);
+    ask_about_changed(round, knows_changes ? &changed : NULL);
+    assay_buffer_clear(&changed);
+    memo.heard_s = now_s;
+    memo.whole_s = knows_changes ? memo.whole_s : now_s;
+    if (round->reader.has_failed) {
+        memo = (struct memo){.heard_s = round->memo.heard_s};
+    }
+    if (round->err == ASSAY_OK) {
+        store_memo_save(
+            round->asking->ledger, round->memo_name,
+            (struct assay_bytes){(const uint8_t *)&memo, sizeof(memo)});
+    }
+}
+
+static void load_memo(struct round *round)
+{
+    struct assay_buffer stored = {0};
+    char id[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_TEAM, round->state.team.hash, id);
+    (void)snprintf(round->memo_name, sizeof(round->memo_name), "former-%s", id);
+    if (store_memo_load(round->asking->ledger, round->memo_name, &stored) &&
+        stored.len == sizeof(round->memo)) {
+        memcpy(&round->memo, stored.data, stored.len);
+        round->memo.cursor.takedowns[PARTNERS_CURSOR_SIZE - 1] = '\0';
+    }
+    assay_buffer_clear(&stored);
+}
+
+static enum assay_err begin(struct round *round,
+                            const struct store_former *former)
+{
+    struct store_view *view = NULL;
+    enum assay_err err =
+        store_view_begin(round->asking->ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err =
+            assay_allow_not_found(store_former_state_get(view, &round->state));
+    }
+    if (err == ASSAY_OK) {
+        round->settings = store_former_settings(view);
+        store_former_room(view, former, round->state.room);
+        err = store_in_use_list(view, former, &round->in_use, &round->last_s);
+    }
+    store_view_end(view);
+    load_memo(round);
+    round->state.needs_yes &= !round->asking->has_yes;
+    round->state.is_shown = round->in_use.len > 0;
+    round->reader = (struct partners_reader){
+        .job = {.now_s = round->asking->now_s,
+                .allows_private =
+                    former->allows_private || round->settings.allows_private,
+                .watch = round->asking->watch},
+        .room = round->state.room,
+        .has_failed = round->state.room[0] == '\0'};
+    return err;
+}
+
+static bool is_stopping(const struct store_watch *watch)
+{
+    struct pollfd stop = {.fd = store_watch_stop_fd(watch), .events = POLLIN};
+
+    return poll(&stop, 1, 0) != 0;
+}
+
+enum assay_err partners_former_ask(struct partners_asking *asking,
+                                   const struct store_former *former)
+{
+    struct round round = {.asking = asking, .state.team = former->team};
+    struct store_former_state *state = &round.state;
+
+    asking->change_count = 0;
+    round.err = begin(&round, former);
+    const bool asks = round.err == ASSAY_OK && state->is_shown &&
+                      !state->needs_yes && !round.settings.is_off;
+
+    if (asks) {
+        ask(&round);
+    }
+    asking->has_failed = asks && round.reader.has_failed;
+    assay_buffer_clear(&round.in_use);
+    if (round.err != ASSAY_OK || is_stopping(asking->watch)) {
+        return round.err != ASSAY_OK ? round.err : ASSAY_E_STOPPED;
+    }
+    if (!state->is_shown || (asks && !asking->has_failed)) {
+        state->cut_off_s = 0;
+    } else if (state->cut_off_s == 0) {
+        state->cut_off_s = round.memo.heard_s > round.last_s
+                               ? round.memo.heard_s
+                               : round.last_s;
+    }
+    return store_former_state_put(asking->ledger, asking->now_s, state);
+}
