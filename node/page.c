@@ -51,6 +51,9 @@ static const struct {
      "A team that the node doesn't follow has corrected or removed a record "
      "that the node holds, but named-quota is used up for today. Raise it to "
      "get the correction now."},
+    {"former-partner-away",
+     "A former partner's room could not be asked for corrections. Pages that "
+     "use its checks say so."},
     {"capture-refused, peer-sent-false-bytes",
      "A fetched page does not match its hash. There is one line for each node "
      "that sent part of it, and peer-sent-false-bytes if one peer sent all of "
