@@ -97,6 +97,19 @@ static bool has_met_peers(struct store_ledger *ledger)
     return has_met;
 }
 
+static bool asks_former_partners(struct store_view *view)
+{
+    struct store_former_state state = {.needs_yes = false};
+
+    while (!store_former_settings(view).is_off &&
+           store_former_state_next(view, &state) == ASSAY_OK) {
+        if (state.is_shown && !state.needs_yes) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool cli_restored_awaits_peers(const struct cli_context *context)
 {
     struct store_view *view = view_of(context);
@@ -104,7 +117,8 @@ bool cli_restored_awaits_peers(const struct cli_context *context)
     const bool awaits =
         view != NULL && store_restored_state(view) == STORE_BEHIND &&
         (store_known_nodes_find(context->ledger, view, &nodes) != ASSAY_OK ||
-         nodes.count > 0 || has_met_peers(context->ledger));
+         nodes.count > 0 || asks_former_partners(view) ||
+         has_met_peers(context->ledger));
 
     free(nodes.list);
     store_view_end(view);

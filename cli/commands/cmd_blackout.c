@@ -73,7 +73,8 @@ static enum cli_exit run(struct cli_context *context,
         cli_note("Ledgers that still sync with yours erase the old texts. Your "
                  "team's own ledgers keep a hidden copy for seven days.");
         cli_note(
-            "Assay can't reach former partners, backups, or copies outside "
+            "Former partners stop showing the texts when they ask your site, "
+            "but keep them. Assay can't reach backups, or copies outside "
             "Assay. If you serve static files, run assay site again.");
     }
     blackout_clear(&blackout);

@@ -140,8 +140,9 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE && !is_html &&
         store_cover_of(view, NULL, &id).is_taken_down) {
         cli_report(
-            "%s is taken down, so no file was written. See: assay room list",
-            text);
+            "%s is taken down, so no file was written. See: assay %s", text,
+            store_cover_of(view, NULL, &id).takedown.is_awaited ? "inbox"
+                                                                : "room list");
         code = CLI_REFUSED;
     }
     if (code == CLI_DONE && !is_html) {

@@ -181,6 +181,9 @@ static bool reopen_if_replaced(struct site *site)
                          cli_context_open(context, STORE_READ) == CLI_DONE;
 
     site->room.room.ledger = context->ledger;
+    if (is_open && !cli_restored_awaits_peers(context)) {
+        cli_restored_warn(context);
+    }
     return is_open;
 }
 

@@ -93,7 +93,8 @@ static void tell_reach(struct cli_statement *statement,
     (void)statement;
     (void)outcome;
     if (code == CLI_DONE) {
-        cli_note("Former partners and nodes of version 0.2.0 may go on showing "
+        cli_note("Nodes of version 0.2.0, and former partners before 0.6.0, "
+                 "may go on showing "
                  "it; ask them to hide it. Other ledgers keep the text; to "
                  "remove it, see: assay help "
                  "retract. If you serve static files, write them again with "
@@ -195,7 +196,8 @@ const struct cli_command cli_cmd_takedown = {
         "earlier versions with the same reasons. --undo gives back what that "
         "takedown took; with a part's id, only the part.\n\nYour desk's "
         "records leave every reading room that receives the takedown; another "
-        "desk's leave only yours. It is not sent to former partners. Anybody "
+        "desk's leave only yours. Former partners learn of it from your site. "
+        "Anybody "
         "can see that there is a takedown, but the reason stays in your desk. "
         "Ledgers keep the text. To remove it, use assay retract "
         "--erase." CLI_HELP_REMOVING,

@@ -51,7 +51,6 @@ static void tell_outcome(const struct partners_asking *asking,
         return;
     }
     cli_term_open(&term, stderr, NULL);
-    cli_put(&term, CLI_PLAIN, "Your former partner ");
     cli_put_text(&term, CLI_PLAIN, store_team_name(view, team), CLI_LINE);
     cli_put(&term, CLI_PLAIN,
             asking->has_failed
@@ -69,6 +68,7 @@ static enum assay_err ask_all(struct partners_asking *asking,
     const struct store_former *formers = system_array_items(found);
     enum assay_err err = ASSAY_OK;
 
+    asking->formers = found;
     for (size_t i = 0; err == ASSAY_OK && i < found->len / sizeof(*formers);
          i++) {
         asking->has_yes = web_former_has_yes(asking->ledger, &formers[i].team);

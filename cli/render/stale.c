@@ -59,12 +59,11 @@ static const struct {
          "verdict. If it has these words, use \"assay blackout\". Then, to "
          "confirm it",
          "verdict add"},
-    [STORE_CHECK_AWAITED] =
-        {"another desk has changed or removed its claim or check. Only a proof "
-         "of that has arrived, so readers don't get that desk's words. Read "
-         "its "
-         "own site, to which your page links. To give a verdict of your own",
-         "verdict add --rating RATING --rationale TEXT"},
+    [STORE_CHECK_AWAITED] = {"another desk has changed its claim or check, but "
+                             "the new version has not arrived. "
+                             "Read it at that desk's site, to which your page "
+                             "links. To give a verdict of your own",
+                             "verdict add --rating RATING --rationale TEXT"},
     [STORE_CHECK_UNRATED] = {"the claim was reworded, so readers get no "
                              "rating. To rate the new words alike",
                              "verdict add"},

@@ -63,7 +63,11 @@ void cli_cover_tell_takedown(const struct cli_context *context,
 
     fmt_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash, 0,
                  text);
-    if (cover.is_taken_down) {
+    if (cover.takedown.is_awaited) {
+        cli_note("Readers don't see %s: its desk has changed or removed it, "
+                 "and the new version has not arrived.",
+                 text);
+    } else if (cover.is_taken_down) {
         cli_note(
             "%s is taken down, so readers don't see it. See: assay room list",
             text);

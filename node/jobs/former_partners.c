@@ -20,31 +20,38 @@ struct turn {
     uint64_t rest_ms;
 };
 
-/* A yes makes it due at once. */
+/* A yes makes it due at once. A team mostly keeps its index. */
 static struct turn turn_of(const struct node_job_run *run,
-                           const struct assay_id *team)
+                           const struct store_former *former, size_t index)
 {
     const struct node_former_partners *job = run->state;
     const struct turn *turns = system_array_items(&job->turns);
-    const struct turn fresh = {.team = *team,
-                               .has_yes = web_former_has_yes(run->ledger, team),
-                               .rest_ms = REST_MIN_MS};
+    const size_t count = job->turns.len / sizeof(*turns);
+    const struct turn fresh = {
+        .team = former->team,
+        .has_yes = !former->is_indirect &&
+                   web_former_has_yes(run->ledger, &former->team),
+        .rest_ms = REST_MIN_MS};
 
-    for (size_t i = 0; i < job->turns.len / sizeof(*turns); i++) {
-        if (assay_id_equal(&turns[i].team, team) &&
-            turns[i].has_yes == fresh.has_yes) {
-            return turns[i];
+    for (size_t i = 0; i < count; i++) {
+        const struct turn *turn = &turns[(index + i) % count];
+
+        if (assay_id_equal(&turn->team, &fresh.team) &&
+            turn->has_yes == fresh.has_yes) {
+            return *turn;
         }
     }
     return fresh;
 }
 
 static void ask(const struct node_job_run *run,
+                const struct assay_buffer *found,
                 const struct store_former *former, struct turn *turn)
 {
     struct partners_asking asking = {.ledger = run->ledger,
                                      .now_s = node_clock_wall_s(),
                                      .watch = run->watch,
+                                     .formers = found,
                                      .has_yes = turn->has_yes};
     const enum assay_err err = partners_former_ask(&asking, former);
     char team[ASSAY_ID_TEXT_MAX];
@@ -70,10 +77,10 @@ static void ask_due(struct node_job_run *run, const struct assay_buffer *found)
     struct assay_buffer turns = {0};
 
     for (size_t i = 0; i < found->len / sizeof(*formers); i++) {
-        struct turn turn = turn_of(run, &formers[i].team);
+        struct turn turn = turn_of(run, &formers[i], i);
 
         if (node_clock_ms() >= turn.due_ms && !node_job_is_stopping(run)) {
-            ask(run, &formers[i], &turn);
+            ask(run, found, &formers[i], &turn);
         }
         SYSTEM_ARRAY_ADD(&turns, turn);
     }

@@ -97,15 +97,14 @@ static void set_earlier(uint64_t *due_ms, uint64_t at_ms)
 static void take_proof(const struct node_corrections *corrections,
                        struct assay_bytes file)
 {
-    const struct store_proof_source source = {.now_s = node_clock_wall_s()};
     struct assay_proof *proof = NULL;
     size_t count = 0;
 
     if (assay_proof_open_any(file, &proof) != ASSAY_OK) {
         return;
     }
-    const enum assay_err err =
-        store_proofs_take(corrections->given->ledger, proof, source, &count);
+    const enum assay_err err = store_proofs_take(
+        corrections->given->ledger, proof, node_clock_wall_s(), &count);
 
     if (err != ASSAY_OK) {
         node_log_event(corrections->given->log, NODE_LOG_ERROR,

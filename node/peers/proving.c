@@ -13,6 +13,9 @@
 /* A peer heeds a proof only for the records that it holds by then. */
 #define REPEAT_PAUSE_MS 20000
 
+/* A link's queue may have dropped some. */
+#define RETRY_PAUSE_MS 600000
+
 void node_proving_note_list(struct node_proving *proving,
                             struct assay_bytes list)
 {
@@ -77,6 +80,9 @@ uint64_t node_proving_run(struct node_proving *proving, struct store_view *view,
                           struct node_letters *replies)
 {
     const uint64_t began_ms = node_clock_ms();
+
+    proving->has_new_list |=
+        proving->lacks_any && began_ms >= proving->repeat_ms + RETRY_PAUSE_MS;
     const bool owes_repeat =
         proving->has_new_list && began_ms >= proving->repeat_ms;
     const bool is_empty = proving->queue.due.len == 0;

@@ -259,19 +259,25 @@ bool assay_proof_undoes(const struct assay_proof *proof,
                                  &retraction) == ASSAY_OK;
 }
 
-/* A check may have many sources and files, which say nothing about its verdict.
- */
-static bool bears_on(const struct assay_proof *proof,
-                     const struct assay_record *record,
-                     const struct assay_record *subject)
+static bool is_team_of(const struct assay_proof *proof,
+                       const struct assay_record *record,
+                       const struct assay_record *subject)
 {
     const struct assay_authority *by = judge(proof, record).authority;
     const struct assay_authority *of = judge(proof, subject).authority;
+
+    return by != NULL && of != NULL && assay_id_equal(&by->team, &of->team);
+}
+
+/* A room's proof of a check may have many sources and files, with their words.
+ * They say nothing about other records. */
+static bool is_other_evidence(const struct assay_record *record,
+                              const struct assay_record *subject)
+{
     const uint64_t kind = record->payload.kind;
 
-    return by != NULL && of != NULL && assay_id_equal(&by->team, &of->team) &&
-           (kind == subject->payload.kind ||
-            (kind != ASSAY_KIND_SOURCE && kind != ASSAY_KIND_CAPTURE));
+    return record->body.data != NULL && kind != subject->payload.kind &&
+           (kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_CAPTURE);
 }
 
 enum assay_err assay_proof_strip(const struct assay_proof *proof,
@@ -289,8 +295,9 @@ enum assay_err assay_proof_strip(const struct assay_proof *proof,
     for (size_t i = 0; i < assay_proof_record_count(proof); i++) {
         struct assay_record record = *assay_proof_record(proof, i);
 
-        record.body = ASSAY_BYTES_NONE;
-        if (bears_on(proof, &record, subject)) {
+        if (is_team_of(proof, &record, subject) &&
+            !is_other_evidence(&record, subject)) {
+            record.body = ASSAY_BYTES_NONE;
             assay_proof_write_record(&writer, &record);
         }
     }

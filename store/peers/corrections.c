@@ -249,12 +249,13 @@ static bool has_correction_in(struct search *search,
         ++*count;
         if (at.lsn > search->after_lsn &&
             is_ok(search, store_view_by_lsn(search->view, at.lsn, &row)) &&
-            fits_a_row(search, &row.record) &&
-            stands_for_team(search, &row.record)) {
-            if (search->corrected == NULL) {
+            fits_a_row(search, &row.record)) {
+            /* The peer may await a correction that has fallen since. */
+            if (search->corrected != NULL) {
+                add_corrected(search, &row.record);
+            } else if (stands_for_team(search, &row.record)) {
                 return true;
             }
-            add_corrected(search, &row.record);
         }
     }
     return false;

@@ -128,6 +128,28 @@ enum assay_err store_proof_queue_take(struct store_proof_queue *queue,
     return err == ASSAY_E_LIMIT ? ASSAY_OK : assay_allow_not_found(err);
 }
 
+enum assay_err store_proof_find_kept(struct store_view *view,
+                                     const struct assay_id *id,
+                                     struct assay_bytes *file_out)
+{
+    struct store_awaited takedown = {.on = *id, .is_takedown = true};
+    const bool is_down = store_awaited_find(view, &takedown) == ASSAY_OK;
+    const struct due order[] = {{*id, is_down}, {*id, !is_down}};
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    for (size_t i = 0; err == ASSAY_E_NOT_FOUND && i < 2; i++) {
+        err = is_passed_on(view, &order[i]);
+        if (err == ASSAY_OK) {
+            err =
+                store_local_get(view, STORE_LOCAL_PROOFS,
+                                (struct assay_bytes){(const uint8_t *)&order[i],
+                                                     sizeof(order[i])},
+                                file_out);
+        }
+    }
+    return err;
+}
+
 void store_proof_queue_clear(struct store_proof_queue *queue)
 {
     assay_buffer_clear(&queue->due);

@@ -34,6 +34,13 @@ enum assay_err store_proof_queue_take(struct store_proof_queue *queue,
                                       struct store_view *view,
                                       struct assay_buffer *file);
 
+/* The kept proof that says most about a record, borrowed from the view.
+ * ASSAY_E_NOT_FOUND if none is passed on. */
+ASSAY_MUST_CHECK
+enum assay_err store_proof_find_kept(struct store_view *view,
+                                     const struct assay_id *id,
+                                     struct assay_bytes *file_out);
+
 void store_proof_queue_clear(struct store_proof_queue *queue);
 
 #endif

@@ -12,7 +12,6 @@
 
 struct taking {
     const struct assay_proof *proof;
-    struct store_proof_source source;
     struct store_view *view;
     struct store_batch *batch; /* NULL: the entries are only counted. */
     struct store_teams own;
@@ -45,19 +44,22 @@ static bool has_words(uint64_t kind)
            assay_kind_is_objection(kind);
 }
 
-/* A last good record that the ledger lacks is later than all that it holds. */
-static bool is_beyond_cut(struct taking *taking,
-                          const struct assay_record *record,
-                          const struct assay_record *ending)
+/* A record also seems to fall if the proof only lacks a path, but not if it is
+ * later than all last good records. */
+static bool has_fallen(struct taking *taking, const struct assay_record *record)
 {
-    const enum assay_validity_state state = judge(taking, record).state;
+    const struct assay_validity_result result = judge(taking, record);
+    const struct assay_record *ending =
+        assay_proof_find(taking->proof, &result.cut_by);
     uint64_t seq = 0;
 
-    if (state == ASSAY_GRANT_FELL) {
+    if (result.state == ASSAY_GRANT_FELL) {
         record = assay_proof_find(taking->proof, &record->payload.auth);
     }
-    return record != NULL && state != ASSAY_ROOT_NOT_IN_FORCE &&
-           is_ok(taking, store_awaited_find_cut(taking->view, ending, &seq)) &&
+    return record != NULL && ending != NULL &&
+           result.state != ASSAY_ROOT_NOT_IN_FORCE &&
+           is_ok(taking, store_awaited_find_cut(taking->view, taking->proof,
+                                                ending, &seq)) &&
            record->payload.seq > seq;
 }
 
@@ -132,7 +134,7 @@ static struct store_awaited find_strongest(struct taking *taking,
             (old->level != ASSAY_PROVED_NONE ||
              !assay_id_equal(&change->cause->id, &old->cause)) &&
             (!assay_kind_is_authority(change->cause->payload.kind) ||
-             is_beyond_cut(taking, record, change->cause)) &&
+             has_fallen(taking, record)) &&
             make_entry(taking, change, &entry)) {
             best = entry;
         }
@@ -142,17 +144,35 @@ static struct store_awaited find_strongest(struct taking *taking,
     return best;
 }
 
-/* Whether the team's own room shows that the key of a change was stolen. */
-static bool is_disowned(struct taking *taking,
+/* Only bodies show that a later verdict has kept the rating. */
+static bool was_only_amended(struct taking *taking,
+                             const struct assay_record *record,
+                             const struct store_awaited *entry)
+{
+    struct assay_buffer found = {0};
+    bool is_found = false;
+
+    assay_proof_changes(taking->proof, record, &found);
+    const struct assay_proved_change *changes = system_array_items(&found);
+
+    for (size_t i = 0; i < found.len / sizeof(*changes); i++) {
+        is_found |= changes[i].level == ASSAY_PROVED_AMENDED &&
+                    assay_id_equal(&changes[i].cause->id, &entry->cause);
+    }
+    assay_buffer_clear(&found);
+    return is_found && entry->level == ASSAY_PROVED_REPLACED;
+}
+
+static bool is_outdated(struct taking *taking,
+                        const struct assay_record *record,
                         const struct store_awaited *entry)
 {
     const struct assay_record *cause =
         assay_proof_find(taking->proof, &entry->cause);
 
-    return taking->source.room_of != NULL &&
-           assay_id_equal(taking->source.room_of, &entry->team) &&
-           cause != NULL && judge(taking, cause).authority != NULL &&
-           judge(taking, cause).state != ASSAY_STANDS;
+    return cause != NULL && (assay_proof_undoes(taking->proof, &cause->id) ||
+                             has_fallen(taking, cause) ||
+                             was_only_amended(taking, record, entry));
 }
 
 /* Without bodies, a proof would make an amended verdict a replaced one. */
@@ -185,9 +205,7 @@ static void renew_entry(struct taking *taking,
 {
     const bool is_in_force =
         is_ok(taking, store_awaited_find(taking->view, &old));
-    const bool is_undone =
-        is_in_force && (assay_proof_undoes(taking->proof, &old.cause) ||
-                        is_disowned(taking, &old));
+    const bool is_undone = is_in_force && is_outdated(taking, record, &old);
     const struct store_awaited entry = find_strongest(taking, record, &old);
     const enum assay_proved_level to_beat =
         is_in_force ? old.level : ASSAY_PROVED_NONE;
@@ -232,10 +250,9 @@ static enum assay_err take_all(struct taking *taking)
 /* Most proofs bring nothing new, and must cost no write. */
 enum assay_err store_proofs_take(struct store_ledger *ledger,
                                  const struct assay_proof *proof,
-                                 struct store_proof_source source,
-                                 size_t *count)
+                                 uint64_t now_s, size_t *count)
 {
-    struct taking taking = {.proof = proof, .source = source};
+    struct taking taking = {.proof = proof};
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &taking.view);
 
     if (err == ASSAY_OK) {
@@ -246,8 +263,7 @@ enum assay_err store_proofs_take(struct store_ledger *ledger,
     }
     store_view_end(taking.view);
     if (err == ASSAY_OK && taking.count > 0 &&
-        (err = store_batch_begin(ledger, source.now_s, &taking.batch)) ==
-            ASSAY_OK) {
+        (err = store_batch_begin(ledger, now_s, &taking.batch)) == ASSAY_OK) {
         taking.view = store_batch_view(taking.batch);
         err = store_batch_end(taking.batch, take_all(&taking));
     }

@@ -131,8 +131,11 @@ static bool is_awaited(struct store_visibility *room, const struct assay_id *id)
 {
     struct store_cover cover;
 
-    return store_cover_find_id(room, id, &cover) && cover.is_taken_down &&
-           cover.takedown.is_awaited;
+    return (store_cover_find_id(room, id, &cover) &&
+            cover.takedown.is_awaited) ||
+           store_visibility_is_ok(
+               room,
+               store_awaited_reaches(room->view, id, ASSAY_PROVED_AMENDED));
 }
 
 static enum store_check_change change_of(struct store_visibility *room,
@@ -153,9 +156,12 @@ static enum store_check_change change_of(struct store_visibility *room,
         }
         return is_inherited ? STORE_CHECK_HIDDEN : STORE_CHECK_UNCHANGED;
     }
-    if (is_awaited(room, &claim->item.id) ||
-        (verdict->basis.is_repeat &&
-         is_awaited(room, &verdict->basis.newest))) {
+    const bool has_awaited =
+        is_awaited(room, &claim->item.id) ||
+        (verdict->basis.is_repeat && is_awaited(room, &verdict->basis.newest));
+
+    /* A removal matters more, since our own text may have the words. */
+    if (has_awaited && !store_cover_find_id(room, &claim->item.id, &cover)) {
         return STORE_CHECK_AWAITED;
     }
     if (is_of(claim, room->team)) {

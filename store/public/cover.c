@@ -96,6 +96,22 @@ static void look_for_awaited(struct question *question,
     }
 }
 
+/* Only a takedown passes on to other records. Verdicts need the claim that they
+ * have rated, so it stays if it was only reworded or withdrawn. */
+static void look_for_awaited_change(struct question *question,
+                                    const struct assay_record *record)
+{
+    const enum assay_proved_level least =
+        record->payload.kind == ASSAY_KIND_CLAIM ? ASSAY_PROVED_REMOVED
+                                                 : ASSAY_PROVED_AMENDED;
+
+    if (question->visibility->has_awaited &&
+        is_ok(question, store_awaited_reaches(question->visibility->view,
+                                              &record->id, least))) {
+        look_for_awaited(question, &record->id, false);
+    }
+}
+
 static void look_for_takedowns(struct question *question,
                                const struct assay_id *id)
 {
@@ -401,8 +417,7 @@ bool store_cover_find(struct store_visibility *visibility,
         !is_known_uncovered(visibility, &record->id)) {
         (void)store_visibility_find_team(visibility, record, &question.team);
         walk(&question, record);
-        /* Only a takedown passes on to other records. */
-        look_for_awaited(&question, &record->id, false);
+        look_for_awaited_change(&question, record);
         if (question.as_edit.is_taken_down && !question.cover.is_taken_down) {
             question.cover.is_down_only_as_edit =
                 !store_cover_is_any(question.cover);

@@ -2,9 +2,11 @@
 #include "in_use.h"
 
 #include "../chain/withheld.h"
+#include "../handle.h"
 #include "../log.h"
 #include "../refs.h"
 #include "../teams/choices.h"
+#include "../teams/own_teams_cache.h"
 #include "../teams/trust.h"
 #include "system/array.h"
 
@@ -14,17 +16,31 @@ struct search {
     struct store_view *view;
     const struct assay_id *team;
     bool takes_all;
+    /* Only for a team that had no tie: */
+    struct store_teams own;
+    struct store_teams followed;
     struct assay_buffer *records;
+    struct store_use *use;
 };
 
-static bool is_of_team(const struct search *search,
-                       const struct assay_record *record)
+/* Zeros after a failure, which the view keeps. */
+static struct assay_id team_of(const struct search *search,
+                               const struct assay_record *record)
 {
     struct store_log log;
 
     return store_log_find(search->view, assay_record_log(record), &log) ==
-               ASSAY_OK &&
-           assay_id_equal(&log.team, search->team);
+                   ASSAY_OK
+               ? log.team
+               : (struct assay_id){{0}};
+}
+
+static bool is_of_team(const struct search *search,
+                       const struct assay_record *record)
+{
+    const struct assay_id team = team_of(search, record);
+
+    return assay_id_equal(&team, search->team);
 }
 
 static bool is_used_by_others(const struct search *search,
@@ -34,18 +50,27 @@ static bool is_used_by_others(const struct search *search,
         ASSAY_KIND_VERDICT, ASSAY_KIND_SOURCE, ASSAY_KIND_LINK,
         ASSAY_KIND_CLAIM,   ASSAY_KIND_CARRY,  ASSAY_KIND_CHALLENGE};
     struct store_row row;
+    bool is_used = false;
 
     for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
         for (uint64_t lsn = 0; store_refs_next(search->view, id, kinds[i], &lsn,
                                                &row) == ASSAY_OK;) {
-            if (!is_of_team(search, &row.record) &&
+            const struct assay_id team = team_of(search, &row.record);
+            const bool is_own = store_teams_have(&search->own, &team);
+
+            /* A partner holds the record, and passes its corrections on. */
+            if (!is_own && store_teams_have(&search->followed, &team)) {
+                return false;
+            }
+            if (!assay_id_equal(&team, search->team) &&
                 store_why_withheld(search->view, &row.record, UNPUBLISHED) ==
                     0) {
-                return true;
+                is_used = true;
+                search->use->via = is_own ? search->use->via : team;
             }
         }
     }
-    return false;
+    return is_used;
 }
 
 static void add_files(const struct search *search,
@@ -103,33 +128,46 @@ static int compare_records(const void *left, const void *right)
 enum assay_err store_in_use_list(struct store_view *view,
                                  const struct store_former *former,
                                  struct assay_buffer *records,
-                                 uint64_t *last_s_out)
+                                 struct store_use *use_out)
 {
-    const struct search search = {
-        .view = view,
-        .team = &former->team,
-        .takes_all = former->is_tied || store_trust_has(view, &former->team) ||
-                     is_chosen(view, &former->team),
-        .records = records};
+    struct search search = {.view = view,
+                            .team = &former->team,
+                            .takes_all = former->is_tied ||
+                                         store_trust_has(view, &former->team) ||
+                                         is_chosen(view, &former->team),
+                            .records = records,
+                            .use = use_out};
     const struct store_log_query query = {.team = search.team};
     struct store_log log;
     struct store_row row;
     uint64_t after = 0;
     enum assay_err err = ASSAY_OK;
 
-    *last_s_out = 0;
+    *use_out = (struct store_use){.last_s = 0};
+    if (former->is_indirect) {
+        err =
+            store_own_teams_cached(store_view_ledger(view), view, &search.own);
+    }
+    if (former->is_indirect && err == ASSAY_OK) {
+        err =
+            store_followed_teams(store_view_ledger(view), view,
+                                 &(struct store_teams){0}, 0, &search.followed);
+    }
     while (err == ASSAY_OK &&
            (err = store_log_next_of(view, &query, &after, &log)) == ASSAY_OK) {
         struct store_log_cursor at = {0, 0};
 
         while ((err = store_log_next_row(view, log.log_lsn, &at, &row)) ==
                ASSAY_OK) {
-            *last_s_out =
-                row.received_s > *last_s_out ? row.received_s : *last_s_out;
+            use_out->last_s = row.received_s > use_out->last_s
+                                  ? row.received_s
+                                  : use_out->last_s;
             add_if_used(&search, &row.record);
         }
         err = assay_allow_not_found(err);
     }
+    store_teams_clear(&search.own);
+    store_teams_clear(&search.followed);
     (void)system_array_unique(records, sizeof(struct store_in_use),
                               compare_records);
     if (err == ASSAY_E_NOT_FOUND) {

@@ -13,15 +13,21 @@ struct store_in_use {
     struct assay_id id;
 };
 
+struct store_use {
+    uint64_t last_s;     /* When the team's last record arrived. */
+    struct assay_id via; /* Of a team that had no tie: a team that names it. */
+};
+
 /* Fills an empty array, sorted by claim, with the team's claims, verdicts and
  * sources, and their files. Unless the team still counts here, it takes only
  * those that another team's published record names, so that asking about them
- * gives no draft away. Reads all of the team's records. *last_s_out is when the
- * last of them arrived. The view's errors; ASSAY_E_NOMEM. */
+ * gives no draft away. Of a team that had no tie, it leaves out those that a
+ * partner names. Reads all of the team's records. The view's errors;
+ * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_in_use_list(struct store_view *view,
                                  const struct store_former *former,
                                  struct assay_buffer *records,
-                                 uint64_t *last_s_out);
+                                 struct store_use *use_out);
 
 #endif

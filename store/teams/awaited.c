@@ -52,7 +52,7 @@ static enum assay_err find_end(struct store_view *view,
         if (err != ASSAY_OK) {
             return err;
         }
-        err = store_awaited_find_cut(view, &ending.record, &seq);
+        err = store_awaited_find_cut(view, NULL, &ending.record, &seq);
         if (err != ASSAY_E_NOT_FOUND) {
             return err;
         }
@@ -149,6 +149,7 @@ enum assay_err store_awaited_list(struct store_view *view,
 }
 
 enum assay_err store_awaited_find_cut(struct store_view *view,
+                                      const struct assay_proof *proof,
                                       const struct assay_record *ending,
                                       uint64_t *seq_out)
 {
@@ -161,13 +162,19 @@ enum assay_err store_awaited_find_cut(struct store_view *view,
         return ASSAY_E_NOT_FOUND;
     }
     for (size_t i = 0; i < grant.last_count; i++) {
-        const enum assay_err err =
-            store_view_by_id(view, &grant.last[i], &last);
+        const struct assay_record *given =
+            proof != NULL ? assay_proof_find(proof, &grant.last[i]) : NULL;
 
-        if (err != ASSAY_OK) {
-            return err;
+        if (given == NULL) {
+            const enum assay_err err =
+                store_view_by_id(view, &grant.last[i], &last);
+
+            if (err != ASSAY_OK) {
+                return err;
+            }
+            given = &last.record;
         }
-        seq = last.record.payload.seq > seq ? last.record.payload.seq : seq;
+        seq = given->payload.seq > seq ? given->payload.seq : seq;
     }
     *seq_out = seq;
     return ASSAY_OK;

@@ -65,10 +65,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_awaited_list(struct store_view *view,
                                   struct assay_buffer *ids);
 
-/* ASSAY_OK if the ledger holds all last good records of a revocation or
- * rotation. Then *seq_out is their largest seq. Else ASSAY_E_NOT_FOUND. */
+/* ASSAY_OK if the ledger, or a proof unless that is NULL, has all last good
+ * records of a revocation or rotation. Then *seq_out is their largest seq. Else
+ * ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err store_awaited_find_cut(struct store_view *view,
+                                      const struct assay_proof *proof,
                                       const struct assay_record *ending,
                                       uint64_t *seq_out);
 

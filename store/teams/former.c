@@ -16,6 +16,7 @@ struct search {
     struct store_view *view;
     const struct store_teams *desks;
     const struct store_peer_states *peers;
+    bool has_any_refusal;
     const struct assay_id *desk; /* Whose ties are walked. */
     struct assay_buffer counted; /* Ids of the teams that the desks count, */
     struct assay_buffer live; /* and of those whose tie holds on both sides. */
@@ -30,12 +31,27 @@ static bool has(const struct assay_buffer *ids, const struct assay_id *id)
 
 /* --- The ties of today */
 
+/* The node's next try may end otherwise, such as with no answer. */
+static bool has_refused(const struct search *search,
+                        const struct store_tie *tie)
+{
+    struct store_former_state state = {.team = tie->team};
+
+    return tie->sort == STORE_TIE_PARTNER && search->peers != NULL &&
+           search->peers->count > 0 &&
+           store_former_state_get(search->view, &state) == ASSAY_OK &&
+           state.is_tied;
+}
+
 static bool refuses(const struct search *search, const struct store_tie *tie)
 {
     struct store_known_nodes nodes = {NULL, 0};
-    bool is_refused = false;
+    bool is_refused = has_refused(search, tie);
     bool is_connected = false;
 
+    if (!is_refused && !search->has_any_refusal) {
+        return false;
+    }
     if (store_known_nodes_add(search->view, tie, &nodes) != ASSAY_OK) {
         nodes.count = 0;
     }
@@ -71,7 +87,7 @@ static enum assay_err note_tie(void *context, const struct store_tie *tie)
     }
     const bool has_ended = (tie->sort == STORE_TIE_PARTNER &&
                             store_separation_ends(search->view, &theirs)) ||
-                           (search->peers != NULL && refuses(search, tie));
+                           refuses(search, tie);
 
     SYSTEM_ARRAY_ADD(&search->counted, tie->team);
     if (!has_ended) {
@@ -188,7 +204,8 @@ enum assay_err store_former_list(struct store_view *view,
 {
     struct search search = {.view = view,
                             .desks = desks,
-                            .peers = has_any_refusal(peers) ? peers : NULL,
+                            .peers = peers,
+                            .has_any_refusal = has_any_refusal(peers),
                             .formers = formers};
     enum assay_err err = ASSAY_OK;
 

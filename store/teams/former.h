@@ -26,10 +26,13 @@ struct store_former {
                  1]; /* From its link or a roster; or empty. */
     bool allows_private;
     bool is_tied; /* It has ended the tie, but the desks still count it. */
+    bool
+        is_indirect; /* It had no tie; its records came through another team. */
 };
 
 /* Adds the former partners and allies of some desks to an empty array, each
- * once. With peers, a team also counts as former while it refuses this node. */
+ * once. With peers, a team also counts as former while it refuses this node,
+ * and a partner then until it is connected again. */
 ASSAY_MUST_CHECK
 enum assay_err store_former_list(struct store_view *view,
                                  const struct store_teams *desks,
@@ -46,6 +49,7 @@ struct store_former_state {
     struct assay_id team;
     bool needs_yes;     /* The tie had ended before Assay asked rooms. */
     bool is_shown;      /* Rooms here may have its words. */
+    bool is_tied;       /* As above. */
     uint64_t cut_off_s; /* Since when its corrections are not learnt; or 0. */
     char room[STORE_FORMER_ROOM_SIZE];
 };

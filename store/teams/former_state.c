@@ -7,7 +7,7 @@
 #include "room_notes.h"
 #include "system/array.h"
 
-enum { NEEDS_YES = 1, IS_SHOWN = 2 };
+enum { NEEDS_YES = 1, IS_SHOWN = 2, IS_TIED = 4 };
 enum { IS_OFF = 1, ALLOWS_PRIVATE = 2 };
 
 /* The flags and the time, before the room. */
@@ -26,6 +26,7 @@ static enum assay_err read_state(const struct store_room_note *note,
         .team = note->id,
         .needs_yes = (value.data[0] & NEEDS_YES) != 0,
         .is_shown = (value.data[0] & IS_SHOWN) != 0,
+        .is_tied = (value.data[0] & IS_TIED) != 0,
         .cut_off_s = store_get_u64(value.data + 1)};
     memcpy(state_out->room, value.data + HEAD_SIZE, value.len - HEAD_SIZE);
     return ASSAY_OK;
@@ -37,7 +38,8 @@ static struct store_room_note note_of(const struct store_former_state *state,
     const size_t len = strlen(state->room);
 
     space[0] = (uint8_t)((state->needs_yes ? NEEDS_YES : 0) |
-                         (state->is_shown ? IS_SHOWN : 0));
+                         (state->is_shown ? IS_SHOWN : 0) |
+                         (state->is_tied ? IS_TIED : 0));
     store_put_u64(space + 1, state->cut_off_s);
     memcpy(space + HEAD_SIZE, state->room, len);
     return (struct store_room_note){

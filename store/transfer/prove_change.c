@@ -6,6 +6,8 @@
 #include "../refs.h"
 #include "../view_rules.h"
 #include "protocol/record/earlier.h"
+#include "protocol/record/grant.h"
+#include "protocol/rules/holding.h"
 #include "protocol/rules/retraction.h"
 
 /* More don't fit into a message. */
@@ -59,13 +61,50 @@ static void take_retraction(struct gathering *all,
     }
 }
 
-static bool changes(const struct assay_record *record,
+/* Finds what has made a record fall. */
+static bool find_ending(struct gathering *all,
+                        const struct assay_record *record,
+                        struct store_row *ending_out)
+{
+    struct assay_validity_result result;
+
+    return is_ok(all, assay_validity_of(all->validity, record, &result)) &&
+           result.state != ASSAY_STANDS &&
+           is_ok(all, store_view_by_id(all->view, &result.cut_by, ending_out));
+}
+
+/* They show that the record is beyond the end of its log. The revocation names
+ * them anyway, so they may be drafts, but none that would seem published. */
+static void take_last_good(struct gathering *all,
+                           const struct assay_record *record)
+{
+    struct assay_grant grant = {.last_count = 0};
+    struct store_row row;
+
+    if (find_ending(all, record, &row)) {
+        (void)!assay_grant_read(row.record.payload.kind,
+                                row.record.payload.grant, &grant, NULL);
+    }
+    for (size_t i = 0; i < grant.last_count; i++) {
+        if (is_ok(all, store_view_by_id(all->view, &grant.last[i], &row)) &&
+            (assay_holding_is_marked(&row.record) ||
+             store_why_withheld(all->view, &row.record, STORE_IS_DRAFT) == 0)) {
+            is_ok(all, store_lsn_set_add(all->records, row.lsn));
+        }
+    }
+}
+
+/* A retraction that has fallen may have been taken for true elsewhere. */
+static bool changes(struct gathering *all, const struct assay_record *record,
                     const struct assay_id *id)
 {
     switch (record->payload.kind) {
     case ASSAY_KIND_LINK:
         return assay_record_about(record, ASSAY_REL_REPLACES) != NULL ||
                assay_record_about(record, ASSAY_REL_APART) != NULL;
+    case ASSAY_KIND_RETRACT:
+        return assay_record_is_on(record, id) &&
+               find_ending(all, record, &(struct store_row){0});
     case ASSAY_KIND_VERDICT:
         return assay_names_earlier(record, id);
     case ASSAY_KIND_SOURCE:
@@ -83,7 +122,7 @@ static void take_naming(struct gathering *all, const struct assay_id *id,
     uint64_t lsn = 0;
 
     while (is_ok(all, store_refs_next(all->view, id, kind, &lsn, &row))) {
-        if (changes(&row.record, id)) {
+        if (changes(all, &row.record, id)) {
             take(all, &row.record.id);
         }
     }
@@ -96,6 +135,7 @@ static void take_neighbours(struct gathering *all,
     const uint64_t kind = record->payload.kind;
 
     take_retraction(all, record);
+    take_naming(all, &record->id, ASSAY_KIND_RETRACT);
     take_naming(all, &record->id, ASSAY_KIND_TAKEDOWN);
     take(all, on);
     if (kind == ASSAY_KIND_CLAIM) {
@@ -136,6 +176,12 @@ enum assay_err store_change_gather(struct store_view *view,
          is_ok(&all, store_view_by_lsn(view, records->list[at], &row));
          at++) {
         take_neighbours(&all, &row.record);
+    }
+    for (size_t at = records->count;
+         at > 0 &&
+         is_ok(&all, store_view_by_lsn(view, records->list[at - 1], &row));
+         at--) {
+        take_last_good(&all, &row.record);
     }
     return all.err == ASSAY_OK && records->count == 0 ? ASSAY_E_NOT_FOUND
                                                       : all.err;

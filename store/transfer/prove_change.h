@@ -10,8 +10,9 @@
 #include "../view.h"
 
 /* Adds a record, its claim, and their other versions and wordings, with the
- * links, sign-offs, retractions and takedowns of the record's team. No draft is
- * among them. The view's errors; ASSAY_E_NOMEM. */
+ * links, sign-offs, retractions and takedowns of the record's team. For any
+ * that has fallen, it adds the last good records. No other draft is among them.
+ * The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_change_gather(struct store_view *view,
                                    const struct assay_id *id,

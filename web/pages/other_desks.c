@@ -34,8 +34,10 @@ static void look_at(struct web_page *page, const struct assay_id *id,
     const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
     struct notice notice = {.team = log.team, .claim = on != NULL ? *on : *id};
 
-    if (store_cover_find(room, &row.record, &cover) &&
-        cover.takedown.is_awaited) {
+    if ((store_cover_find(room, &row.record, &cover) &&
+         cover.takedown.is_awaited) ||
+        web_page_is_ok(page, store_takedown_awaited(room->view, id, false,
+                                                    &cover.takedown))) {
         notice.changed_s = cover.takedown.time_s;
     }
     while (at < count && !assay_id_equal(&list[at].team, &log.team)) {
@@ -61,35 +63,43 @@ static void look_at_verdict(struct web_page *page,
     }
 }
 
-static void write_notice(struct web_page *page, const struct notice *notice)
+void web_other_desks_link(struct web_page *page, const struct assay_id *team,
+                          const struct assay_id *claim)
 {
     struct store_view *view = page->visit->visibility->view;
-    struct store_former_state state = {.team = notice->team};
+    struct store_former_state state = {.team = *team};
 
     (void)web_page_is_ok(page, store_former_state_get(view, &state));
+    if (state.room[0] == '\0') {
+        store_former_room(view, &(struct store_former){.team = *team},
+                          state.room);
+    }
+    if (state.room[0] != '\0') {
+        WEB_HTML(&page->html, " <a href='{}claim/{}/' rel='nofollow'>{}</a>",
+                 web_string(state.room), web_id(ASSAY_ID_CLAIM, claim),
+                 WEB_SAY("awaited.link",
+                         web_desk_name(
+                             page, store_team_name(page->visit->view, team))));
+    }
+}
+
+static void write_notice(struct web_page *page, const struct notice *notice)
+{
+    struct store_former_state state = {.team = notice->team};
+
+    (void)web_page_is_ok(
+        page, store_former_state_get(page->visit->visibility->view, &state));
     if (notice->changed_s == 0 && state.cut_off_s == 0) {
         return;
     }
     const struct web_value desk =
         web_desk_name(page, store_team_name(page->visit->view, &notice->team));
 
-    if (state.room[0] == '\0') {
-        store_former_room(view, &(struct store_former){.team = notice->team},
-                          state.room);
-    }
-    WEB_HTML(&page->html, "<p class='notice'>");
-    if (notice->changed_s != 0) {
-        WEB_HTML(&page->html, "{}",
-                 WEB_SAY("awaited.text", desk, web_day(notice->changed_s)));
-    } else {
-        WEB_HTML(&page->html, "{}",
-                 WEB_SAY("awaited.cut-off", desk, web_day(state.cut_off_s)));
-    }
-    if (state.room[0] != '\0') {
-        WEB_HTML(&page->html, " <a href='{}claim/{}/' rel='nofollow'>{}</a>",
-                 web_string(state.room), web_id(ASSAY_ID_CLAIM, &notice->claim),
-                 WEB_SAY("awaited.link", desk));
-    }
+    WEB_HTML(&page->html, "<p class='notice'>{}",
+             notice->changed_s != 0
+                 ? WEB_SAY("awaited.text", desk, web_day(notice->changed_s))
+                 : WEB_SAY("awaited.cut-off", desk, web_day(state.cut_off_s)));
+    web_other_desks_link(page, &notice->team, &notice->claim);
     WEB_HTML(&page->html, "</p>\n");
 }
 

@@ -14,4 +14,8 @@
 void web_other_desks_notices(struct web_page *page,
                              const struct store_chain *chain);
 
+/* Writes a space and a link to a claim at a team's site, if that is known. */
+void web_other_desks_link(struct web_page *page, const struct assay_id *team,
+                          const struct assay_id *claim);
+
 #endif

@@ -5,6 +5,7 @@
 #include "taken_down.h"
 
 #include "../room/takedowns.h"
+#include "other_desks.h"
 #include "parts.h"
 #include "store/public/cover.h"
 
@@ -22,12 +23,14 @@ bool web_taken_down_page(struct web_page *page, const struct assay_id *claim)
         store_team_name(page->visit->view, &takedown.team);
     page->response->status = 404;
     web_page_begin(page, &head);
-    WEB_HTML(&page->html,
-             "<h1>{}</h1><p class='said'>{}</p>"
-             "<p class='acts'><a href='{~}'>{room.front}</a></p>",
-             head.title,
+    WEB_HTML(&page->html, "<h1>{}</h1><p class='said'>{}", head.title,
              WEB_SAY(takedown.is_awaited ? "awaited.text" : "down.text",
                      web_desk_name(page, desk), web_day(takedown.time_s)));
+    if (takedown.is_awaited) {
+        web_other_desks_link(page, &takedown.team, claim);
+    }
+    WEB_HTML(&page->html,
+             "</p><p class='acts'><a href='{~}'>{room.front}</a></p>");
     web_page_end(page);
     return true;
 }

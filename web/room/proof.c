@@ -7,6 +7,7 @@
 #include "protocol/record/earlier.h"
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/publication.h"
+#include "store/peers/proof_queue.h"
 #include "store/public/visibility.h"
 #include "store/refs.h"
 #include "store/transfer/prove.h"
@@ -390,17 +391,24 @@ enum assay_err web_proof_make_change(struct web_visit *visit,
                                          .team = visit->room->team,
                                          .ignores_covers = true};
     struct store_proof proof = {0};
+    struct assay_bytes kept = ASSAY_BYTES_NONE;
     struct store_row row;
     enum assay_err err = store_view_by_id(view, id, &row);
 
-    if (err == ASSAY_OK) {
-        err = store_visibility_may_have_shown(&uncovered, &row.record)
-                  ? store_prove_change(view, id, &proof)
-                  : ASSAY_E_NOT_FOUND;
+    if (err == ASSAY_OK &&
+        !store_visibility_may_have_shown(&uncovered, &row.record)) {
+        err = uncovered.err != ASSAY_OK ? uncovered.err : ASSAY_E_NOT_FOUND;
     }
     store_visibility_clear(&uncovered);
-    return hand_over(uncovered.err != ASSAY_OK ? uncovered.err : err, &proof,
-                     out);
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    err = store_proof_find_kept(view, id, &kept);
+    if (err == ASSAY_E_NOT_FOUND) {
+        return hand_over(store_prove_change(view, id, &proof), &proof, out);
+    }
+    assay_buffer_add(out, kept);
+    return err == ASSAY_OK ? assay_buffer_err(out) : err;
 }
 
 enum assay_err web_proof_make_team(struct web_visit *visit,

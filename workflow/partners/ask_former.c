@@ -8,7 +8,7 @@
 #include "store/peers/proofs.h"
 #include "store/public/in_use.h"
 #include "store/teams/awaited.h"
-#include "store/teams/own_teams_cache.h"
+#include "store/teams/restored.h"
 #include "system/array.h"
 
 #include <poll.h>
@@ -19,6 +19,7 @@
 struct memo {
     uint64_t heard_s; /* When all was last known. */
     uint64_t whole_s; /* When all claims were last asked about. */
+    uint64_t copy;    /* A restored ledger lacks what was learnt since. */
     uint8_t in_use[ASSAY_HASH_SIZE]; /* The hash of their list. */
     struct partners_cursor cursor;
 };
@@ -28,87 +29,27 @@ struct round {
     struct partners_reader reader;
     struct store_former_settings settings;
     struct store_former_state state;
+    bool has_state;
     struct assay_buffer in_use;
-    uint64_t last_s; /* When the team's last record arrived. */
+    uint64_t copy;
+    struct store_use use;
+    char room[STORE_FORMER_ROOM_SIZE]; /* That is asked. */
     char memo_name[sizeof("former-") + ASSAY_ID_TEXT_MAX];
     struct memo memo;
     enum assay_err err;
 };
-
-static bool is_listed(const struct assay_buffer *formers,
-                      const struct assay_id *team)
-{
-    const struct store_former *list = system_array_items(formers);
-
-    for (size_t i = 0; i < formers->len / sizeof(*list); i++) {
-        if (assay_id_equal(&list[i].team, team)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
-                           struct assay_buffer *formers,
-                           struct assay_buffer *others)
-{
-    struct store_peer_states peers = {.is_running = false};
-    struct store_former_state state = {.needs_yes = false};
-    struct store_teams own = {NULL, 0};
-    enum assay_err err = store_own_teams_cached(ledger, view, &own);
-
-    if (err == ASSAY_OK) {
-        err = store_peer_states_read(ledger, &peers);
-    }
-    if (err == ASSAY_OK) {
-        err = store_former_list(view, &own, &peers, formers);
-    }
-    while (err == ASSAY_OK &&
-           (err = store_former_state_next(view, &state)) == ASSAY_OK) {
-        if (!is_listed(formers, &state.team)) {
-            SYSTEM_ARRAY_ADD(others, state.team);
-        }
-    }
-    store_peer_states_clear(&peers);
-    store_teams_clear(&own);
-    return assay_allow_not_found(err);
-}
-
-enum assay_err partners_former_find(struct store_ledger *ledger, uint64_t now_s,
-                                    struct assay_buffer *formers)
-{
-    struct assay_buffer others = {0};
-    struct store_view *view = NULL;
-    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
-
-    if (err == ASSAY_OK) {
-        err = find(ledger, view, formers, &others);
-    }
-    store_view_end(view);
-    const struct assay_id *teams = system_array_items(&others);
-
-    for (size_t i = 0; err == ASSAY_OK && i < others.len / sizeof(*teams);
-         i++) {
-        err = store_former_state_remove(ledger, now_s, &teams[i]);
-    }
-    assay_buffer_clear(&others);
-    return err;
-}
-
-/* --- Asking */
 
 /* Returns a proof that it has taken in, or NULL. */
 static struct assay_proof *take(struct round *round, const char *list,
                                 const char *id, const char *what,
                                 struct assay_buffer *file)
 {
-    const struct store_proof_source source = {&round->state.team,
-                                              round->asking->now_s};
     struct assay_proof *proof =
         partners_reader_proof(&round->reader, list, id, what, file);
 
     if (proof != NULL && round->err == ASSAY_OK) {
-        round->err = store_proofs_take(round->asking->ledger, proof, source,
+        round->err = store_proofs_take(round->asking->ledger, proof,
+                                       round->asking->now_s,
                                        &round->asking->change_count);
     }
     return proof;
@@ -123,7 +64,10 @@ static struct assay_proof *ask_about_claim(struct round *round,
     char id[ASSAY_ID_TEXT_MAX];
 
     assay_id_format(ASSAY_ID_CLAIM, claim->hash, id);
-    for (size_t i = 0; proof == NULL && i < sizeof(proofs) / sizeof(proofs[0]);
+    /* One claim that always fails must not use up the reader's patience. */
+    for (size_t i = 0;
+         proof == NULL && (i == 0 || round->reader.failures_in_row == 0) &&
+         i < sizeof(proofs) / sizeof(proofs[0]);
          i++) {
         proof = take(round, "claims", id, proofs[i], file);
     }
@@ -140,7 +84,6 @@ static void ask_about_record(struct round *round, const struct assay_id *record)
     assay_buffer_clear(&file);
 }
 
-/* A claim's proof may lack what has undone a change. */
 static bool is_noted(const struct round *round, const struct assay_id *id)
 {
     struct store_awaited takedown = {.on = *id, .is_takedown = true};
@@ -152,6 +95,18 @@ static bool is_noted(const struct round *round, const struct assay_id *id)
 
     store_view_end(view);
     return is_found;
+}
+
+/* A claim's proof may lack what has undone a change, or what peers need to see
+ * that. So these are asked about first. */
+static void ask_about_noted(struct round *round,
+                            const struct store_in_use *records, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (is_noted(round, &records[i].id)) {
+            ask_about_record(round, &records[i].id);
+        }
+    }
 }
 
 /* The records have one claim, or none. Its proof leaves out what the room no
@@ -170,7 +125,7 @@ static void ask_about_check(struct round *round,
         const struct assay_record *given =
             proof != NULL ? assay_proof_find(proof, id) : NULL;
 
-        if (given == NULL || given->body.data == NULL || is_noted(round, id)) {
+        if (given == NULL || given->body.data == NULL) {
             ask_about_record(round, id);
         }
     }
@@ -203,6 +158,7 @@ static void ask_about_changed(struct round *round,
         } while (++end < count && has_claim &&
                  assay_id_equal(&records[end].claim, &records[at].claim));
         if (is_due) {
+            ask_about_noted(round, &records[at], end - at);
             ask_about_check(round, &records[at], end - at);
         }
     }
@@ -217,13 +173,14 @@ static void ask(struct round *round)
     assay_hash(assay_buffer_bytes(&round->in_use), memo.in_use);
     const bool knows_changes =
         partners_reader_changes(&round->reader, &memo.cursor, &changed) &&
-        now_s - memo.whole_s < DAY_S &&
+        now_s - memo.whole_s < DAY_S && memo.copy == round->copy &&
         memcmp(memo.in_use, round->memo.in_use, sizeof(memo.in_use)) == 0;
 
     (void)system_array_unique(&changed, ASSAY_ID_SIZE,
                               assay_envelope_compare_ids);
     ask_about_changed(round, knows_changes ? &changed : NULL);
     assay_buffer_clear(&changed);
+    memo.copy = round->copy;
     memo.heard_s = now_s;
     memo.whole_s = knows_changes ? memo.whole_s : now_s;
     if (round->reader.has_failed) {
@@ -251,6 +208,30 @@ static void load_memo(struct round *round)
     assay_buffer_clear(&stored);
 }
 
+/* A team that had no tie may have signed no address. Then the former partner
+ * that brought its records is asked, which passes on what it knows. */
+static void choose_room(struct round *round, struct store_view *view,
+                        const struct store_former *former)
+{
+    const struct assay_buffer *all = round->asking->formers;
+    const struct store_former *list = system_array_items(all);
+    struct store_former_state via = {.team = round->use.via};
+
+    store_former_room(view, former, round->state.room);
+    memcpy(round->room, round->state.room, sizeof(round->room));
+    round->settings.allows_private |= former->allows_private;
+    if (round->room[0] != '\0' || !former->is_indirect ||
+        (store_former_state_get(view, &via) == ASSAY_OK && via.needs_yes)) {
+        return;
+    }
+    for (size_t i = 0; i < all->len / sizeof(*list); i++) {
+        if (assay_id_equal(&list[i].team, &via.team)) {
+            store_former_room(view, &list[i], round->room);
+            round->settings.allows_private |= list[i].allows_private;
+        }
+    }
+}
+
 static enum assay_err begin(struct round *round,
                             const struct store_former *former)
 {
@@ -259,25 +240,26 @@ static enum assay_err begin(struct round *round,
         store_view_begin(round->asking->ledger, STORE_NOW, &view);
 
     if (err == ASSAY_OK) {
-        err =
-            assay_allow_not_found(store_former_state_get(view, &round->state));
+        err = store_former_state_get(view, &round->state);
+        round->has_state = err == ASSAY_OK;
+        err = assay_allow_not_found(err);
     }
     if (err == ASSAY_OK) {
+        round->copy = store_restored_shift(view).by;
         round->settings = store_former_settings(view);
-        store_former_room(view, former, round->state.room);
-        err = store_in_use_list(view, former, &round->in_use, &round->last_s);
+        err = store_in_use_list(view, former, &round->in_use, &round->use);
+        choose_room(round, view, former);
     }
     store_view_end(view);
     load_memo(round);
     round->state.needs_yes &= !round->asking->has_yes;
+    round->state.is_tied = former->is_tied;
     round->state.is_shown = round->in_use.len > 0;
     round->reader = (struct partners_reader){
         .job = {.now_s = round->asking->now_s,
-                .allows_private =
-                    former->allows_private || round->settings.allows_private,
+                .allows_private = round->settings.allows_private,
                 .watch = round->asking->watch},
-        .room = round->state.room,
-        .has_failed = round->state.room[0] == '\0'};
+        .room = round->room};
     return err;
 }
 
@@ -307,12 +289,15 @@ enum assay_err partners_former_ask(struct partners_asking *asking,
     if (round.err != ASSAY_OK || is_stopping(asking->watch)) {
         return round.err != ASSAY_OK ? round.err : ASSAY_E_STOPPED;
     }
+    if (!state->is_shown && !round.has_state) {
+        return ASSAY_OK;
+    }
     if (!state->is_shown || (asks && !asking->has_failed)) {
         state->cut_off_s = 0;
     } else if (state->cut_off_s == 0) {
-        state->cut_off_s = round.memo.heard_s > round.last_s
+        state->cut_off_s = round.memo.heard_s > round.use.last_s
                                ? round.memo.heard_s
-                               : round.last_s;
+                               : round.use.last_s;
     }
     return store_former_state_put(asking->ledger, asking->now_s, state);
 }

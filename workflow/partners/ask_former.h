@@ -17,8 +17,9 @@
 #include "store/teams/former.h"
 #include "store/watch.h"
 
-/* Fills an empty array with the ledger's former partners and allies, and
- * forgets what is noted of any others. */
+/* Fills an empty array with the ledger's former partners and allies and,
+ * if there are any, the other teams that it doesn't follow. Forgets what is
+ * noted of the rest. A member's laptop has none. (find_former.c) */
 ASSAY_MUST_CHECK
 enum assay_err partners_former_find(struct store_ledger *ledger, uint64_t now_s,
                                     struct assay_buffer *formers);
@@ -27,6 +28,7 @@ struct partners_asking {
     struct store_ledger *ledger;
     uint64_t now_s;
     const struct store_watch *watch;
+    const struct assay_buffer *formers; /* All that were found. */
     bool has_yes; /* An editor has agreed, if that was needed. */
     /* Out: */
     bool has_failed;     /* Its room was to be asked, and gave no answer. */

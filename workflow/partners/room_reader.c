@@ -16,6 +16,8 @@
 #define PAUSE_MS 2000
 #define TRIES_MAX 30
 
+#define FAILURES_MAX 3
+
 /* After so many pages of changes, it is quicker to ask about everything. */
 #define PAGES_MAX 20
 
@@ -68,14 +70,22 @@ static bool fetch(struct partners_reader *reader, const char *path,
     char url[2 * ASSAY_URL_MAX];
     unsigned status = 0;
 
+    if (reader->room[0] == '\0') {
+        reader->has_failed = true;
+        return false;
+    }
     (void)snprintf(url, sizeof(url), "%sapi/v1/%s", reader->room, path);
-    for (int tries = 0; !reader->has_failed && tries < TRIES_MAX; tries++) {
+    for (int tries = 0;
+         reader->failures_in_row < FAILURES_MAX && tries < TRIES_MAX; tries++) {
         status = fetch_once(reader, url, body);
         if (status != 429 || !rest(reader)) {
             break;
         }
     }
-    reader->has_failed |= status != 200 && status != 404;
+    const bool has_answer = status == 200 || status == 404;
+
+    reader->has_failed |= !has_answer;
+    reader->failures_in_row = has_answer ? 0 : reader->failures_in_row + 1;
     return status == 200;
 }
 
@@ -143,11 +153,13 @@ static bool read_page(struct partners_reader *reader,
         json_string_value(json_object_get(page, "takedowns_next"));
     const bool has_more = json_is_true(json_object_get(page, "has_more"));
 
-    reader->has_failed |=
-        !json_is_integer(next) || takedowns == NULL ||
-        strlen(takedowns) >= PARTNERS_CURSOR_SIZE ||
-        takedowns[strspn(takedowns, "0123456789abcdef")] != '\0';
-    if (!reader->has_failed) {
+    const bool is_page =
+        json_is_integer(next) && takedowns != NULL &&
+        strlen(takedowns) < PARTNERS_CURSOR_SIZE &&
+        takedowns[strspn(takedowns, "0123456789abcdef")] == '\0';
+
+    reader->has_failed |= !is_page;
+    if (is_page) {
         cursor->after = (uint64_t)json_integer_value(next);
         (void)snprintf(cursor->takedowns, sizeof(cursor->takedowns), "%s",
                        takedowns);
@@ -155,7 +167,7 @@ static bool read_page(struct partners_reader *reader,
     }
     json_decref(page);
     assay_buffer_clear(&body);
-    return has_more && !reader->has_failed;
+    return has_more && is_page;
 }
 
 /* Returns whether it has got to the end without going back. */
@@ -168,7 +180,8 @@ static bool read_pages(struct partners_reader *reader,
     for (int count = 0; has_more && count < PAGES_MAX; count++) {
         has_more = read_page(reader, cursor, ids);
     }
-    return !has_more && cursor->after >= began && !ids->has_failed;
+    return !has_more && !reader->has_failed && cursor->after >= began &&
+           !ids->has_failed;
 }
 
 bool partners_reader_changes(struct partners_reader *reader,
@@ -179,6 +192,8 @@ bool partners_reader_changes(struct partners_reader *reader,
         return true;
     }
     *cursor = (struct partners_cursor){.after = CURSOR_END, .takedowns = "0"};
-    (void)read_pages(reader, cursor, ids);
+    if (!reader->has_failed) {
+        (void)read_pages(reader, cursor, ids);
+    }
     return false;
 }

@@ -13,12 +13,13 @@
 /* Longer than the cursor of any release. */
 #define PARTNERS_CURSOR_SIZE 512
 
-/* Set the job's now_s, allows_private and watch, and the room. After the first
- * failure, nothing more is asked. */
+/* Set the job's now_s, allows_private and watch, and the room. After a few
+ * failures in a row, nothing more is asked. */
 struct partners_reader {
     struct capture_job job;
-    const char *room; /* With a final slash. */
+    const char *room; /* With a final slash; or empty, which fails. */
     bool has_failed;
+    unsigned failures_in_row;
 };
 
 /* A place in the room's list of changes. Begin with zeros. */

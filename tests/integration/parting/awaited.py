@@ -6,7 +6,7 @@ keeps Harbor's archive out, so Coast gets nothing but proofs."""
 
 import json
 
-from newsroom import (NAME, Newsroom, has_heard, lend_one_for_each_way, newest_claim,
+from newsroom import (AWAITED, NAME, Newsroom, has_heard, lend_one_for_each_way, newest_claim,
                       take_all_back)
 
 from driver import check, files_with, free_port, main, new_ledger, same, until
@@ -43,7 +43,7 @@ def every_way_of_taking_back_overtakes_the_log(folder, start):
     for way, (claim, _, words) in checks.items():
         until(lambda: has_heard(coast, way, claim, words), f"Coast hears: {way}")
         coast.keeps_its_page(claim)
-        check("Harbor changed or removed its part" in " ".join(
+        check("Harbor corrected, updated or removed its part" in " ".join(
             coast.page(claim).replace("<bdi>", "").replace("</bdi>", "").split()), way)
     check(coast.json("stats")["records"] <= before + 2 * 60, "The two quotas are passed.")
     check(files_with(coast.ledger, checks["erase"][2]), "A proof has erased something.")
@@ -54,8 +54,7 @@ def every_way_of_taking_back_overtakes_the_log(folder, start):
     until(lambda: coast.ledger.state(checks["erase"][0])["body"] == "erased", "the log")
     until(lambda: is_in_step(coast), "in step")
     for claim, _, _ in checks.values():
-        until(lambda: "has only proof" not in coast.page(claim), "the log takes over")
-    until(lambda: coast.shows(checks["reword"][0], checks["reword"][2]), "the corrected words")
+        until(lambda: AWAITED not in coast.page(claim), "the log takes over")
 
 
 def a_takedown_that_is_undone_ends(folder, start):

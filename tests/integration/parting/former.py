@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """After a parting, a room learns of corrections by asking the author's public room."""
 
-from newsroom import NAME, Newsroom, has_heard, lend_one_for_each_way, take_all_back
+from newsroom import (AWAITED, NAME, WAYS, Newsroom, has_heard, lend_one_for_each_way,
+                      take_all_back)
 
-from driver import check, main, same, until
+from driver import check, files_with, main, same, until
 
 CUT_OFF = "has not been updated here since"
 
@@ -38,7 +39,8 @@ def every_way_of_taking_back_arrives_and_nothing_else(folder, start):
         inland.keeps_its_page(claim)
         check(harbor.link in inland.page(claim), "The page has no link to the author.")
         until(lambda: has_heard(coast, way, claim, words), f"Inland's partner hears: {way}")
-    check(("changed", "awaited") in inland.rows(), "The inbox doesn't tell.")
+    for cause in ("awaited", "words-removed"):
+        check(("changed", cause) in inland.rows(), f"The inbox doesn't tell: {cause}")
     check(not inland.ledger.has_record(new) and not harbor.ledger.has_record(ours),
           "Records have passed.")
     inland.run("check")
@@ -56,15 +58,50 @@ def a_node_asks_by_itself_and_at_its_start(folder, start):
     until(lambda: inland.shows(claim, NAME) and inland.is_rated(claim), "its end")
 
 
+def leave(harbor, inland):
+    """Harbor ends it while Inland is away, so Inland learns of it only by the refusal."""
+    inland.node.end()
+    harbor.by_root("partner", "remove", inland.team)
+    inland.start()
+    until(lambda: "refused" in inland.ledger.attempt("peers").stdout, "the refusal")
+
+
 def the_side_that_was_left_asks_too(folder, start):
     harbor, inland = scene(folder, start)
     claim, verdict = harbor.check(f"{NAME} stole the bell.")
     until(lambda: inland.ledger.has_record(verdict), "the check")
-    inland.node.end()
-    harbor.by_root("partner", "remove", inland.team)
+    leave(harbor, inland)
     harbor.by_root("retract", claim, "--erase", "--all", "--reason", "A minor.")
-    inland.start()
     until(lambda: not inland.shows(claim, NAME), "the erasure")
+    check(AWAITED in inland.page(claim) and harbor.link in inland.page(claim), "No notice.")
+
+
+def the_side_that_was_left_says_when_the_author_is_gone(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, _ = lend(harbor, inland)
+    leave(harbor, inland)
+    inland.sync()
+    harbor.node.end()
+    inland.node.end()
+    inland.start()
+    until(lambda: CUT_OFF in inland.page(claim), "the notice")
+
+
+def a_restored_ledger_asks_about_everything_again(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, _ = lend(harbor, inland)
+    inland.part_from(harbor)
+    inland.sync()
+    inland.run("backup", inland.ledger.folder / "before.assay")
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    inland.sync()
+    inland.node.end()
+    (inland.ledger.path / "db").rename(inland.ledger.folder / "old-db")
+    inland.run("restore", inland.ledger.folder / "before.assay")
+    inland.ledger.attempt("site", inland.ledger.folder / "site")
+    same(files_with(inland.ledger.folder / "site", NAME), [])
+    inland.start()
+    until(lambda: AWAITED in inland.page(claim), "the takedown")
 
 
 def an_update_with_the_same_rating_keeps_ours(folder, start):
@@ -73,10 +110,14 @@ def an_update_with_the_same_rating_keeps_ours(folder, start):
     inland.part_from(harbor)
     harbor.by_root("edit", claim, "--rationale", "We looked it up!", "--minor", "--publish")
     inland.sync()
-    check("has only proof" not in inland.page(claim), "A minor edit is told.")
+    check(AWAITED not in inland.page(claim), "A minor edit is told.")
     harbor.by_root("edit", claim, "--rationale", "More is known.", "--update", "News.", "--publish")
     inland.sync()
-    check(inland.is_rated(claim) and "has only proof" in inland.page(claim), "The update is lost.")
+    check(inland.is_rated(claim) and AWAITED in inland.page(claim), "The update is lost.")
+    for words in (("--reason", "In doubt."), ("--undo",)):
+        harbor.by_root("takedown", claim, *words)
+        inland.sync()
+    check(inland.is_rated(claim), "A takedown that was undone has cost the rating.")
     harbor.by_root("edit", claim, "--rating", "true", "--correction", "No.", "--publish")
     inland.sync()
     check(not inland.is_rated(claim), "The later correction is lost.")
@@ -100,6 +141,46 @@ def copied_reasons_and_cited_sources_go_with_their_original(folder, start):
     inland.sync()
     check(not inland.shows(claim, NAME) and inland.is_rated(claim), "The source stays.")
     check(not inland.shows(copied, "Ulmar"), "The copy stays.")
+
+
+def a_third_desks_check_is_corrected_after_both_partings(folder, start):
+    harbor, inland = scene(folder, start)
+    coast = Newsroom(folder, start, "coast")
+    coast.partner(inland)
+    claim, verdict = lend(harbor, inland)
+    until(lambda: coast.ledger.has_record(verdict), "the check")
+    coast.by_root("verdict", "add", claim, "--rating", "false", "--rationale", "Our own.")
+    coast.part_from(inland)
+    inland.part_from(harbor)
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    inland.sync()
+    coast.sync()
+    check(not coast.shows(claim, NAME) and coast.is_rated(claim), "The name stays.")
+    harbor.by_root("takedown", claim, "--undo")
+    inland.sync()
+    coast.sync()
+    check(coast.shows(claim, NAME), "The takedown stays.")
+
+
+def a_thiefs_changes_end_with_the_revocation(folder, start):
+    harbor, inland = scene(folder, start)
+    coast = Newsroom(folder, start, "coast")
+    coast.partner(inland)
+    harbor.ledger.add_member("eve", "editor", by="harbor")
+    good = harbor.ledger.add_claim("Eve's own work.", by="eve")
+    checks = lend_one_for_each_way(harbor, inland)
+    until(lambda: all(coast.is_rated(each[0]) for each in checks.values()), "the checks")
+    inland.part_from(harbor)
+    ways = ("correct", "withdraw", "take down")
+    for way in ways:
+        harbor.ledger.by("eve", *WAYS[way][0](*checks[way][:2]))
+    inland.sync()
+    until(lambda: not any(coast.is_rated(checks[way][0]) for way in ways), "the theft")
+    harbor.by_root("team", "revoke", "eve", "--last", good)
+    inland.sync()
+    for room in (inland, coast):
+        for way in ways:
+            until(lambda: room.is_rated(checks[way][0]), f"the revocation: {way}")
 
 
 def a_page_says_when_no_path_is_left(folder, start):
@@ -153,7 +234,7 @@ def partners_again_get_the_correction_itself(folder, start):
     inland.sync()
     inland.by_root("partner", "add", harbor.link, "--allow-private", "--yes")
     until(lambda: "We erred." in inland.page(claim), "the correction")
-    same([words in inland.page(claim) for words in ("has only proof", CUT_OFF)], [False, False])
+    same([words in inland.page(claim) for words in (AWAITED, CUT_OFF)], [False, False])
 
 
 def the_proof_of_changes_has_no_words_and_no_draft(folder, start):
@@ -171,6 +252,10 @@ def the_proof_of_changes_has_no_words_and_no_draft(folder, start):
 main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_and_at_its_start,
       the_side_that_was_left_asks_too, an_update_with_the_same_rating_keeps_ours,
       copied_reasons_and_cited_sources_go_with_their_original, a_page_says_when_no_path_is_left,
+      a_third_desks_check_is_corrected_after_both_partings,
+      a_thiefs_changes_end_with_the_revocation,
+      the_side_that_was_left_says_when_the_author_is_gone,
+      a_restored_ledger_asks_about_everything_again,
       one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
       the_author_sees_a_former_partner_as_unknown, partners_again_get_the_correction_itself,
       the_proof_of_changes_has_no_words_and_no_draft])

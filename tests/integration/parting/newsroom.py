@@ -6,6 +6,7 @@ import html
 from driver import TODAY, check, free_port, new_desk, until
 
 NAME = "Quentor Vale"
+AWAITED = "has not received the new version"
 OURS = "We rely on our partner."
 
 
@@ -91,7 +92,7 @@ WAYS = {
     "correct": (lambda claim, _: ("edit", claim, "--rating", "true", "--correction", "No.",
                                   "--publish"), True, False),
     "reword": (lambda claim, _: ("edit", claim, "--text", "Somebody stole it.", "--correction",
-                                 "Another.", "--publish"), False, None),
+                                 "Another.", "--publish"), True, None),
     "withdraw": (lambda _, verdict: ("retract", verdict, "--reason", "Wrong."), True, False),
     "take the verdict down": (lambda _, verdict: ("takedown", verdict, "--reason", "Libel."),
                               True, False),
@@ -114,4 +115,5 @@ def take_all_back(author, checks):
 
 def has_heard(room, way, claim, words):
     _, keeps_words, keeps_rating = WAYS[way]
-    return room.shows(claim, words) == keeps_words and keeps_rating in (None, room.is_rated(claim))
+    return (AWAITED in room.page(claim) and room.shows(claim, words) == keeps_words
+            and keeps_rating in (None, room.is_rated(claim)))

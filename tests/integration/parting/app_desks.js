@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Parting of desks that were founded in the app, and so have signed their server's address.
+import assert from "node:assert/strict";
+
+import { counts, judge, newDesk, newServer, publish } from "../alliance/servers.js";
+import { check, newLedger, until } from "../../driver/index.js";
+
+const NAME = "Quentor Vale";
+const harbor = await newDesk(await newServer("harbor"), "Harbor");
+const inland = await newDesk(await newServer("inland"), "Inland");
+const coast = await newDesk(await newServer("coast"), "Coast");
+const page = async ({ link }, claim) => (await fetch(`${link}claim/${claim}/`)).text();
+const asks = (ledger) => /could\snot\sbe\sasked/.test(ledger.attempt("sync").stderr);
+
+for (const [desk, names] of [[harbor, "Harbor,Inland"], [coast, "Coast,Inland"]]) {
+  await inland.ann.askPartner(desk.link, desk.team);
+  await desk.ann.acceptPartner(inland.team);
+  await counts(desk, names);
+}
+const claim = await publish(harbor, `${NAME} stole the bell.`);
+await judge(inland, claim, "false");
+await judge(coast, claim, "false");
+
+await check("a former partner's room tells of a third desk's takedown", async () => {
+  await coast.ann.endPartner(inland.team);
+  await counts(coast, "Coast");
+  await harbor.ann.takeDown(claim, "A minor.");
+  await until("the takedown", async () => !(await page(coast, claim)).includes(NAME));
+});
+
+await check("a member's laptop leaves the asking to its server", async () => {
+  const { secret } = await coast.ann.invite({ role: "editor" });
+  const laptop = newLedger("ben");
+  const join = ["team", "join", `${coast.url}desk/#join=${secret}`, "--allow-private", "--name=Ben"];
+  laptop.attempt(...join);
+  const [request] = (await coast.ann.overview()).requests;
+  await coast.ann.admit(coast.root, request, { role: "editor", signoffs: 0 });
+  laptop.run(...join);
+  await harbor.node.stop();
+  await inland.node.stop();
+  assert.deepEqual([asks(laptop), asks(laptop), asks(coast.ledger)], [false, false, true]);
+  assert.ok(laptop.hasWords(NAME), "the laptop has the check");
+  await coast.node.stop();
+});
