@@ -93,12 +93,10 @@ static void tell_reach(struct cli_statement *statement,
     (void)statement;
     (void)outcome;
     if (code == CLI_DONE) {
-        cli_note("Nodes of version 0.2.0, and former partners before 0.6.0, "
-                 "may go on showing "
-                 "it; ask them to hide it. Other ledgers keep the text; to "
-                 "remove it, see: assay help "
-                 "retract. If you serve static files, write them again with "
-                 "assay site.");
+        cli_note("Former partners before version 0.6.0 and nodes of 0.2.0 may "
+                 "go on showing it; ask them to hide it. Other ledgers keep "
+                 "the text; to remove it, see: assay help retract. If you "
+                 "serve static files, write them again with assay site.");
     }
 }
 
@@ -197,9 +195,8 @@ const struct cli_command cli_cmd_takedown = {
         "takedown took; with a part's id, only the part.\n\nYour desk's "
         "records leave every reading room that receives the takedown; another "
         "desk's leave only yours. Former partners learn of it from your site. "
-        "Anybody "
-        "can see that there is a takedown, but the reason stays in your desk. "
-        "Ledgers keep the text. To remove it, use assay retract "
+        "Anybody can see that there is a takedown, but the reason stays in "
+        "your desk. Ledgers keep the text. To remove it, use assay retract "
         "--erase." CLI_HELP_REMOVING,
     .example = "assay takedown claim1qqqqqqqq --reason \"It names a minor.\"",
     .run = run};

@@ -26,16 +26,14 @@ void cli_former_tell(const struct cli_context *context)
 
     if (store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
         store_former_settings(view).is_off) {
-        cli_note("With ask-former-partners = no, your node won't learn of "
-                 "their later "
-                 "corrections. Pages that use their checks say so.");
-    } else {
         cli_note(
-            "Where your checks use theirs, your node goes on asking their "
-            "public "
-            "site for corrections and removals, as any reader may. To stop "
-            "that, "
-            "set ask-former-partners = no in the node's section [network].");
+            "With ask-former-partners = no, your node won't learn of their "
+            "later corrections. Pages that use their checks say so.");
+    } else {
+        cli_note("Where your checks use theirs, your node goes on asking their "
+                 "public site for corrections and removals, as any reader may. "
+                 "To stop that, set ask-former-partners = no in the node's "
+                 "section [network].");
     }
     store_view_end(view);
 }
