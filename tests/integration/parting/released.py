@@ -40,7 +40,7 @@ def an_earlier_parting_needs_a_yes(folder, start):
     row = until(lambda: inland.rows().get(("former", None)), "the question")
     inland.sync()
     check(inland.shows(claim, NAME) and "has not been updated" in inland.page(claim), "It has asked.")
-    inland.by_root("inbox", "--confirm", row["key"])
+    inland.by_root("inbox", "--confirm", row["row"])
     until(lambda: not inland.shows(claim, NAME), "the takedown")
     check(("former", None) not in inland.rows(), "The question stays.")
 
