@@ -33,9 +33,7 @@ static void put_finding(struct cli_term *term, struct import_job *job,
         cli_check_put_cell(term, job, finding->word, NAME_LEN_MAX);
         cli_put(term, CLI_PLAIN, finding->word.len > 0 ? ": " : "");
     }
-    cli_put(term, CLI_PLAIN, "\"");
     cli_check_put_cell(term, job, finding->claim, CLAIM_MAX);
-    cli_put(term, CLI_PLAIN, "\"");
 }
 
 static void put_line(struct cli_term *term, const char *label,

@@ -134,6 +134,10 @@ static const char *const notes[CAPTURE_NOTE_COUNT] = {
     [CAPTURE_NOTE_ONLY_FORWARDS] =
         "Warning: the copy only forwards to another page. To save that page, "
         "try again with --browser.",
+    [CAPTURE_NOTE_CONSENT] =
+        "Warning: the copy seems to be a page that asks for consent to "
+        "cookies, and not the one that you meant. Save the page in your own "
+        "browser, and give that file with --url.",
     [CAPTURE_NOTE_UNCLEAR_ENCODING] =
         "The encoding of $1 is unclear, so quotes from it may not be found. "
         "Capture it with a media type that names the encoding, as in "

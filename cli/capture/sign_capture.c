@@ -180,7 +180,9 @@ static void warn_if_hollow(const struct run *run,
     const enum capture_hollow hollow = capture_hollow_of(
         run->context->ledger, &saved->parts[CAPTURE_DOCUMENT]);
 
-    if (hollow == CAPTURE_FORWARDS) {
+    if (hollow == CAPTURE_CONSENT || saved->asks_for_consent) {
+        cli_capture_note(CAPTURE_NOTE_CONSENT, "", 0);
+    } else if (hollow == CAPTURE_FORWARDS) {
         cli_capture_note(CAPTURE_NOTE_ONLY_FORWARDS, "", 0);
     } else if (hollow == CAPTURE_EMPTY) {
         cli_capture_note(saved->has[CAPTURE_PICTURE]

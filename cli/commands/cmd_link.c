@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../query/resolve.h"
 #include "../render/brief_words.h"
+#include "../render/claim_words.h"
 #include "../report.h"
 #include "../write/covers.h"
 #include "../write/statement.h"
@@ -44,7 +45,8 @@ static void show_end(struct store_view *view, const struct assay_id *id)
         return;
     }
     cli_term_open(&term, stderr, NULL);
-    cli_brief_text(&term, CLI_BOLD, claim.text, 2);
+    cli_claim_put(&term, &(struct cli_claim_words){.words.text = claim.text,
+                                                   .style = CLI_BOLD});
     cli_end(&term);
     cli_put(&term, CLI_PLAIN,
             claim.speaker.len > 0 ? "Said by " : "No speaker");

@@ -7,6 +7,7 @@
 #include "formats/quote/difference.h"
 
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/markup.h"
 #include "protocol/rules/nearest.h"
 
 #include <stdio.h>
@@ -201,6 +202,32 @@ void cli_advice_if_cut(const struct cli_quoter *quoter, struct assay_bytes text,
                  "meant this.",
                  quoter->where);
         show_place("The page has:", text, &(struct fmt_match){exact, exact});
+    }
+}
+
+void cli_advice_if_struck(const struct cli_quoter *quoter,
+                          struct assay_bytes words)
+{
+    if (!quoter->is_trial && assay_markup_has_stroke(words)) {
+        cli_note("%s: the page strikes out words of this quote, so readers see "
+                 "them struck out.",
+                 quoter->where);
+    }
+}
+
+/* A line that goes on in the next page ends with a space. */
+void cli_advice_if_across_rows(const struct cli_quoter *quoter,
+                               struct assay_bytes words)
+{
+    for (size_t pos = 1; !quoter->is_trial && pos < words.len; pos++) {
+        if (words.data[pos] == '\n' && words.data[pos - 1] != ' ' &&
+            (is_digit_at(words, pos - 1) || is_digit_at(words, pos + 1))) {
+            cli_note("%s: the quote runs from one row or paragraph of the PDF "
+                     "into the next. "
+                     "Check on the page that its figures belong to its words.",
+                     quoter->where);
+            return;
+        }
     }
 }
 

@@ -39,4 +39,11 @@ enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
                                 const struct fmt_matches *matches,
                                 size_t *index_out);
 
+/* These warn of a quote that may mislead. The second is for PDFs. */
+void cli_advice_if_struck(const struct cli_quoter *quoter,
+                          struct assay_bytes words);
+
+void cli_advice_if_across_rows(const struct cli_quoter *quoter,
+                               struct assay_bytes words);
+
 #endif

@@ -333,7 +333,8 @@ static bool is_in_file(struct finding *finding, const struct cli_quotable *page)
         finding->err = fmt_matches_find(page->text, finding->place, &matches);
     }
     return finding->err == ASSAY_OK &&
-           (matches.count == 1 || finding->count == 0);
+           ((matches.count == 1 && !finding->posts->thread.has_time_labels) ||
+            finding->count == 0);
 }
 
 static enum cli_exit settle_in_transcript(struct finding *finding,

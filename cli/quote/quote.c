@@ -3,6 +3,7 @@
 
 #include "../report.h"
 
+#include "formats/quote/signed_words.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 
@@ -52,6 +53,45 @@ static bool make_unique(struct assay_bytes text, struct fmt_match *match)
     return false;
 }
 
+/* Whether rule 1 reads the lines of a match alike, and has the quote once. */
+static bool suits_first_rule(const struct store_page *saved,
+                             struct fmt_range match,
+                             const struct assay_text_quote *quote)
+{
+    const struct assay_bytes text = saved->marked.text;
+    const struct assay_text_span lines = store_page_lines(
+        text, (struct assay_text_span){match.begin, match.end});
+    const struct assay_text_quote whole = {
+        .exact = piece(text, lines.begin, lines.end)};
+
+    return assay_sighting_in_text(saved->page.text, &whole).count > 0 &&
+           assay_sighting_in_text(saved->page.text, quote).count == 1;
+}
+
+/* Older programs know only rule 1, so rule 3 is signed only where it is needed,
+ * and then with a quote of the bytes if there is one. */
+static void set_text_quote(const struct store_page *saved,
+                           struct fmt_range whole,
+                           struct assay_text_quote quote,
+                           struct assay_place *place)
+{
+    const bool is_marked = saved->markup.changes.len > 0 &&
+                           !suits_first_rule(saved, whole, &quote);
+
+    quote.rule = is_marked ? ASSAY_MARKUP_RULE : ASSAY_READING_RULE;
+    memcpy(quote.root, is_marked ? saved->marked.root : saved->page.root,
+           sizeof(quote.root));
+    place->text_quote = quote;
+    if (is_marked && whole.end - whole.begin <= BOTH_FORMS_LEN_MAX &&
+        assay_capture_is_text(saved->page.media_type) &&
+        assay_sighting_in_text(saved->page.bytes, &quote).count == 1 &&
+        assay_sighting_in_text(saved->page.text, &quote).count == 1) {
+        place->exact = quote.exact;
+        place->prefix = quote.prefix;
+        place->suffix = quote.suffix;
+    }
+}
+
 /* Replaces the typed words of a place by the page's. */
 static enum cli_exit take_match(const struct cli_quotable *page,
                                 const struct cli_quoter *quoter,
@@ -82,13 +122,13 @@ static enum cli_exit take_match(const struct cli_quotable *page,
         return CLI_REFUSED;
     }
     cli_advice_if_cut(quoter, page->text->original, match.exact);
+    cli_advice_if_struck(quoter, quote.exact);
     /* No rule gives the text of a PDF, so its quote is a plain one. */
     place->exact = is_pdf(page) ? quote.exact : ASSAY_BYTES_NONE;
     place->prefix = is_pdf(page) ? quote.prefix : ASSAY_BYTES_NONE;
     place->suffix = is_pdf(page) ? quote.suffix : ASSAY_BYTES_NONE;
     if (!is_pdf(page)) {
-        memcpy(quote.root, page->saved.page.root, sizeof(quote.root));
-        place->text_quote = quote;
+        set_text_quote(&page->saved, match.whole, quote, place);
     } else if (place->page == 0) {
         place->page = capture_pdf_page_at(&page->pdf, match.exact.begin);
     }
@@ -121,6 +161,26 @@ static enum cli_exit refuse(const struct cli_quotable *page,
     return CLI_REFUSED;
 }
 
+/* Words that stand go before the same words that are struck out. */
+static enum assay_err find_matches(const struct fmt_folded *text,
+                                   const struct assay_place *typed,
+                                   struct fmt_matches *matches_out)
+{
+    struct fmt_folded standing = {.skips_struck = true};
+    enum assay_err err = ASSAY_OK;
+
+    matches_out->count = 0;
+    if (assay_markup_has_stroke(text->original) &&
+        !assay_markup_has_stroke(typed->exact)) {
+        fmt_fold(&standing, text->original);
+        err = fmt_matches_find(&standing, typed, matches_out);
+        fmt_folded_clear(&standing);
+    }
+    return err == ASSAY_OK && (matches_out->count == 0 || matches_out->are_cut)
+               ? fmt_matches_find(text, typed, matches_out)
+               : err;
+}
+
 static enum cli_exit settle_in_text(const struct cli_quotable *page,
                                     const struct cli_quoter *quoter,
                                     struct assay_place *place,
@@ -128,7 +188,7 @@ static enum cli_exit settle_in_text(const struct cli_quotable *page,
 {
     struct fmt_matches matches;
     size_t index = 0;
-    enum assay_err err = fmt_matches_find(page->text, place, &matches);
+    enum assay_err err = find_matches(page->text, place, &matches);
 
     if (err != ASSAY_OK) {
         return cli_report_err(quoter->where, err, NULL);
@@ -196,6 +256,31 @@ static bool settle_verbatim(const struct assay_page *page,
     return true;
 }
 
+/* Whether the page has markup in the lines of the words as they were typed. */
+static bool is_near_markup(const struct store_page *saved,
+                           const struct assay_place *typed)
+{
+    const struct assay_text_quote quote = fmt_signed_words(typed);
+    const struct assay_bytes text = saved->page.text;
+    struct assay_text_span span = {0, 0};
+
+    if (saved->markup.changes.len == 0) {
+        return false;
+    }
+    const struct assay_quote_result found =
+        assay_sighting_in_text(text, &quote);
+
+    if (found.count == 1) {
+        span = (struct assay_text_span){found.offset,
+                                        found.offset + quote.exact.len};
+    } else if (assay_sighting_locate(&saved->page, typed, &span) != ASSAY_OK ||
+               span.end == 0) {
+        return found.count > 0;
+    }
+    span = store_page_lines(text, span);
+    return assay_markup_touches(&saved->markup, span.begin, span.end);
+}
+
 static bool has_match(const struct fmt_folded *text,
                       const struct assay_place *place)
 {
@@ -205,7 +290,20 @@ static bool has_match(const struct fmt_folded *text,
            matches.count > 0;
 }
 
-/* Words that released versions found in a PDF are still taken. */
+static bool has_sorted_rows(const struct cli_quotable *page)
+{
+    struct capture_pdf drawn = {.is_as_drawn = true};
+    const bool has =
+        capture_pdf_read(&drawn, page->ledger, page->sha256) == NULL &&
+        !assay_bytes_equal(assay_buffer_bytes(&drawn.text),
+                           page->text->original);
+
+    capture_pdf_clear(&drawn);
+    return has;
+}
+
+/* Words that released versions found in a PDF are still taken, unless its raw
+ * text may put a name before the next row's figure. */
 static enum cli_exit settle_in_pdf(const struct cli_quotable *page,
                                    const struct cli_quoter *quoter,
                                    struct assay_place *place,
@@ -215,7 +313,7 @@ static enum cli_exit settle_in_pdf(const struct cli_quotable *page,
     const bool is_raw =
         !has_match(page->text, place) &&
         capture_pdf_read_raw(&raw.pdf, page->ledger, page->sha256) == NULL &&
-        has_match(raw.text, place);
+        has_match(raw.text, place) && !has_sorted_rows(page);
     const enum cli_exit code =
         settle_in_text(is_raw ? &raw : page, quoter, place, words);
 
@@ -223,6 +321,9 @@ static enum cli_exit settle_in_pdf(const struct cli_quotable *page,
         cli_note("The quote is only in the PDF's raw text, which can join a "
                  "footnote's mark to a number or reverse words. Compare it "
                  "with the page.");
+    }
+    if (!is_raw && code == CLI_DONE) {
+        cli_advice_if_across_rows(quoter, place->exact);
     }
     capture_pdf_clear(&raw.pdf);
     return code;
@@ -246,7 +347,7 @@ enum cli_exit cli_quotable_open(struct cli_quotable *page,
         page->problem = capture_pdf_read(&page->pdf, ledger, capture->sha256);
         page->text = &page->pdf.folded;
     } else if (assay_reading_has_text(capture->media_type)) {
-        fmt_fold(&page->folded, page->saved.page.text);
+        fmt_fold(&page->folded, page->saved.marked.text);
     } else {
         page->problem = "the capture is not text";
     }
@@ -278,7 +379,8 @@ enum cli_exit cli_quote_settle(const struct cli_quotable *page,
     if (is_pdf(page)) {
         return settle_in_pdf(page, quoter, place, words);
     }
-    if (settle_verbatim(&page->saved.page, quoter, place)) {
+    if (!is_near_markup(&page->saved, place) &&
+        settle_verbatim(&page->saved.page, quoter, place)) {
         return CLI_DONE;
     }
     return settle_in_text(page, quoter, place, words);

@@ -5,6 +5,7 @@
 #include "brief_sources.h"
 #include "brief_words.h"
 #include "chain_words.h"
+#include "claim_words.h"
 #include "formats/input/reasons.h"
 #include "post_notes.h"
 #include "protocol/rules/same_words.h"
@@ -12,6 +13,7 @@
 #include "store/fact_check/date.h"
 #include "store/fact_check/sources.h"
 #include "store/fact_check/state.h"
+#include "store/fact_check/verbatim.h"
 #include "web/json/chain.h"
 
 #define VERDICTS_MAX 4
@@ -43,31 +45,17 @@ struct findings {
     size_t ratings[ASSAY_RATING_COUNT + 1];
 };
 
-static bool is_verbatim(const struct store_chain *chain)
-{
-    for (size_t i = 0; i < chain->place_count; i++) {
-        const struct store_place *place = &chain->places[i];
-
-        if (cli_place_is_quoted(place) &&
-            assay_bytes_equal(cli_place_words(&place->place).exact,
-                              chain->claim.text)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Only words that stand in a saved page get quotation marks. */
 static void write_text(struct cli_term *term, const struct store_chain *chain)
 {
-    const bool has_marks = is_verbatim(chain);
-
     if (chain->claim.text.len == 0) {
         cli_put(term, CLI_WARN, "A claim whose words are not here");
     } else {
-        cli_put(term, CLI_BOLD, has_marks ? "\u201c" : "Claim: ");
-        cli_brief_text(term, CLI_BOLD, chain->claim.text, CLAIM_LINES_MAX);
-        cli_put(term, CLI_BOLD, has_marks ? "\u201d" : "");
+        cli_claim_put(term, &(struct cli_claim_words){
+                                .words.text = chain->claim.text,
+                                .is_verbatim = store_claim_is_verbatim(chain),
+                                .label = "Claim: ",
+                                .style = CLI_BOLD,
+                                .line_count = CLAIM_LINES_MAX});
     }
     cli_end(term);
 }
@@ -297,7 +285,9 @@ static void write_part(struct cli_term *term, const struct store_chain *part,
         cli_brief_team(term, CLI_PLAIN, &findings.shown[0].verdict->item);
     }
     cli_dot(term);
-    cli_brief_text(term, CLI_PLAIN, part->claim.text, PART_LINES_MAX);
+    cli_claim_put(term,
+                  &(struct cli_claim_words){.words.text = part->claim.text,
+                                            .line_count = PART_LINES_MAX});
     cli_brief_tags(term, &part->item);
 }
 

@@ -11,6 +11,7 @@
 #include "store/fact_check/notice.h"
 
 #define TEXT_LINES_MAX 2
+#define NOTE_LINES_MAX 4
 /* Corrections with a line of their own. The full chain has all. */
 #define CORRECTIONS_MAX 3
 
@@ -63,6 +64,8 @@ static const struct sentence {
     [CLI_PROBLEM_QUOTE_GONE] = {WARNING, "A newer copy of a source of ",
                                 " lacks the quote"},
     [CLI_PROBLEM_OBJECTION] = {WARNING, "", " objects"},
+    [CLI_PROBLEM_QUOTE_DIFFERS] = {WARNING, "A quote by ",
+                                   " is not as its page shows it"},
     [CLI_PROBLEM_QUOTE_UNSURE] = {WARNING, "A quote by ",
                                   " is ambiguous, cuts a word, or is hidden "
                                   "from readers"},
@@ -167,6 +170,18 @@ static void put_subject(struct cli_term *term, enum cli_problem_kind kind,
     }
 }
 
+/* Only objections have a target. Anybody can write one, of any length. */
+static void put_note(struct cli_term *term, const struct cli_problem *problem)
+{
+    if (problem->target != NULL) {
+        cli_brief_text(term, CLI_PLAIN, problem->text, TEXT_LINES_MAX);
+    } else if (cli_brief_shows(term, problem->text, NOTE_LINES_MAX)) {
+        cli_put_text(term, CLI_PLAIN, problem->text, CLI_LINE);
+    } else {
+        cli_put(term, CLI_DIM, CLI_BRIEF_LEFT_OUT);
+    }
+}
+
 static void write_problem(struct cli_term *term, enum cli_problem_kind kind,
                           const struct cli_problem *problem)
 {
@@ -186,9 +201,7 @@ static void write_problem(struct cli_term *term, enum cli_problem_kind kind,
     }
     if (problem->text.len > 0) {
         cli_put(term, CLI_PLAIN, ": ");
-        /* New facts are less urgent than a fault. */
-        cli_brief_text(term, CLI_PLAIN, problem->text,
-                       kind == CLI_PROBLEM_UPDATED ? 1 : TEXT_LINES_MAX);
+        put_note(term, problem);
     } else if (sentence->weight != BAD && problem->other == NULL) {
         cli_put(term, CLI_PLAIN, ".");
     }

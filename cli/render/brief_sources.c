@@ -19,11 +19,15 @@
 /* Lines that the quotes of all sources may take, with their states. */
 #define QUOTE_LINES_MAX 9
 
-/* A quote takes two lines, and its state may take a third. */
-#define LINES_OF_QUOTE_MAX 3
+/* Of the words that stand for a longer quote, with its state. */
+#define LINES_OF_LEFT_OUT 2
 
 /* About as many columns as the state of a quote takes, with its copy's id. */
 #define STATE_WIDTH 45
+
+/* What a line of a quote loses to its indent, and to a word that doesn't fit.
+ */
+#define WRAP_LOSS 8
 
 #define NO_COPY "no copy"
 
@@ -66,6 +70,7 @@ static void put_name(struct cli_term *term, const struct store_place *place,
 {
     const struct assay_bytes title = store_place_title(place);
     const struct assay_bytes site = fmt_url_site(store_place_url(place));
+    const struct assay_bytes quote = cli_place_words(&place->place).exact;
     const size_t site_width = cli_text_width(term, site);
     size_t room = cli_room_left(term);
 
@@ -80,10 +85,10 @@ static void put_name(struct cli_term *term, const struct store_place *place,
         cli_put_cut(term, CLI_PLAIN, address_of(place), room);
     } else if (site.len > 0) {
         cli_put_text(term, CLI_PLAIN, site, CLI_LINE);
-    } else if (!shows_quote && cli_place_is_quoted(place)) {
+    } else if (!shows_quote && cli_place_is_quoted(place) &&
+               cli_text_width(term, quote) + strlen("a saved file: ") <= room) {
         cli_put(term, CLI_PLAIN, "a saved file: ");
-        cli_brief_text(term, CLI_PLAIN, cli_place_words(&place->place).exact,
-                       1);
+        cli_put_text(term, CLI_PLAIN, quote, CLI_LINE);
     } else {
         cli_put(term, CLI_PLAIN,
                 place->capture != NULL ? "a saved file" : "an unusual address");
@@ -102,6 +107,9 @@ static struct state state_of(const struct store_chain_source *source)
     }
     if (problem == CLI_PROBLEM_QUOTE_ABSENT) {
         return (struct state){CLI_BAD, "\u2717 NOT in the saved copy"};
+    }
+    if (cli_place_markup(place) != NULL) {
+        return (struct state){CLI_WARN, cli_place_markup(place)};
     }
     if (problem == CLI_PROBLEM_QUOTE_UNSURE) {
         return (struct state){CLI_WARN, "! in the saved copy, but ambiguous, "
@@ -130,16 +138,28 @@ static struct state state_of(const struct store_chain_source *source)
                : (struct state){CLI_GOOD, "\u2713 in the saved copy"};
 }
 
+/* About as many as a quote takes with its state. */
+static size_t lines_of(const struct cli_term *term,
+                       const struct store_place *place)
+{
+    const size_t width =
+        cli_text_width(term, cli_place_words(&place->place).exact);
+
+    return 1 + (width + STATE_WIDTH) / (term->look.width - WRAP_LOSS);
+}
+
 /* Only words that stand in a saved page get quotation marks. */
 static void put_quote(struct cli_term *term, const struct store_place *place)
 {
     const struct assay_bytes words = cli_place_words(&place->place).exact;
     const bool has_marks = cli_place_is_quoted(place);
 
-    if (words.len > 0) {
+    if (lines_of(term, place) > QUOTE_LINES_MAX) {
+        cli_put(term, CLI_DIM, "Quoted: " CLI_BRIEF_LEFT_OUT " ");
+    } else if (words.len > 0) {
         cli_put(term, has_marks ? CLI_PLAIN : CLI_DIM,
                 has_marks ? "\u201c" : "Quoted: ");
-        cli_put_two_lines(term, CLI_PLAIN, words, has_marks);
+        cli_put_text(term, CLI_PLAIN, words, CLI_LINE);
         cli_put(term, CLI_PLAIN, has_marks ? "\u201d " : " ");
     }
 }
@@ -161,6 +181,8 @@ static void put_evidence(struct cli_term *term,
         cli_room_left(term) < strlen(state.words) + DOT_WIDTH + strlen(id)) {
         cli_next_line(term);
     }
+    cli_put(term, state.style,
+            cli_place_markup(&source->place) != NULL ? "! " : "");
     cli_put(term, state.style, state.words);
     cli_dot(term);
     cli_put(term, CLI_DIM, id);
@@ -226,13 +248,10 @@ static size_t count_shown(const struct cli_term *term,
     for (; count < tree->live_count && count < shown_max; count++) {
         const struct store_source_entry *entry = &tree->entries[count];
         const struct store_place *place = &entry->source->place;
-        const size_t width =
-            cli_text_width(term, cli_place_words(&place->place).exact);
-        const size_t lines = 1 + (width + STATE_WIDTH) / term->look.width;
+        const size_t lines = lines_of(term, place);
 
         if (is_evidence(entry, has_cited) && !is_bare_link(place)) {
-            line_count +=
-                lines < LINES_OF_QUOTE_MAX ? lines : LINES_OF_QUOTE_MAX;
+            line_count += lines <= QUOTE_LINES_MAX ? lines : LINES_OF_LEFT_OUT;
         }
         if (line_count > QUOTE_LINES_MAX) {
             break;

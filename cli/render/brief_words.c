@@ -51,14 +51,25 @@ void cli_brief_day(struct cli_term *term, uint64_t time_s)
     }
 }
 
-void cli_brief_text(struct cli_term *term, enum cli_style style,
-                    struct assay_bytes text, size_t line_count)
+static size_t width_of_lines(const struct cli_term *term, size_t line_count)
 {
     const size_t width =
         cli_room_left(term) + (line_count - 1) * (term->look.width - WRAP_LOSS);
 
-    cli_put_cut(term, style, text,
-                width > TEXT_WIDTH_MIN ? width : TEXT_WIDTH_MIN);
+    return width > TEXT_WIDTH_MIN ? width : TEXT_WIDTH_MIN;
+}
+
+void cli_brief_text(struct cli_term *term, enum cli_style style,
+                    struct assay_bytes text, size_t line_count)
+{
+    cli_put_cut(term, style, text, width_of_lines(term, line_count));
+}
+
+bool cli_brief_shows(const struct cli_term *term, struct assay_bytes text,
+                     size_t line_count)
+{
+    return term->look.is_terminal || term->look.keeps_texts ||
+           cli_text_width(term, text) <= width_of_lines(term, line_count);
 }
 
 static void put_tag(struct cli_term *term, enum cli_style style,

@@ -23,6 +23,13 @@ void cli_brief_day(struct cli_term *term, uint64_t time_s);
 void cli_brief_text(struct cli_term *term, enum cli_style style,
                     struct assay_bytes text, size_t line_count);
 
+/* A quote, a claim or a note is never cut, since its end may deny the rest. A
+ * terminal gets all of it. A pipe with --brief gets it if it fits on about so
+ * many lines, and these words if not. */
+bool cli_brief_shows(const struct cli_term *term, struct assay_bytes text,
+                     size_t line_count);
+#define CLI_BRIEF_LEFT_OUT "(long text left out; see --full)"
+
 /* Adds a remark in brackets if it holds. */
 void cli_brief_tag(struct cli_term *term, bool holds, const char *words);
 

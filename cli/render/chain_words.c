@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain_words.h"
 
+#include "claim_words.h"
 #include "formats/input/moment.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/markup.h"
 #include "protocol/utf8.h"
 #include "store/chain/original.h"
 #include "store/fact_check/state.h"
+#include "store/fact_check/verbatim.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 
 #define RELATED_MAX 2
-#define RELATED_LEN_MAX 200
+#define RELATED_LINES_MAX 3
 
 bool cli_chain_more(const struct store_chain *chain, size_t index, char *out)
 {
@@ -183,6 +186,20 @@ struct assay_text_quote cli_place_words(const struct assay_place *place)
     return (struct assay_text_quote){.exact = place->exact,
                                      .prefix = place->prefix,
                                      .suffix = place->suffix};
+}
+
+const char *cli_place_markup(const struct store_place *place)
+{
+    if (assay_markup_has_stroke(place->page_words)) {
+        return "the saved copy strikes out words of this quote";
+    }
+    if (place->page_words.len > 0) {
+        return "the saved copy shows these words differently";
+    }
+    return cli_place_is_quoted(place) &&
+                   assay_markup_has_stroke(cli_place_words(&place->place).exact)
+               ? "in the saved copy, which strikes out words of it"
+               : NULL;
 }
 
 bool cli_place_is_quoted(const struct store_place *place)
@@ -392,11 +409,12 @@ static void write_related(struct cli_term *term,
     cli_dot(term);
     cli_put_text(term, CLI_PLAIN, verdict->team_name, CLI_LINE);
     cli_namesake_mark(term, whole, verdict);
-    cli_put(term, CLI_PLAIN, ", of \u201c");
-    cli_put_text(term, CLI_PLAIN,
-                 assay_utf8_prefix(claim->text, RELATED_LEN_MAX), CLI_LINE);
-    cli_put(term, CLI_PLAIN,
-            claim->text.len > RELATED_LEN_MAX ? "...\u201d" : "\u201d");
+    cli_put(term, CLI_PLAIN, ", of ");
+    cli_claim_put(term, &(struct cli_claim_words){
+                            .words.text = claim->text,
+                            .is_verbatim = store_claim_is_verbatim(chain),
+                            .label = "the claim: ",
+                            .line_count = RELATED_LINES_MAX});
     cli_put(term, CLI_PLAIN, claim->speaker.len > 0 ? ", said by " : "");
     cli_put_text(term, CLI_PLAIN, claim->speaker, CLI_LINE);
     cli_speaker_correction(term, chain);

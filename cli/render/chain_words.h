@@ -112,4 +112,7 @@ void cli_speaker_correction(struct cli_term *term,
 /* Lines for the first few related checks, each with its words and speaker. */
 void cli_related_write(struct cli_term *term, const struct store_chain *whole);
 
+/* What is to be said of the page's markup in a quote; or NULL. */
+const char *cli_place_markup(const struct store_place *place);
+
 #endif

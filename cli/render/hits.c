@@ -4,11 +4,13 @@
 #include "../report.h"
 #include "brief_words.h"
 #include "chain_words.h"
+#include "claim_words.h"
 #include "protocol/utf8.h"
 #include "search/similar/similar.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
+#include "store/fact_check/verbatim.h"
 #include "web/item_id.h"
 
 /* More lines of verdicts would hide the next hit. */
@@ -30,40 +32,12 @@ static const char *const field_labels[] = {
     [SEARCH_FIELD_PICTURE] = "Picture: ",
 };
 
-static void put_span(struct cli_term *term, enum cli_style style,
-                     struct assay_bytes text, size_t begin, size_t end)
-{
-    cli_put_text(term, style,
-                 (struct assay_bytes){text.data + begin, end - begin},
-                 CLI_LINE);
-}
-
-static void put_snippet(struct cli_term *term,
-                        const struct search_snippet *snippet)
-{
-    const bool has_colour = term->look.has_colour;
-    size_t pos = 0;
-
-    cli_put(term, CLI_DIM, snippet->is_cut_before ? "... " : "");
-    for (size_t i = 0; i < snippet->mark_count; i++) {
-        const struct search_mark mark = snippet->marks[i];
-
-        put_span(term, CLI_PLAIN, snippet->text, pos, mark.begin);
-        cli_put(term, CLI_PLAIN, has_colour ? "" : "[");
-        put_span(term, CLI_WARN, snippet->text, mark.begin, mark.end);
-        cli_put(term, CLI_PLAIN, has_colour ? "" : "]");
-        pos = mark.end;
-    }
-    put_span(term, CLI_PLAIN, snippet->text, pos, snippet->text.len);
-    cli_put(term, CLI_DIM, snippet->is_cut_after ? " ..." : "");
-}
-
 static void write_field(struct cli_term *term,
                         const struct search_snippet *snippet)
 {
     if (field_labels[snippet->field] != NULL && snippet->text.len > 0) {
         cli_put(term, CLI_DIM, field_labels[snippet->field]);
-        put_snippet(term, snippet);
+        cli_snippet_put(term, CLI_PLAIN, snippet);
         cli_end(term);
     }
 }
@@ -251,13 +225,14 @@ static void write_claim(struct cli_term *term, const struct search_hit *hit)
         text.is_cut_after = true;
         text.text = assay_utf8_prefix(text.text, CLAIM_LEN_MAX);
     }
-    cli_put(term, CLI_PLAIN, "\u201c");
-    put_snippet(term, &text);
-    cli_put(term, CLI_PLAIN, "\u201d");
+    cli_claim_put(term, &(struct cli_claim_words){
+                            .words = text,
+                            .is_verbatim = store_claim_is_verbatim(hit->chain),
+                            .label = "Claim: "});
     cli_end(term);
     if (hit->asked.mark_count > 0) {
         cli_put(term, CLI_DIM, "Compared with: ");
-        put_snippet(term, &hit->asked);
+        cli_snippet_put(term, CLI_PLAIN, &hit->asked);
         cli_end(term);
     }
     write_other(term, hit, SEARCH_FIELD_SPEAKER, hit->chain->claim.speaker);

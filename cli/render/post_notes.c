@@ -29,12 +29,15 @@ static void add_date(char out[CLI_POST_NOTES_SIZE], const char *words,
 static void add_attachments(char out[CLI_POST_NOTES_SIZE], uint64_t count)
 {
     char number[FMT_NUMBER_MAX];
-    char words[FMT_NUMBER_MAX + sizeof(" attachments")];
+    char words[FMT_NUMBER_MAX +
+               sizeof(" attachments (pictures, files, polls or links)")];
 
     fmt_number(count, number);
-    (void)snprintf(words, sizeof(words), "%s attachments", number);
+    (void)snprintf(words, sizeof(words),
+                   "%s attachments (pictures, files, polls or links)", number);
     add(out, "saved without its ",
-        assay_bytes_of(count == 1 ? "attachment" : words));
+        assay_bytes_of(count == 1 ? "attachment (a picture, file, poll or link)"
+                                  : words));
 }
 
 bool cli_post_notes(const struct assay_capture *post, struct assay_bytes link,

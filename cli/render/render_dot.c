@@ -257,6 +257,9 @@ static const char *place_mark(const struct store_place *place)
     }
     switch (place->state) {
     case STORE_PLACE_FOUND:
+        if (cli_place_markup(place) != NULL) {
+            return cli_place_markup(place);
+        }
         return fmt_edges_cut(place->edges) ? "quote cuts a word or number"
                                            : "quote found";
     case STORE_PLACE_ABSENT:

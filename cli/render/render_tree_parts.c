@@ -216,6 +216,8 @@ static void write_place_state(struct cli_tree *tree,
     if (place->sight == ASSAY_UNSEEN) {
         words = (struct place_words){
             CLI_WARN, "! ", "only in the page's source, not shown to readers"};
+    } else if (cli_place_markup(place) != NULL) {
+        words = (struct place_words){CLI_WARN, "! ", cli_place_markup(place)};
     } else if (fmt_edges_cut(place->edges)) {
         words = (struct place_words){
             CLI_WARN, "! ", "quote found, but it cuts a word or number in two"};
@@ -226,6 +228,10 @@ static void write_place_state(struct cli_tree *tree,
     if (place->state == STORE_PLACE_FOUND && place->place.exact.data != NULL) {
         fmt_number(place->quote_offset, number);
         cli_putf(&tree->term, CLI_PLAIN, ", at byte %s", number);
+    }
+    if (place->page_words.len > 0) {
+        cli_put(&tree->term, CLI_PLAIN, ". It has: ");
+        cli_put_text(&tree->term, CLI_PLAIN, place->page_words, CLI_LINE);
     }
     cli_end(&tree->term);
 }

@@ -2,6 +2,7 @@
 #include "thread.h"
 
 #include "chain_words.h"
+#include "claim_words.h"
 #include "formats/text/characters.h"
 #include "hits.h"
 #include "protocol/reading/ascii.h"
@@ -42,15 +43,6 @@ static void write_gap(struct writing *writing)
         cli_gap_line(writing->term);
     }
     writing->needs_gap = false;
-}
-
-static void write_quoted(struct cli_term *term, enum cli_style style,
-                         struct assay_bytes text)
-{
-    cli_put(term, style, "\u201c");
-    cli_put_text(term, style, text, CLI_LINE);
-    cli_put(term, style, "\u201d");
-    cli_end(term);
 }
 
 static void write_check(struct cli_term *term, const struct search_hit *hit)
@@ -110,7 +102,12 @@ static void write_mark(struct writing *writing,
         write_check(term, hit);
     }
     cli_end(term);
-    write_quoted(term, CLI_DIM, mark->words.text);
+    cli_claim_put(
+        term, &(struct cli_claim_words){.words.text = mark->words.text,
+                                        .is_verbatim = mark->words.is_verbatim,
+                                        .label = "Claim: ",
+                                        .style = CLI_DIM});
+    cli_end(term);
     if (search_degree_is_from_elsewhere(mark->degree)) {
         write_source(term, mark);
     }
@@ -222,7 +219,10 @@ static void write_byline(struct writing *writing, const struct fmt_post *post)
     cli_end(term);
     if (post->quoted.len > 0 && !writing->is_brief) {
         cli_put(term, CLI_DIM, "Quotes somebody else: ");
-        write_quoted(term, CLI_DIM, post->quoted);
+        cli_put(term, CLI_DIM, "\u201c");
+        cli_put_text(term, CLI_DIM, post->quoted, CLI_LINE);
+        cli_put(term, CLI_DIM, "\u201d");
+        cli_end(term);
     }
 }
 

@@ -78,6 +78,7 @@ struct cli_look cli_look_of(FILE *out)
                             .has_colour = is_terminal && wants_colour(),
                             .is_utf8 = locale != NULL ? locale_is_utf8(locale)
                                                       : !is_terminal,
+                            .is_terminal = is_terminal,
                             .keeps_texts = !is_terminal};
     struct winsize size;
 

@@ -16,7 +16,8 @@
 struct cli_look {
     size_t width; /* Columns. */
     bool has_colour;
-    bool is_utf8;     /* Else everything is written in ASCII. */
+    bool is_utf8; /* Else everything is written in ASCII. */
+    bool is_terminal;
     bool keeps_texts; /* None is cut short to fit the width. */
 };
 

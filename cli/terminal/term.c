@@ -432,28 +432,6 @@ void cli_put_cut(struct cli_term *term, enum cli_style style,
     cli_put(term, style, is_cut ? "\u2026" : "");
 }
 
-void cli_put_two_lines(struct cli_term *term, enum cli_style style,
-                       struct assay_bytes text, size_t end_width)
-{
-    const size_t next_room = room_of_word(term);
-    size_t room = cli_room_left(term);
-
-    if (!term->is_open && term->has_line) {
-        room = room > HANG_WIDTH ? room - HANG_WIDTH : 0;
-    }
-    if (cli_text_width(term, text) + end_width > room) {
-        const size_t len =
-            fitting_len(term, text, room > end_width ? room - end_width : 0);
-
-        cli_put_text(term, style, (struct assay_bytes){text.data, len},
-                     CLI_LINE);
-        cli_next_line(term);
-        text = (struct assay_bytes){text.data + len, text.len - len};
-        room = next_room;
-    }
-    cli_put_cut(term, style, text, room - end_width);
-}
-
 size_t cli_text_width(const struct cli_term *term, struct assay_bytes text)
 {
     struct cli_cells cells = line_cells(term, text);

@@ -97,11 +97,6 @@ void cli_put_text(struct cli_term *term, enum cli_style style,
 void cli_put_cut(struct cli_term *term, enum cli_style style,
                  struct assay_bytes text, size_t width);
 
-/* Adds a text as CLI_LINE on this line and at most one more, and leaves
- * end_width columns free behind it. What doesn't fit becomes an ellipsis. */
-void cli_put_two_lines(struct cli_term *term, enum cli_style style,
-                       struct assay_bytes text, size_t end_width);
-
 /* The columns that a text takes as CLI_LINE. */
 size_t cli_text_width(const struct cli_term *term, struct assay_bytes text);
 

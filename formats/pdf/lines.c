@@ -12,6 +12,7 @@
 /* Gaps, in heights of a word. The first is about that at which poppler sets a
  * space. */
 #define SPACE_MIN 0.09F
+#define CELL_SEAM_MIN 0.5F
 #define NUMBER_GAP_MAX 0.8F
 #define CELL_GAP_MIN 3.0F
 
@@ -45,9 +46,10 @@ struct word {
 struct page {
     struct assay_buffer chars; /* Of uint32_t. */
     struct assay_buffer words;
-    struct assay_buffer seen;  /* The characters of one line. */
-    struct assay_buffer gaps;  /* Of float. */
-    struct assay_bytes glyphs; /* From this page on. */
+    struct assay_buffer seen;   /* The characters of one line. */
+    struct assay_buffer gaps;   /* Of float. */
+    struct assay_buffer sorted; /* The words of one line. */
+    struct assay_bytes glyphs;  /* From this page on. */
     struct fmt_pdf_habits habits;
     float height;
     bool is_chromiums;
@@ -338,6 +340,48 @@ static void widen(struct fmt_pdf_line *line, const struct word *word)
     line->is_row |= word->gap > CELL_GAP_MIN * line->height;
 }
 
+static bool goes_left(const struct word *words, size_t count)
+{
+    for (size_t i = 1; i < count; i++) {
+        if (words[i].box.right <= words[i - 1].box.left) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Puts the cells of a table's row in the order in which they are seen. Pieces
+ * that overlap, as in a formula, or that are all close stay as they are. */
+static bool sort_cells(struct page *page, struct word *words, size_t count)
+{
+    bool has_cell_gap = false;
+
+    page->sorted.len = 0;
+    assay_buffer_add(
+        &page->sorted,
+        (struct assay_bytes){(const uint8_t *)words, count * sizeof(*words)});
+    if (page->sorted.has_failed) {
+        return false;
+    }
+    struct word *sorted = system_array_items(&page->sorted);
+
+    qsort(sorted, count, sizeof(*sorted), compare_words);
+    for (size_t i = 1; i < count; i++) {
+        const float gap = sorted[i].box.left - sorted[i - 1].box.right;
+        const float height = height_of(sorted[i].box);
+
+        if (sorted[i].begin != sorted[i - 1].end && gap < -SHIFT_MIN * height) {
+            return false;
+        }
+        has_cell_gap |= sorted[i].begin != sorted[i - 1].end &&
+                        gap > CELL_SEAM_MIN * height;
+    }
+    if (has_cell_gap) {
+        memcpy(words, sorted, count * sizeof(*words));
+    }
+    return has_cell_gap;
+}
+
 static void add_line(struct page *page, struct word *words, size_t count,
                      struct fmt_pdf_lines *lines)
 {
@@ -350,6 +394,8 @@ static void add_line(struct page *page, struct word *words, size_t count,
     if (fmt_pdf_has_rtl(chars_of(page) + words[0].begin,
                         words[count - 1].end - words[0].begin)) {
         qsort(words, count, sizeof(*words), compare_words);
+    } else if (!lines->keeps_order && goes_left(words, count)) {
+        line.is_row = sort_cells(page, words, count);
     }
     const float usual = measure_gaps(page, words, count);
     mark_shifts(page, words, count);
@@ -433,6 +479,7 @@ enum assay_err fmt_pdf_lines_read(struct assay_bytes listing,
     assay_buffer_clear_for(&page.chars, &lines->text);
     assay_buffer_clear_for(&page.words, &lines->text);
     assay_buffer_clear_for(&page.seen, &lines->text);
+    assay_buffer_clear_for(&page.sorted, &lines->text);
     assay_buffer_clear_for(&page.gaps, &lines->text);
     return lines->list.has_failed ? ASSAY_E_NOMEM
                                   : assay_buffer_err(&lines->text);

@@ -279,11 +279,12 @@ static void add_page(struct lines page, struct lines next, struct lines *shown,
     }
 }
 
-enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
-                                  struct assay_bytes glyphs,
-                                  struct assay_buffer *text)
+static enum assay_err read_paragraphs(struct assay_bytes listing,
+                                      struct assay_bytes glyphs,
+                                      bool keeps_order,
+                                      struct assay_buffer *text)
 {
-    struct fmt_pdf_lines lines = {.page_count = 0};
+    struct fmt_pdf_lines lines = {.keeps_order = keeps_order};
     const enum assay_err err = fmt_pdf_lines_read(listing, glyphs, &lines);
     struct lines rest = {system_array_items(&lines.list),
                          lines.list.len / sizeof(*rest.list), lines.text.data};
@@ -299,4 +300,18 @@ enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
     }
     fmt_pdf_lines_clear(&lines);
     return err == ASSAY_OK ? assay_buffer_err(text) : err;
+}
+
+enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
+                                  struct assay_bytes glyphs,
+                                  struct assay_buffer *text)
+{
+    return read_paragraphs(listing, glyphs, false, text);
+}
+
+enum assay_err fmt_pdf_paragraphs_as_drawn(struct assay_bytes listing,
+                                           struct assay_bytes glyphs,
+                                           struct assay_buffer *text)
+{
+    return read_paragraphs(listing, glyphs, true, text);
 }

@@ -19,4 +19,11 @@ ASSAY_MUST_CHECK enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
                                                    struct assay_bytes glyphs,
                                                    struct assay_buffer *text);
 
+/* The same with a row's cells in the order in which they are drawn. Quotes were
+ * signed in that text up to version 0.5.0. */
+ASSAY_MUST_CHECK
+enum assay_err fmt_pdf_paragraphs_as_drawn(struct assay_bytes listing,
+                                           struct assay_bytes glyphs,
+                                           struct assay_buffer *text);
+
 #endif

@@ -2,6 +2,8 @@
 #include "fold.h"
 
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/markup.h"
+#include "protocol/rules/sighting.h"
 #include "protocol/text.h"
 
 #include <stdlib.h>
@@ -12,6 +14,7 @@
 #define LETTER_LEN_MAX 64
 
 #define SOFT_HYPHEN 0xad
+#define STROKE 0x336
 #define LAM 0x644
 #define PERSIAN_KAF 0x6a9
 #define PERSIAN_YEH 0x6cc
@@ -38,7 +41,7 @@ static bool is_invisible(uint32_t code_point)
 }
 
 /* Ligatures, and Arabic, fullwidth and halfwidth forms. Other compatibility
- * forms are kept: a raised 2 is not a 2. */
+ * forms are kept: 10² is not 102. */
 static bool is_presentation_form(uint32_t code_point)
 {
     return code_point == 0x132 || code_point == 0x133 ||
@@ -57,12 +60,72 @@ static void add(struct fmt_folded *folded, struct assay_bytes bytes, size_t pos)
     }
 }
 
+/* The plain form of a raised or lowered digit or sign; else 0. */
+static uint8_t level_form(uint32_t code_point)
+{
+    static const uint_least32_t shifted[] = U"⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻₀₁₂₃₄₅₆₇₈₉₊₋";
+
+    for (size_t i = 0;
+         code_point >= 0xb2 && code_point <= 0x208b && shifted[i] != 0; i++) {
+        if (shifted[i] == code_point) {
+            return (uint8_t) "0123456789+-"[i % 12];
+        }
+    }
+    return 0;
+}
+
+/* Whether a side has a digit behind its raised ones and one of some signs. */
+static bool reaches_number(const uint32_t side[ASSAY_EDGE_CHARS],
+                           const uint_least32_t *signs)
+{
+    bool has_sign = false;
+
+    for (size_t i = 0; i < ASSAY_EDGE_CHARS; i++) {
+        if (!has_sign && assay_text_is_in(side[i], signs)) {
+            has_sign = true;
+        } else if (side[i] != STROKE &&
+                   (has_sign || level_form(side[i]) == 0)) {
+            return uc_is_general_category(side[i], UC_DECIMAL_DIGIT_NUMBER);
+        }
+    }
+    return true;
+}
+
+static bool is_beside_number(struct assay_bytes text, size_t pos)
+{
+    const struct assay_edge edge = assay_sighting_edge(text, pos);
+
+    return reaches_number(edge.before, U" .,)") ||
+           reaches_number(edge.after, U".,");
+}
+
+/* Copies a letter without its strokes. */
+static struct assay_bytes unstruck(struct assay_bytes letter, uint8_t *space)
+{
+    size_t len = 0;
+
+    for (size_t at = 0; at < letter.len; at++) {
+        if (assay_ascii_has(letter, at, ASSAY_STROKE)) {
+            at++;
+        } else {
+            space[len++] = letter.data[at];
+        }
+    }
+    return (struct assay_bytes){space, len};
+}
+
 static void add_letter(struct fmt_folded *folded, uint32_t first,
                        struct fmt_range span)
 {
     uint8_t room[4 * LETTER_LEN_MAX];
+    uint8_t space[LETTER_LEN_MAX + 4];
     size_t len = sizeof(room);
 
+    room[0] = level_form(first);
+    if (room[0] != 0 && !is_beside_number(folded->original, span.begin)) {
+        add(folded, (struct assay_bytes){room, 1}, span.begin);
+        return;
+    }
     for (size_t i = 0; i < sizeof(look_alikes) / sizeof(look_alikes[0]) &&
                        first >= look_alikes[i].first;
          i++) {
@@ -76,8 +139,10 @@ static void add_letter(struct fmt_folded *folded, uint32_t first,
         add(folded, (struct assay_bytes){room, 1}, span.begin);
         return;
     }
+    const struct assay_bytes letter = unstruck(
+        assay_ascii_slice(folded->original, span.begin, span.end), space);
     uint8_t *plain = u8_casefold(
-        folded->original.data + span.begin, span.end - span.begin, NULL,
+        letter.data, letter.len, NULL,
         is_presentation_form(first) ? UNINORM_NFKD : UNINORM_NFD, room, &len);
     if (plain == NULL) {
         folded->text.has_failed = true;
@@ -208,7 +273,8 @@ static size_t fold_plain(struct fmt_folded *folded, size_t pos)
     const struct assay_bytes text = folded->original;
 
     for (; is_plain(assay_ascii_at(text, pos)) &&
-           is_plain(assay_ascii_at(text, pos + 1));
+           is_plain(assay_ascii_at(text, pos + 1)) &&
+           !assay_ascii_has(text, pos + 2, ASSAY_STROKE);
          pos++) {
         const uint32_t origin = (uint32_t)pos;
 
@@ -219,6 +285,12 @@ static size_t fold_plain(struct fmt_folded *folded, size_t pos)
             (struct assay_bytes){(const uint8_t *)&origin, sizeof(origin)});
     }
     return pos;
+}
+
+static bool is_struck(struct assay_bytes text, size_t pos)
+{
+    return assay_markup_has_stroke(
+        assay_ascii_slice(text, pos, fmt_letter_end(text, pos)));
 }
 
 void fmt_fold(struct fmt_folded *folded, struct assay_bytes original)
@@ -235,7 +307,9 @@ void fmt_fold(struct fmt_folded *folded, struct assay_bytes original)
 
         if (uc_is_property_white_space(first)) {
             space = begin;
-        } else if (!is_invisible(first)) {
+        } else if (folded->skips_struck && is_struck(original, begin)) {
+            pos = fmt_letter_end(original, begin);
+        } else if (!is_invisible(first) && first != STROKE) {
             if (space > 0 && last != 0 && is_spaced(folded, last, first)) {
                 add(folded, assay_bytes_of(" "), space);
             }

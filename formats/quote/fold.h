@@ -2,7 +2,8 @@
 /*
  * fold.h - text without the differences that readers can't see or type: kinds
  * of spaces, quotation marks and dashes, invisible characters, ligatures,
- * capitals, and how accents are composed.
+ * capitals, how accents are composed, the strokes of struck-out words, and the
+ * height of digits that stand beside no number.
  *
  * Folding only helps to find a quote. Nothing folded is signed, so it may
  * change between versions.
@@ -22,6 +23,7 @@ struct fmt_folded {
      * and Arabic, the order of lam and alef, the Persian forms of yeh and kaf,
      * and spaces between the letters of India's scripts. */
     bool is_lenient;
+    bool skips_struck; /* Set it to leave out the letters that have a stroke. */
 };
 
 /* Bytes of a text, from begin up to end. */

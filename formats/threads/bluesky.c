@@ -151,6 +151,25 @@ static void read_embeds(struct fmt_collector *collector,
     fmt_words_card(collector, card_in(fmt_tree_get(record, "embed")), "uri");
 }
 
+/* The text has a long address cut short. Only a facet has all of it. */
+static size_t count_lost_links(struct fmt_collector *collector,
+                               const struct fmt_tree *post)
+{
+    const struct fmt_tree *facets = fmt_tree_get(post, "record.facets");
+    const char *text = fmt_value_json(collector, post, "record.text");
+    size_t count = 0;
+
+    for (const struct fmt_tree *facet = NULL;
+         (facet = fmt_tree_next(facets, facet)) != NULL;) {
+        const struct fmt_tree *feature =
+            fmt_tree_next(fmt_tree_get(facet, "features"), NULL);
+
+        count += fmt_value_loses_link(
+            collector, text, fmt_value_json(collector, feature, "uri"));
+    }
+    return count;
+}
+
 static void read_post(struct fmt_collector *collector,
                       const struct fmt_tree *post)
 {
@@ -161,7 +180,8 @@ static void read_post(struct fmt_collector *collector,
         .time = fmt_value_json(collector, post, "record.createdAt"),
         .first_seen = fmt_value_json(collector, post, "indexedAt"),
         .reply_count = fmt_value_count(post, "replyCount"),
-        .attachment_count = count_media(fmt_tree_get(post, "record.embed")),
+        .attachment_count = count_media(fmt_tree_get(post, "record.embed")) +
+                            count_lost_links(collector, post),
         .is_for_signed_in =
             is_for_signed_in(collector, post, fmt_tree_get(post, "record")),
         .is_cut = post->is_cut,

@@ -3,6 +3,7 @@
 #include "services.h"
 
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/markup.h"
 
 /* The sender has spread the words, but not written them. */
 static const char *as_forwarder(struct fmt_collector *collector,
@@ -34,6 +35,13 @@ static bool is_forwarded(struct fmt_collector *collector,
     return false;
 }
 
+static void add_struck(struct assay_bytes text, struct assay_buffer *out)
+{
+    const struct assay_run run = {0, text.len, ASSAY_MARK_STRUCK};
+
+    assay_markup_write_run(text, run, text.len, out);
+}
+
 /* The text is a string, or a list of strings and of pieces with a type. */
 static void add_text(struct fmt_collector *collector,
                      const struct fmt_tree *text)
@@ -54,6 +62,9 @@ static void add_text(struct fmt_collector *collector,
             fmt_words_plain(&collector->quoted,
                             fmt_value_json(collector, at, "text"));
             assay_buffer_add_byte(&own, '\n');
+        } else if (fmt_tree_says(at, "type", "strikethrough")) {
+            add_struck(assay_bytes_of(fmt_value_json(collector, at, "text")),
+                       &own);
         } else {
             fmt_tree_decode(
                 at->type == FMT_TREE_OBJECT ? fmt_tree_get(at, "text") : at,
@@ -72,6 +83,23 @@ static const char *id_in(struct fmt_collector *collector, size_t chat,
                : fmt_collector_format(collector, "%zu/%s", chat, id);
 }
 
+/* A picture or file, a poll, and links whose address is not in the text. */
+static size_t count_left_out(const struct fmt_tree *message)
+{
+    const struct fmt_tree *text = fmt_tree_get(message, "text");
+    size_t count = fmt_tree_get(message, "photo") != NULL ||
+                   fmt_tree_get(message, "file") != NULL;
+
+    count += fmt_tree_get(message, "poll") != NULL;
+    for (const struct fmt_tree *at = NULL;
+         text != NULL && (at = fmt_tree_next(text, at)) != NULL;) {
+        count += fmt_tree_says(at, "type", "text_link");
+    }
+    return count;
+}
+
+/* The member "edited" says nothing, since Telegram also sets it at a reaction.
+ */
 static void read_message(struct fmt_collector *collector,
                          const struct fmt_tree *message, size_t chat)
 {
@@ -84,18 +112,10 @@ static void read_message(struct fmt_collector *collector,
         .author = fmt_value_json(collector, message, "from"),
         .time = fmt_value_json(collector, message,
                                has_zone ? "date_unixtime" : "date"),
-        /* Old exports say 1970 for never. */
-        .is_edited = fmt_value_count(message, "edited") > 1970,
-        .attachment_count = fmt_tree_get(message, "photo") != NULL ||
-                            fmt_tree_get(message, "file") != NULL,
+        .attachment_count = count_left_out(message),
         .is_forwarded = is_forwarded(collector, message),
         .is_cut = message->is_cut};
 
-    if (facts.is_edited) {
-        facts.edited_at =
-            fmt_value_or(fmt_value_json(collector, message, "edited_unixtime"),
-                         fmt_value_json(collector, message, "edited"));
-    }
     if (facts.is_forwarded) {
         facts.author =
             as_forwarder(collector, facts.author,

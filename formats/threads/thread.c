@@ -44,7 +44,7 @@
 #include "protocol/reading/declaration.h"
 #include "protocol/reading/document.h"
 #include "protocol/reading/headers.h"
-#include "protocol/reading/mime.h"
+#include "protocol/reading/markup.h"
 #include "protocol/text.h"
 
 #include <stdlib.h>
@@ -292,21 +292,18 @@ bool fmt_thread_is_login_wall(struct assay_bytes html, size_t text_len)
     return is_wall;
 }
 
-/* As assay_reading_text, but into lines that may mark their paragraphs. */
+/* The text of rule 3, in lines that may mark their paragraphs. */
 static enum assay_err read_layout(const struct fmt_thread_file *file,
                                   struct assay_lines *lines)
 {
-    const enum assay_format format = assay_format_of(file->media_type);
+    struct assay_buffer runs = {0};
+    struct assay_lines read = {.marks_paragraphs = lines->marks_paragraphs,
+                               .runs = &runs};
+    const enum assay_err err =
+        assay_reading_add(file->media_type, file->bytes, &read);
 
-    if (format == ASSAY_FORMAT_NONE) {
-        return ASSAY_E_NOT_FOUND;
-    }
-    if (format == ASSAY_FORMAT_MIME) {
-        assay_mime_read(file->media_type, file->bytes, lines);
-    } else {
-        assay_document_read(file->media_type, file->bytes, lines);
-    }
-    return assay_buffer_err(&lines->text);
+    assay_markup_move(&read, lines);
+    return err == ASSAY_OK ? assay_buffer_err(&lines->text) : err;
 }
 
 /* A page may have a transcript, which shows only in its text. */

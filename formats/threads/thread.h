@@ -36,9 +36,10 @@ struct fmt_post {
 };
 
 struct fmt_thread {
-    const char *service; /* Static, such as "Reddit"; NULL for other texts. */
-    bool is_chat;        /* Private material. */
-    bool is_transcript;  /* Its posts are the turns of speakers. */
+    const char *service;  /* Static, such as "Reddit"; NULL for other texts. */
+    bool is_chat;         /* Private material. */
+    bool is_transcript;   /* Its posts are the turns of speakers. */
+    bool has_time_labels; /* Its file has words that nobody has said. */
     bool has_signed_in_posts; /* Also if a post only embeds such a post. */
     struct assay_bytes title;
     struct assay_bytes url;

@@ -38,9 +38,10 @@ static struct fmt_post pass_post(struct fmt_serializer *serializer,
 static void pass_head(struct fmt_serializer *serializer,
                       struct fmt_thread *thread)
 {
-    bool *const flags[] = {&thread->is_chat, &thread->is_transcript,
-                           &thread->has_signed_in_posts,
-                           &thread->is_missing_more, &thread->is_cut};
+    bool *const flags[] = {
+        &thread->is_chat,         &thread->is_transcript,
+        &thread->has_time_labels, &thread->has_signed_in_posts,
+        &thread->is_missing_more, &thread->is_cut};
 
     for (size_t i = 0; i < sizeof(flags) / sizeof(flags[0]); i++) {
         *flags[i] = fmt_serializer_flag(serializer, *flags[i]);

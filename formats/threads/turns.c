@@ -15,6 +15,7 @@
 #include "cues.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "time_labels.h"
 #include "turn_survey.h"
 
 #include <unictype.h>
@@ -296,6 +297,7 @@ static void read_transcript(struct fmt_collector *collector,
 {
     struct fmt_turn_survey survey = {.is_chat = false};
     struct reader reader = {.collector = collector, .survey = &survey};
+    struct assay_buffer unlabelled = {0};
 
     /* It must not hide the chat that comes later in the file. */
     if (collector->is_in_zip) {
@@ -303,9 +305,15 @@ static void read_transcript(struct fmt_collector *collector,
     }
     if (fmt_cues_are_in(text)) {
         read_captions(&reader, text);
+    } else if (fmt_time_labels_remove(text, &unlabelled)) {
+        survey.form = FMT_TURN_TIME;
+        collector->thread.has_time_labels = true;
+        fmt_collector_fail(collector, assay_buffer_err(&unlabelled));
+        read_lines(&reader, assay_buffer_bytes(&unlabelled));
     } else if (fmt_turn_survey_make(text, &survey) && !survey.is_chat) {
         read_lines(&reader, text);
     }
+    assay_buffer_clear(&unlabelled);
     collector->thread.is_transcript = collector->count > 0;
 }
 

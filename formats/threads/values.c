@@ -6,7 +6,9 @@
 #include "../url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/html.h"
+#include "protocol/reading/markup.h"
 #include "protocol/reading/tokenizer.h"
+#include "protocol/rules/quote.h"
 
 #include <stdlib.h>
 
@@ -147,6 +149,22 @@ bool fmt_value_asks_translation(struct fmt_collector *collector)
            (strstr(url, "?tl=") != NULL || strstr(url, "&tl=") != NULL);
 }
 
+bool fmt_value_loses_link(struct fmt_collector *collector, const char *text,
+                          const char *url)
+{
+    struct assay_bytes rest = assay_bytes_of(url);
+
+    if (!fmt_url_skip(&rest, "https://") && !fmt_url_skip(&rest, "http://")) {
+        return false;
+    }
+    (void)fmt_url_skip(&rest, "www.");
+    rest.len -= rest.len > 0 && rest.data[rest.len - 1] == '/';
+    return fmt_collector_spend(collector, strlen(text)) &&
+           assay_quote_find(assay_bytes_of(text),
+                            &(struct assay_place){.exact = rest}, false)
+                   .count == 0;
+}
+
 void fmt_words_plain(struct assay_lines *lines, const char *text)
 {
     assay_lines_end_paragraph(lines);
@@ -158,8 +176,13 @@ void fmt_words_plain(struct assay_lines *lines, const char *text)
 
 static void add_html(struct assay_lines *lines, struct assay_bytes html)
 {
+    struct assay_buffer runs = {0};
+    struct assay_lines read = {.marks_paragraphs = lines->marks_paragraphs,
+                               .runs = &runs};
+
     assay_lines_end_paragraph(lines);
-    assay_html_read(html, false, lines);
+    assay_html_read(html, false, &read);
+    assay_markup_move(&read, lines);
 }
 
 static void add_between(struct assay_buffer *html, const uint8_t *begin,
@@ -187,6 +210,21 @@ static bool is_attachment(const struct fmt_tree *node)
            fmt_tree_is(node, "video") || fmt_tree_is(node, "audio") ||
            fmt_tree_is(node, "iframe") || fmt_tree_is(node, ".attachment") ||
            fmt_tree_is(node, "data-video-src=");
+}
+
+/* Not a name, a tag or a picture, whose link is the service's own. */
+static bool is_lost_link(struct fmt_collector *collector,
+                         const struct fmt_tree *node)
+{
+    if (!fmt_tree_is(node, "a") || fmt_tree_find(node, "img") != NULL ||
+        fmt_tree_find(node, "a") != NULL) {
+        return false;
+    }
+    const char *text = fmt_value_text(collector, node);
+
+    return strchr("@#", text[0]) == NULL &&
+           fmt_value_loses_link(collector, text,
+                                fmt_value_attribute(collector, node, "href"));
 }
 
 /* A picture without a name leaves the character that stands for an object. */
@@ -234,7 +272,8 @@ static void add_element(struct fmt_collector *collector,
             fmt_tree_is(at, "blockquote") || fmt_tree_is(at, "aside");
 
         if (!is_quote && !is_furniture(at) && !is_emoji(at)) {
-            collector->attachment_count += is_attachment(at);
+            collector->attachment_count +=
+                is_attachment(at) || is_lost_link(collector, at);
             at++;
             continue;
         }

@@ -39,6 +39,10 @@ bool fmt_value_is_elsewhere(const struct fmt_collector *collector,
 /* Whether the answer's address asks Reddit or Discourse for a translation. */
 bool fmt_value_asks_translation(struct fmt_collector *collector);
 
+/* Whether a link leads to a web address that its text doesn't have. */
+bool fmt_value_loses_link(struct fmt_collector *collector, const char *text,
+                          const char *url);
+
 static inline const char *fmt_value_or(const char *text, const char *otherwise)
 {
     return text[0] != '\0' ? text : otherwise;

@@ -3,8 +3,8 @@
 
 #include "../kinds/claim.h"
 #include "../kinds/source.h"
+#include "../reading/markup.h"
 #include "../reading/merkle.h"
-#include "../reading/reading.h"
 #include "../rules/sighting.h"
 #include "proof_form.h"
 
@@ -165,7 +165,7 @@ enum assay_passage_state
 assay_passage_judge(const struct assay_passage *passage,
                     const struct assay_text_quote *quote)
 {
-    if (quote->rule != ASSAY_READING_RULE) {
+    if (!assay_reading_knows(quote->rule)) {
         return ASSAY_PASSAGE_UNCHECKED;
     }
     if (memcmp(passage->root, quote->root, ASSAY_HASH_SIZE) != 0 ||

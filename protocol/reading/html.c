@@ -18,25 +18,55 @@ static const struct assay_open_element *innermost(const struct reader *reader)
     return &reader->open.list[reader->open.depth];
 }
 
-/* Removes the white space from style on the way. */
-static bool has_display_none(struct assay_buffer *style)
+/* A tag's style without its white space. */
+static struct assay_bytes style_of(struct reader *reader,
+                                   const struct assay_html_token *token)
 {
+    struct assay_buffer *style = &reader->style;
     size_t len = 0;
 
+    if (!assay_html_attribute(token, "style", style)) {
+        return ASSAY_BYTES_NONE;
+    }
     for (size_t pos = 0; pos < style->len; pos++) {
         if (!assay_ascii_is_space(style->data[pos])) {
             style->data[len++] = style->data[pos];
         }
     }
     style->len = len;
-    struct assay_bytes text = assay_buffer_bytes(style);
-    for (size_t pos = 0; pos < len;
-         pos = assay_ascii_until(text, pos, ";/") + 1) {
-        if (assay_ascii_has(text, pos, "display:none")) {
+    return assay_buffer_bytes(style);
+}
+
+static bool declares(struct assay_bytes style, const char *beginning)
+{
+    for (size_t pos = 0; pos < style.len;
+         pos = assay_ascii_until(style, pos, ";/") + 1) {
+        if (assay_ascii_has(style, pos, beginning)) {
             return true;
         }
     }
     return false;
+}
+
+static unsigned marks_of(struct reader *reader,
+                         const struct assay_html_token *token,
+                         struct assay_bytes name)
+{
+    const struct assay_bytes style = style_of(reader, token);
+    unsigned marks = assay_ascii_is(name, "rt") ? ASSAY_MARK_AID : 0;
+
+    if (assay_ascii_is(name, "del") ||
+        assay_ascii_find(style, 0, "line-through") < style.len) {
+        marks |= ASSAY_MARK_STRUCK;
+    }
+    if (assay_ascii_is(name, "sup") ||
+        declares(style, "vertical-align:super")) {
+        marks |= ASSAY_MARK_RAISED;
+    } else if (assay_ascii_is(name, "sub") ||
+               declares(style, "vertical-align:sub")) {
+        marks |= ASSAY_MARK_LOWERED;
+    }
+    return marks;
 }
 
 static bool hides(struct reader *reader, const struct assay_html_token *token,
@@ -50,8 +80,7 @@ static bool hides(struct reader *reader, const struct assay_html_token *token,
            (assay_ascii_is(token->data, "dialog") &&
             !assay_html_attribute(token, "open", NULL)) ||
            assay_html_attribute(token, "hidden", NULL) ||
-           (assay_html_attribute(token, "style", &reader->style) &&
-            has_display_none(&reader->style));
+           declares(style_of(reader, token), "display:none");
 }
 
 static void break_at(struct reader *reader, const struct assay_tag *tag)
@@ -106,15 +135,19 @@ static bool read_token(struct reader *reader,
                        const struct assay_html_token *token)
 {
     if (token->type == ASSAY_HTML_TEXT && !innermost(reader)->is_hidden) {
+        reader->lines->marks = assay_open_elements_marks(&reader->open);
         assay_lines_add(reader->lines, decode(reader, token));
+        reader->lines->marks = 0;
     }
     if (token->type != ASSAY_HTML_START_TAG &&
         token->type != ASSAY_HTML_END_TAG) {
         return true;
     }
     const struct assay_element *element = assay_element_find(token->data);
-    struct assay_tag tag = {decode(reader, token), element->groups};
+    struct assay_tag tag = {decode(reader, token), element->groups, 0};
     if (token->type == ASSAY_HTML_START_TAG) {
+        tag.marks =
+            reader->lines->runs != NULL ? marks_of(reader, token, tag.name) : 0;
         return read_start_tag(reader, token, &tag, element);
     }
     if (!assay_open_elements_close(&reader->open, &tag)) {

@@ -13,6 +13,25 @@ static size_t gap_len(struct assay_bytes text, size_t pos)
                                                                           : 0;
 }
 
+/* The text has grown from old_len, by a word of len bytes and its gap. */
+static void note_run(struct assay_lines *lines, size_t old_len, size_t len)
+{
+    struct assay_buffer *runs = lines->runs;
+    struct assay_run run = {lines->text.len - len, lines->text.len,
+                            lines->marks};
+    struct assay_run last;
+
+    if (runs->len > 0) {
+        memcpy(&last, runs->data + runs->len - sizeof(last), sizeof(last));
+        if (last.end == old_len && last.marks == run.marks) {
+            run.begin = last.begin;
+            runs->len -= sizeof(last);
+        }
+    }
+    assay_buffer_add(runs,
+                     (struct assay_bytes){(const uint8_t *)&run, sizeof(run)});
+}
+
 void assay_lines_add(struct assay_lines *lines, struct assay_bytes characters)
 {
     for (size_t pos = 0; pos < characters.len;) {
@@ -28,12 +47,18 @@ void assay_lines_add(struct assay_lines *lines, struct assay_bytes characters)
             pos += gap_len(characters, pos);
             continue;
         }
-        if (lines->gap != 0 && lines->text.len > 0) {
+        const size_t old_len = lines->text.len;
+
+        if (lines->gap != 0 && old_len > 0) {
             assay_buffer_add_byte(&lines->text, lines->gap);
         }
         lines->gap = 0;
         assay_buffer_add(&lines->text,
                          assay_ascii_slice(characters, begin, pos));
+        if (lines->marks != 0 && lines->runs != NULL &&
+            !lines->text.has_failed) {
+            note_run(lines, old_len, pos - begin);
+        }
     }
 }
 

@@ -8,6 +8,21 @@
 
 #include "../buffer.h"
 
+/* What markup says of characters (RECORDS 11.7). */
+enum assay_mark {
+    ASSAY_MARK_STRUCK = 1 << 0,
+    ASSAY_MARK_RAISED = 1 << 1,
+    ASSAY_MARK_LOWERED = 1 << 2,
+    ASSAY_MARK_AID = 1 << 3 /* A reading aid; it has no other mark. */
+};
+
+/* Words in a row that have the same marks, with the gaps between them. */
+struct assay_run {
+    size_t begin;
+    size_t end;
+    unsigned marks;
+};
+
 /* Zeros are an empty text. */
 struct assay_lines {
     struct assay_buffer text;
@@ -15,6 +30,8 @@ struct assay_lines {
     /* Set it to get a form feed in place of the line feed between paragraphs.
      * No quote is signed in that form. */
     bool marks_paragraphs;
+    unsigned marks;            /* Of the characters that are added. */
+    struct assay_buffer *runs; /* Gets the runs that have marks; or NULL. */
 };
 
 /* Adds valid UTF-8, in which a line end is white space like any other. */

@@ -2,6 +2,7 @@
 #include "open_elements.h"
 
 #include "ascii.h"
+#include "lines.h"
 
 #define EVERY_BARRIER (ASSAY_EL_BLOCK | ASSAY_EL_SCOPE | ASSAY_EL_TABLE_PART)
 
@@ -120,6 +121,37 @@ bool assay_open_elements_prepare(struct assay_open_elements *open,
     return true;
 }
 
+/* Browsers carry these two across other elements, until their end tag. */
+static bool is_strike(const struct assay_tag *tag)
+{
+    return assay_ascii_is(tag->name, "s") ||
+           assay_ascii_is(tag->name, "strike");
+}
+
+unsigned assay_open_elements_marks(const struct assay_open_elements *open)
+{
+    const struct assay_open_element *innermost = &open->list[open->depth];
+    const bool is_struck = open->list[innermost->scope].strike_count > 0;
+
+    if ((innermost->marks & ASSAY_MARK_AID) != 0) {
+        return ASSAY_MARK_AID;
+    }
+    return innermost->marks | (is_struck ? ASSAY_MARK_STRUCK : 0);
+}
+
+/* Of raised and lowered, the inner one counts. */
+static unsigned marks_inside(const struct assay_open_elements *open,
+                             const struct assay_tag *tag)
+{
+    const unsigned heights = ASSAY_MARK_RAISED | ASSAY_MARK_LOWERED;
+    const unsigned outer = (tag->groups & ASSAY_EL_SCOPE) != 0
+                               ? assay_open_elements_marks(open)
+                               : open->list[open->depth].marks;
+
+    return tag->marks |
+           ((tag->marks & heights) != 0 ? outer & ~heights : outer);
+}
+
 bool assay_open_elements_push(struct assay_open_elements *open,
                               const struct assay_tag *tag, bool is_hidden)
 {
@@ -129,7 +161,13 @@ bool assay_open_elements_push(struct assay_open_elements *open,
         (parent->is_hidden || !is_hidden)) {
         return !parent->is_hidden;
     }
-    open->list[++open->depth] = (struct assay_open_element){
+    const unsigned marks = marks_inside(open, tag);
+    const size_t index = ++open->depth;
+
+    open->list[parent->scope].strike_count += is_strike(tag);
+    open->list[index] = (struct assay_open_element){
+        .marks = marks,
+        .scope = (tag->groups & ASSAY_EL_SCOPE) != 0 ? index : parent->scope,
         .name_begin = open->names.len,
         .name_len = tag->name.len,
         .name_hash = hash_of(tag->name),
@@ -150,7 +188,12 @@ bool assay_open_elements_close(struct assay_open_elements *open,
                        ? find_group(open, ASSAY_EL_HEADING, barriers)
                        : find_name(open, tag->name, barriers);
     bool is_hidden = open->list[index > 0 ? index : open->depth].is_hidden;
+    struct assay_open_element *scope =
+        &open->list[open->list[open->depth].scope];
 
+    if (is_strike(tag) && scope->strike_count > 0) {
+        scope->strike_count--;
+    }
     close_from(open, index);
     return is_hidden;
 }

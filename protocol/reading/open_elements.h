@@ -17,8 +17,12 @@ struct assay_open_element {
     size_t name_len;
     uint32_t name_hash;
     unsigned groups;
-    bool is_hidden;  /* By itself or by an element around it. */
-    bool is_foreign; /* Likewise. */
+    bool is_hidden;      /* By itself or by an element around it. */
+    bool is_foreign;     /* Likewise. */
+    unsigned marks;      /* Likewise. */
+    size_t scope;        /* The index of the innermost scope, or 0. */
+    size_t strike_count; /* Of a scope: its s and strike tags that have not
+                            ended. */
 };
 
 /* Begin with zeros; clear names at the end. */
@@ -33,6 +37,7 @@ struct assay_open_elements {
 struct assay_tag {
     struct assay_bytes name;
     unsigned groups;
+    unsigned marks; /* That a start tag gives. */
 };
 
 /* Closes the elements that a start tag ends, such as a paragraph. False for a
@@ -44,6 +49,9 @@ bool assay_open_elements_prepare(struct assay_open_elements *open,
  * they end. */
 bool assay_open_elements_push(struct assay_open_elements *open,
                               const struct assay_tag *tag, bool is_hidden);
+
+/* The marks of the present place. */
+unsigned assay_open_elements_marks(const struct assay_open_elements *open);
 
 /* Takes an end tag. Returns whether the tag is hidden. */
 bool assay_open_elements_close(struct assay_open_elements *open,

@@ -3,6 +3,7 @@
 
 #include "ascii.h"
 #include "document.h"
+#include "markup.h"
 #include "merkle.h"
 #include "mime.h"
 
@@ -11,24 +12,33 @@ bool assay_reading_has_text(struct assay_bytes media_type)
     return assay_format_of(media_type) != ASSAY_FORMAT_NONE;
 }
 
-enum assay_err assay_reading_text(struct assay_bytes media_type,
-                                  struct assay_bytes bytes,
-                                  struct assay_buffer *text_out)
+enum assay_err assay_reading_add(struct assay_bytes media_type,
+                                 struct assay_bytes bytes,
+                                 struct assay_lines *lines)
 {
-    enum assay_format format = assay_format_of(media_type);
-    struct assay_lines lines = {0};
+    const enum assay_format format = assay_format_of(media_type);
 
     if (format == ASSAY_FORMAT_NONE) {
         return ASSAY_E_NOT_FOUND;
     }
     if (format == ASSAY_FORMAT_MIME) {
-        assay_mime_read(media_type, bytes, &lines);
+        assay_mime_read(media_type, bytes, lines);
     } else {
-        assay_document_read(media_type, bytes, &lines);
+        assay_document_read(media_type, bytes, lines);
     }
-    if (lines.text.has_failed) {
+    return assay_buffer_err(&lines->text);
+}
+
+enum assay_err assay_reading_text(struct assay_bytes media_type,
+                                  struct assay_bytes bytes,
+                                  struct assay_buffer *text_out)
+{
+    struct assay_lines lines = {0};
+    const enum assay_err err = assay_reading_add(media_type, bytes, &lines);
+
+    if (err != ASSAY_OK) {
         assay_buffer_clear(&lines.text);
-        return ASSAY_E_NOMEM;
+        return err;
     }
     *text_out = lines.text;
     return ASSAY_OK;

@@ -2,7 +2,7 @@
 #include "sighting.h"
 
 #include "../reading/document.h"
-#include "../reading/reading.h"
+#include "../reading/markup.h"
 #include "../reading/tokenizer.h"
 #include "../text.h"
 
@@ -42,7 +42,7 @@ static bool is_in_text(const struct assay_page *page,
 static bool is_of_page(const struct assay_text_quote *quote,
                        const struct assay_page *page)
 {
-    return quote->rule == ASSAY_READING_RULE &&
+    return assay_reading_knows(quote->rule) &&
            memcmp(quote->root, page->root, sizeof(page->root)) == 0;
 }
 

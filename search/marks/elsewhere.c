@@ -8,11 +8,11 @@
  *
  * No rating from elsewhere goes on a question, a part of a longer sentence or
  * number, a sentence with an emoji, or one that is quoted within a paragraph or
- * follows a colon or an ellipsis. In a forum or chat, none goes on a sentence
- * with "I" if the claim has no speaker. These are not noticed: irony, an emoji
- * after the full stop, struck-out words, a denial in the next sentence, and the
- * middle of a long quotation. A rare abbreviation can pass for the end of a
- * sentence.
+ * follows a colon or an ellipsis. None goes on another person's sentence with
+ * "I", nor in a forum or chat if the claim has no speaker. These are not
+ * noticed: irony, an emoji after the full stop, a denial in the next sentence,
+ * and the middle of a long quotation. A rare abbreviation can pass for the end
+ * of a sentence.
  */
 #include "elsewhere.h"
 
@@ -137,25 +137,37 @@ bool search_elsewhere_may_be_speaker(const struct search_marking *marking,
             is_same_name(author, claim->speaker));
 }
 
-/* In a forum or chat, "I" and "we" hardly mean a speaker whom nobody noted. */
-static bool is_about_its_author(const struct search_marking *marking,
-                                struct search_span span)
+static bool is_in_first_person(struct assay_bytes text)
 {
-    const struct assay_bytes words =
-        search_marking_text(marking, span.first, span.last);
     struct search_word word = {.end = 0};
 
-    if (marking->post->author.len == 0 ||
-        marking->marks->thread->is_transcript) {
-        return false;
-    }
-    while (search_word_next(words, &word)) {
-        if (search_word_is_in(
-                &word, " i my we our ich mein meine wir je nous yo mi ")) {
+    while (search_word_next(text, &word)) {
+        if (search_word_is_in(&word,
+                              " i me my myself we our ich mich mir mein meine "
+                              "meinen meinem meiner wir uns unser unsere "
+                              "je nous notre yo mi nosotros nuestro nuestra "
+                              "meu meus minha minhas nosso nossa "
+                              "mio mia noi ik mijn wij ") ||
+            search_word_is_written_in(
+                &word, " eu Eu nós Nós io Io j J mon Mon mes Mes mis Mis "
+                       "मैं मैंने मुझे मेरा मेरी मेरे हम हमने हमें हमारा हमारी हमारे "
+                       "أنا انا وأنا إني إنني أنني نحن ونحن إننا أننا لي لنا я "
+                       "Я мы Мы мой Мой моя Моя ")) {
             return true;
         }
     }
     return false;
+}
+
+/* In a forum or chat, "I" and "we" hardly mean a speaker whom nobody noted. */
+static bool may_mean_another_person(const struct search_marking *marking,
+                                    const struct assay_claim *claim)
+{
+    if (claim->speaker.len > 0) {
+        return !search_elsewhere_may_be_speaker(marking, claim);
+    }
+    return marking->post->author.len > 0 &&
+           !marking->marks->thread->is_transcript;
 }
 
 enum search_degree search_elsewhere_degree(const struct search_marking *marking,
@@ -163,7 +175,9 @@ enum search_degree search_elsewhere_degree(const struct search_marking *marking,
                                            struct search_span span)
 {
     if (marking->sentences.list[span.first].is_introduced ||
-        (claim->speaker.len == 0 && is_about_its_author(marking, span))) {
+        (may_mean_another_person(marking, claim) &&
+         is_in_first_person(
+             search_marking_text(marking, span.first, span.last)))) {
         return SEARCH_DEGREE_RELATED;
     }
     return search_elsewhere_may_be_speaker(marking, claim)

@@ -6,6 +6,7 @@
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
+#include "store/fact_check/verbatim.h"
 #include "store/fact_check/wordings.h"
 #include "system/array.h"
 
@@ -69,7 +70,8 @@ static struct search_marked_claim judge(struct search_marking *marking,
         judged.words = (struct search_checked_words){
             hit.chain->claim.text, store_speaker_of(hit.chain),
             hit.chain->claim.said,
-            store_date_in_list(hit.chain, hit.published_s)};
+            store_date_in_list(hit.chain, hit.published_s),
+            store_claim_is_verbatim(hit.chain)};
     }
     for (size_t i = 0; hit.chain != NULL && i < hit.chain->joined_count; i++) {
         const struct store_chain *joined = &hit.chain->joined[i];

@@ -33,6 +33,7 @@ struct search_checked_words {
     struct assay_bytes speaker;
     struct assay_bytes said;
     uint64_t checked_s;
+    bool is_verbatim;
 };
 
 struct search_claim_mark {

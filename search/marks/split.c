@@ -24,6 +24,9 @@
 /* Text without full stops, such as a transcript, is cut after so many bytes. */
 #define SENTENCE_MAX 1000
 
+/* Follows a sign that is drawn as a picture. */
+#define EMOJI_FORM 0xfe0f
+
 /* From here on, full stops need no space behind them. */
 #define WIDE_STOPS_FROM 0x3000
 
@@ -60,7 +63,8 @@ static bool is_small_word_at(struct assay_bytes text, size_t pos)
            !assay_ascii_has(text, pos, "http");
 }
 
-/* An initial, or a title that always has a name behind it. */
+/* An initial, or a title that always has a name behind it. Those of the second
+ * list are other words, or none, if they are written otherwise. */
 static bool is_abbreviation(struct assay_bytes run)
 {
     struct search_word word = {.end = 0};
@@ -70,12 +74,28 @@ static bool is_abbreviation(struct assay_bytes run)
         return false;
     }
     return (word.len == 1 && uc_is_upper(char_at(run, word.begin))) ||
-           search_word_is_in(&word, " dr gov mr mrs ms prof rep sen st vs ");
+           search_word_is_in(
+               &word, " dr dra dres dott exma exmo gov mlle mme mr mrs ms prof "
+                      "profa rep sen smt sr sra sras sres srta srs st vs ") ||
+           search_word_is_written_in(
+               &word, " Adv Arq Av Avv Bpk Capt Cel Col Dep Des Dhr Doç Dña "
+                      "Eng Fr Gen Gral Hj Hon Hr Ing Ir Lic Lt Mag Maj "
+                      "Me Mevr Mgr Min Mons Pe Pr Pres Rev Sgt Sh Sig Sn Sta "
+                      "Sto Ten Ver "
+                      "डॉ डा प्रो पं श्री स्व मो ए बी सी डी एम एन एस आर पी जे वी د "
+                      "أ م ذ проф акад тов ");
+}
+
+static bool is_question_mark(uint32_t code)
+{
+    return assay_text_is_in(
+        code, U"?\u061f\u1367\u203d\u2047\u2048\u2049\u2753\u2754\u2e2e");
 }
 
 static bool is_stop(uint32_t code)
 {
-    return code == 0x2026 || uc_is_property_sentence_terminal(code);
+    return code == 0x2026 || uc_is_property_sentence_terminal(code) ||
+           (code > 0x2000 && is_question_mark(code));
 }
 
 static size_t skip_digits(struct assay_bytes text, size_t pos)
@@ -126,7 +146,8 @@ static size_t skip_closing_signs(struct assay_bytes text, size_t pos)
             uc_is_property_quotation_mark(code) &&
             !uc_is_general_category(code, UC_OPEN_PUNCTUATION);
 
-        if (!is_stop(code) && code != ')' && code != '*' && !is_closing) {
+        if (!is_stop(code) && code != ')' && code != '*' &&
+            code != EMOJI_FORM && !is_closing) {
             return pos;
         }
         (void)assay_text_next(text, &pos);
@@ -322,10 +343,9 @@ static bool next_sentence(struct splitter *splitter)
 static bool is_trimmed(uint32_t code, uint32_t next)
 {
     if (is_stop(code)) {
-        const bool is_question = code == '?' || code == 0x61f;
         const bool is_ellipsis = code == 0x2026 || (code == '.' && next == '.');
 
-        return !is_question && !is_ellipsis && !uc_is_digit(next);
+        return !is_question_mark(code) && !is_ellipsis && !uc_is_digit(next);
     }
     return code == ' ' || code == '*' || code == '(' || code == ')' ||
            uc_is_property_quotation_mark(code);
@@ -376,6 +396,16 @@ static uint64_t key_of(struct assay_bytes folded)
     return key;
 }
 
+/* Also where Markdown makes it bold. */
+static bool ends_with_colon(struct assay_bytes text, size_t end)
+{
+    while (end > 1 &&
+           (text.data[end - 1] == '*' || text.data[end - 1] == '_')) {
+        end--;
+    }
+    return text.data[end - 1] == ':';
+}
+
 /* Whether the sentence that comes next, at pos, is introduced. */
 static bool is_introduced(const struct search_sentences *sentences,
                           struct assay_bytes text, size_t pos)
@@ -386,7 +416,7 @@ static bool is_introduced(const struct search_sentences *sentences,
     const struct search_sentence *last = &sentences->list[sentences->count - 1];
     const bool is_item = bullet_len(assay_ascii_slice(text, pos, text.len)) > 0;
 
-    return text.data[last->range.end - 1] == ':' ||
+    return ends_with_colon(text, last->range.end) ||
            (last->is_introduced && is_item);
 }
 

@@ -61,13 +61,13 @@ static enum assay_err key_in(struct assay_bytes text, struct fmt_range quote,
     return err;
 }
 
-static enum assay_err find_keys(const struct assay_page *page,
+static enum assay_err find_keys(const struct store_page *page,
                                 const struct assay_place *place,
                                 struct saved_keys *keys)
 {
     struct assay_text_span found = {0, 0};
     struct assay_buffer window = {0};
-    enum assay_err err = assay_sighting_locate(page, place, &found);
+    enum assay_err err = store_page_locate(page, place, &found);
 
     if (err != ASSAY_OK || found.end == 0) {
         return err;
@@ -75,8 +75,8 @@ static enum assay_err find_keys(const struct assay_page *page,
     const size_t begin = found.begin > WINDOW ? found.begin - WINDOW : 0;
     const struct fmt_range quote = {found.begin - begin, found.end - begin};
 
-    assay_buffer_add(&window,
-                     assay_ascii_slice(page->text, begin, found.end + WINDOW));
+    assay_buffer_add(&window, assay_ascii_slice(page->marked.text, begin,
+                                                found.end + WINDOW));
     err = assay_buffer_err(&window);
     if (err == ASSAY_OK) {
         err = key_in(assay_buffer_bytes(&window), quote, &keys->list[0]);
@@ -105,12 +105,12 @@ bool search_surroundings_are_saved(struct store_ledger *ledger,
         return false;
     }
     struct store_cache_slot slot =
-        store_page_slot(ledger, "sentence around", capture, place);
+        store_page_slot(ledger, "marked sentence around", capture, place);
 
     if (store_cache_get(&slot, &kept) && kept.len == sizeof(keys)) {
         memcpy(&keys, kept.data, sizeof(keys));
     } else if (store_page_open(ledger, capture, &saved) == ASSAY_OK) {
-        if (find_keys(&saved.page, place, &keys) == ASSAY_OK) {
+        if (find_keys(&saved, place, &keys) == ASSAY_OK) {
             store_cache_put(&slot, (struct assay_bytes){(const uint8_t *)&keys,
                                                         sizeof(keys)});
         }

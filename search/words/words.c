@@ -276,6 +276,18 @@ bool search_word_is_in(const struct search_word *word, const char *list)
     return false;
 }
 
+bool search_word_is_written_in(const struct search_word *word, const char *list)
+{
+    for (const char *at = list + 1; *at != '\0'; at += strcspn(at, " ") + 1) {
+        if (assay_bytes_equal(
+                word->written,
+                (struct assay_bytes){(const uint8_t *)at, strcspn(at, " ")})) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Folds some whole words of ASCII letters, and returns where they end. It has
  * no branch for a word's end, which the processor can't predict. */
 static size_t fold_plain_words(struct assay_bytes text, size_t begin,

@@ -35,6 +35,10 @@ size_t search_space_len(struct assay_bytes text, size_t pos);
 /* Whether a word is in a list that has a space before and after each entry. */
 bool search_word_is_in(const struct search_word *word, const char *list);
 
+/* The same for the word as it is written, with its capitals and accents. */
+bool search_word_is_written_in(const struct search_word *word,
+                               const char *list);
+
 /* Adds the folded words of a text, each with a space before it. */
 void search_words_fold(struct assay_bytes text, struct assay_buffer *out);
 

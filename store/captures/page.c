@@ -2,22 +2,30 @@
 #include "page.h"
 
 #include "file.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "remote_marks.h"
+#include "system/array.h"
 
+/* Most pages have no markup that counts. Only their text is cached. */
 static enum assay_err make_text(const struct store_cache_slot *slot,
                                 struct store_page *open)
 {
     uint8_t root[ASSAY_HASH_SIZE];
-    enum assay_err err = assay_reading_text(open->page.media_type,
-                                            open->page.bytes, &open->kept);
+    struct assay_buffer runs = {0};
+    struct assay_lines lines = {.runs = &runs};
+    const enum assay_err err =
+        assay_reading_add(open->page.media_type, open->page.bytes, &lines);
 
+    assay_markup_make(&lines, &open->markup);
+    assay_buffer_clear(&runs);
+    open->kept = lines.text;
     if (err != ASSAY_OK) {
         return err;
     }
     assay_reading_root(assay_buffer_bytes(&open->kept), root);
     assay_buffer_add(&open->kept, (struct assay_bytes){root, sizeof(root)});
-    if (!open->kept.has_failed) {
+    if (!open->kept.has_failed && open->markup.changes.len == 0) {
         store_cache_put(slot, assay_buffer_bytes(&open->kept));
     }
     return assay_buffer_err(&open->kept);
@@ -48,8 +56,8 @@ enum assay_err store_page_open(struct store_ledger *ledger,
                                const struct assay_capture *capture,
                                struct store_page *page_out)
 {
-    const struct assay_bytes question[] = {assay_bytes_of("text by rule 1"),
-                                           capture->media_type};
+    const struct assay_bytes question[] = {
+        assay_bytes_of("text without markup"), capture->media_type};
     struct store_cache_slot slot =
         store_cache_slot(ledger, capture->sha256, question, 2);
     struct store_page open = {.page = {.media_type = capture->media_type}};
@@ -69,6 +77,11 @@ enum assay_err store_page_open(struct store_ledger *ledger,
         open.page.text = (struct assay_bytes){open.kept.data, len};
         memcpy(open.page.root, open.kept.data + len, ASSAY_HASH_SIZE);
     }
+    open.marked = open.page;
+    if (open.markup.changes.len > 0) {
+        open.marked.text = assay_buffer_bytes(&open.markup.text);
+        assay_reading_root(open.marked.text, open.marked.root);
+    }
     *page_out = open;
     return ASSAY_OK;
 }
@@ -77,7 +90,99 @@ void store_page_close(struct store_page *page)
 {
     store_captures_release(page->page.bytes);
     assay_buffer_clear(&page->kept);
+    assay_markup_clear(&page->markup);
     memset(page, 0, sizeof(*page));
+}
+
+const struct assay_page *store_page_of_rule(const struct store_page *page,
+                                            const struct assay_place *place)
+{
+    return place->text_quote.rule == ASSAY_MARKUP_RULE ? &page->marked
+                                                       : &page->page;
+}
+
+static struct assay_text_span marked_span(const struct store_page *page,
+                                          struct assay_text_span span)
+{
+    return (struct assay_text_span){
+        assay_markup_position(&page->markup, page->page.text, span.begin),
+        assay_markup_position(&page->markup, page->page.text, span.end)};
+}
+
+enum assay_err store_page_locate(const struct store_page *page,
+                                 const struct assay_place *place,
+                                 struct assay_text_span *span_out)
+{
+    const struct assay_page *signed_in = store_page_of_rule(page, place);
+    const enum assay_err err =
+        assay_sighting_locate(signed_in, place, span_out);
+
+    if (err == ASSAY_OK && signed_in != &page->marked) {
+        *span_out = marked_span(page, *span_out);
+    }
+    return err;
+}
+
+struct assay_text_span store_page_lines(struct assay_bytes text,
+                                        struct assay_text_span span)
+{
+    while (span.begin > 0 && text.data[span.begin - 1] != '\n') {
+        span.begin--;
+    }
+    while (span.end < text.len && text.data[span.end] != '\n') {
+        span.end++;
+    }
+    return span;
+}
+
+static bool is_numeric(int byte)
+{
+    return byte >= '0' && byte <= '9';
+}
+
+/* Nobody misreads "CO2" or "m2", but "106" and "2019.3" are other numbers. */
+static bool joins_number(struct assay_bytes text, struct assay_run run)
+{
+    size_t before = run.begin;
+    size_t after = run.end;
+
+    before -= before > 1 && strchr(" .,)", text.data[before - 1]) != NULL;
+    after += after + 1 < text.len && strchr(".,", text.data[after]) != NULL;
+    return (before > 0 && is_numeric(text.data[before - 1])) ||
+           is_numeric(assay_ascii_at(text, after));
+}
+
+static bool misleads(struct assay_bytes text, struct assay_run run,
+                     struct assay_text_span quote)
+{
+    return run.begin < quote.end && run.end > quote.begin &&
+           ((run.marks & (ASSAY_MARK_STRUCK | ASSAY_MARK_AID)) != 0 ||
+            joins_number(text, run));
+}
+
+enum assay_err store_page_find_difference(const struct store_page *page,
+                                          const struct assay_place *place,
+                                          struct assay_bytes *words_out)
+{
+    const struct assay_markup_change *changes =
+        system_array_items(&page->markup.changes);
+    const size_t count = page->markup.changes.len / sizeof(*changes);
+    struct assay_text_span span = {0, 0};
+    enum assay_err err = ASSAY_OK;
+
+    *words_out = ASSAY_BYTES_NONE;
+    if (count > 0 && place->text_quote.rule <= ASSAY_READING_RULE) {
+        err = assay_sighting_locate(&page->page, place, &span);
+    }
+    for (size_t i = 0; i < count && words_out->len == 0; i++) {
+        if (misleads(page->page.text, changes[i].run, span)) {
+            const struct assay_text_span marked = marked_span(page, span);
+
+            *words_out =
+                assay_ascii_slice(page->marked.text, marked.begin, marked.end);
+        }
+    }
+    return err;
 }
 
 struct store_cache_slot store_page_slot(struct store_ledger *ledger,

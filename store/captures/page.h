@@ -8,11 +8,15 @@
 
 #include "cache.h"
 #include "protocol/kinds/capture.h"
+#include "protocol/reading/markup.h"
 #include "protocol/rules/sighting.h"
 
 struct store_page {
-    struct assay_page page;   /* Borrows its media type from the capture. */
-    struct assay_buffer kept; /* The text, then its root. */
+    struct assay_page
+        page; /* By rule 1. Borrows its media type from the capture. */
+    struct assay_page marked; /* By rule 3, which is what people are shown. */
+    struct assay_markup markup;
+    struct assay_buffer kept; /* The text of rule 1, then its root. */
 };
 
 /* Reads the bytes, and their text if the media type has one. Video and sound
@@ -23,6 +27,28 @@ enum assay_err store_page_open(struct store_ledger *ledger,
                                const struct assay_capture *capture,
                                struct store_page *page_out);
 void store_page_close(struct store_page *page);
+
+/* The text in which a place's quote is checked. */
+const struct assay_page *store_page_of_rule(const struct store_page *page,
+                                            const struct assay_place *place);
+
+/* As assay_sighting_locate, in the marked text, whatever the quote's rule is.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_page_locate(const struct store_page *page,
+                                 const struct assay_place *place,
+                                 struct assay_text_span *span_out);
+
+/* Widens a span of a text to whole lines. */
+struct assay_text_span store_page_lines(struct assay_bytes text,
+                                        struct assay_text_span span);
+
+/* The words that the page shows for a quote, if they mean something else than
+ * the signed ones; else none. The page owns them. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err store_page_find_difference(const struct store_page *page,
+                                          const struct assay_place *place,
+                                          struct assay_bytes *words_out);
 
 /* Where the cache keeps an answer about a quote; what names the question. */
 struct store_cache_slot store_page_slot(struct store_ledger *ledger,

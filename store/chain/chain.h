@@ -152,6 +152,8 @@ struct store_place {
 
     /* FOUND and seen: where the quote begins and ends. Else zeros. */
     struct assay_edge edges[2];
+    /* FOUND: what the page shows, if the signed words lack its markup. */
+    struct assay_bytes page_words;
 
     struct assay_bytes own_title; /* What a source calls it; may be none. */
 };

@@ -113,10 +113,31 @@ static enum assay_err find_edges(const struct assay_page *page,
     return err;
 }
 
+static enum assay_err find_page_words(struct store_chain_walk *walk,
+                                      struct store_place *place)
+{
+    struct assay_bytes words;
+    const enum assay_err err =
+        store_page_find_difference(&walk->open.saved, &place->place, &words);
+
+    if (err != ASSAY_OK || words.len == 0) {
+        return err;
+    }
+    uint8_t *copy = system_arena_alloc(walk->arena, words.len);
+
+    if (copy == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    memcpy(copy, words.data, words.len);
+    place->page_words = (struct assay_bytes){copy, words.len};
+    return ASSAY_OK;
+}
+
 static enum assay_err look_for_quote(struct store_chain_walk *walk,
                                      struct store_place *place)
 {
-    const struct assay_page *page = &walk->open.saved.page;
+    const struct assay_page *page =
+        store_page_of_rule(&walk->open.saved, &place->place);
     bool is_of_bytes = place->place.exact.data != NULL;
     uint64_t rule = place->place.text_quote.rule;
     struct assay_sighting sighting = {0};
@@ -127,7 +148,7 @@ static enum assay_err look_for_quote(struct store_chain_walk *walk,
     } else if (!assay_reading_has_text(page->media_type)) {
         place->state = STORE_PLACE_NOT_TEXT;
     } else if (page->bytes.len > walk->search_left ||
-               (!is_of_bytes && rule != ASSAY_READING_RULE)) {
+               (!is_of_bytes && !assay_reading_knows(rule))) {
         place->state = STORE_PLACE_UNCHECKED;
     } else {
         walk->search_left -= page->bytes.len;
@@ -139,6 +160,7 @@ static enum assay_err look_for_quote(struct store_chain_walk *walk,
     if (err == ASSAY_OK && place->state == STORE_PLACE_FOUND &&
         place->sight != ASSAY_UNSEEN) {
         err = find_edges(page, place);
+        err = err == ASSAY_OK ? find_page_words(walk, place) : err;
     }
     return err;
 }
@@ -165,8 +187,9 @@ static bool recall(const struct store_cache_slot *slot,
 static enum assay_err check_quote(struct store_chain_walk *walk,
                                   struct store_place *place)
 {
-    struct store_cache_slot slot = store_page_slot(
-        walk->captures_of, "quote found", &place->about, &place->place);
+    struct store_cache_slot slot =
+        store_page_slot(walk->captures_of, "quote found as it is shown",
+                        &place->about, &place->place);
 
     if (recall(&slot, place)) {
         return ASSAY_OK;
@@ -175,7 +198,8 @@ static enum assay_err check_quote(struct store_chain_walk *walk,
     if (err == ASSAY_OK) {
         err = look_for_quote(walk, place);
     }
-    if (err == ASSAY_OK && place->state == STORE_PLACE_FOUND) {
+    if (err == ASSAY_OK && place->state == STORE_PLACE_FOUND &&
+        place->page_words.len == 0) {
         const struct answer answer = {place->sight,
                                       place->quote_offset,
                                       {place->edges[0], place->edges[1]}};

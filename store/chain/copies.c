@@ -159,6 +159,24 @@ static enum assay_err list_newer(struct listing *listing)
     return err == ASSAY_OK ? assay_buffer_err(&listing->newer) : err;
 }
 
+/* Such a quote is kept if the newer copy has it as rule 1 reads it. */
+static bool lacks_markup(const struct store_comparison *comparison)
+{
+    const struct store_place *place = comparison->place;
+    struct assay_bytes words = ASSAY_BYTES_NONE;
+    struct store_page own;
+
+    if (store_page_open(comparison->ledger, &place->about, &own) != ASSAY_OK) {
+        return false;
+    }
+    const bool lacks =
+        store_page_find_difference(&own, &place->place, &words) == ASSAY_OK &&
+        words.len > 0;
+
+    store_page_close(&own);
+    return lacks;
+}
+
 static enum assay_err compare_text(const struct store_comparison *comparison,
                                    enum store_quote_fate *fate_out)
 {
@@ -170,7 +188,11 @@ static enum assay_err compare_text(const struct store_comparison *comparison,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = store_copies_search(comparison, saved.page.text, fate_out);
+    err = store_copies_search(comparison, saved.marked.text, fate_out);
+    if (err == ASSAY_OK && *fate_out == STORE_QUOTE_GONE &&
+        lacks_markup(comparison)) {
+        err = store_copies_search(comparison, saved.page.text, fate_out);
+    }
     if (err == ASSAY_OK && *fate_out == STORE_QUOTE_GONE &&
         place->text_quote.rule == 0) {
         err = store_copies_search(comparison, saved.page.bytes, fate_out);
@@ -206,8 +228,8 @@ static enum assay_err find_fate(struct store_chain_walk *walk,
         return ASSAY_OK;
     }
     if (!is_thread && assay_reading_has_text(copy.media_type)) {
-        err = store_copies_ask(&comparison, assay_bytes_of("text"), copy.size,
-                               compare_text, fate_out);
+        err = store_copies_ask(&comparison, assay_bytes_of("marked text"),
+                               copy.size, compare_text, fate_out);
     } else if (attached_reader != NULL &&
                store_chain_accepts(walk,
                                    &source->item.validity.authority->team)) {
@@ -299,7 +321,7 @@ static bool was_whole(const struct store_comparison *comparison,
         ASSAY_OK) {
         return false;
     }
-    const bool is_whole = attached_finder(own.page.text, quoted) == ASSAY_OK;
+    const bool is_whole = attached_finder(own.marked.text, quoted) == ASSAY_OK;
 
     store_page_close(&own);
     return is_whole;

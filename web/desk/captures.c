@@ -3,16 +3,19 @@
 
 #include "protocol/kinds/capture.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/reading.h"
 #include "protocol/text.h"
 #include "quota.h"
 #include "run_assay.h"
 #include "same_bytes.h"
 #include "store/captures/file.h"
+#include "store/captures/page.h"
 #include "store/teams/hosted.h"
 #include "system/array.h"
 #include "system/files.h"
 #include "workflow/capture/chromium.h"
 #include "workflow/capture/hollow_page.h"
+#include "workflow/capture/saved_thread.h"
 
 #include <inttypes.h>
 #include <sodium.h>
@@ -284,12 +287,57 @@ enum assay_err web_desk_save(struct web_desk_call *call)
     return err;
 }
 
+static void put_lines(struct web_desk_call *call, const char *key,
+                      struct assay_bytes text)
+{
+    struct assay_buffer lines = {0};
+
+    assay_buffer_add(&lines, text);
+    assay_buffer_add_byte(&lines, '\n');
+    fmt_doc_put_text(&call->doc, call->out, key, assay_buffer_bytes(&lines));
+    assay_buffer_clear(&lines);
+}
+
+/* If so, it answers with both texts. Older apps sign the output by rule 1. */
+static bool has_markup(struct web_desk_call *call,
+                       const struct assay_capture *capture)
+{
+    struct store_page page;
+
+    if (!assay_reading_has_text(capture->media_type) ||
+        store_page_open(call->desk->ledger, capture, &page) != ASSAY_OK) {
+        return false;
+    }
+    const bool has = page.markup.changes.len > 0;
+
+    if (has) {
+        put_lines(call, "output", page.page.text);
+        put_lines(call, "marked", page.marked.text);
+    }
+    store_page_close(&page);
+    return has;
+}
+
+/* The web archive has the address at which the visit has ended. */
+static enum capture_hollow hollow_of(struct web_desk_call *call,
+                                     const struct store_row *row,
+                                     const struct assay_capture *capture)
+{
+    struct assay_capture answers;
+
+    return capture_thread_answers(call->view, row, &answers) != NULL &&
+                   capture_is_consent_address(capture->url, answers.url)
+               ? CAPTURE_CONSENT
+               : capture_hollow_of(call->desk->ledger, capture);
+}
+
 enum assay_err web_desk_text(struct web_desk_call *call)
 {
     char id[ASSAY_ID_TEXT_MAX];
     const char *const words[] = {"capture", "--text", id, "--pages", NULL};
-    static const char *const warnings[] = {
-        [CAPTURE_EMPTY] = "empty", [CAPTURE_FORWARDS] = "forwards"};
+    static const char *const warnings[] = {[CAPTURE_EMPTY] = "empty",
+                                           [CAPTURE_FORWARDS] = "forwards",
+                                           [CAPTURE_CONSENT] = "consent"};
     struct assay_capture capture;
     struct store_row row;
     enum assay_err err = web_desk_capture(call, &row, &capture);
@@ -299,9 +347,10 @@ enum assay_err web_desk_text(struct web_desk_call *call)
     }
     assay_id_format(ASSAY_ID_CAPTURE, row.record.id.hash, id);
     fmt_doc_put_word(&call->doc, call->out, "warning",
-                     warnings[capture_hollow_of(call->desk->ledger, &capture)]);
+                     warnings[hollow_of(call, &row, &capture)]);
     /* Exit code 1 says that the capture has no text. */
-    return web_run_assay(call, words, 1);
+    return has_markup(call, &capture) ? ASSAY_OK
+                                      : web_run_assay(call, words, 1);
 }
 
 enum assay_err web_desk_bytes(struct web_desk_call *call)

@@ -53,6 +53,10 @@ enum assay_err web_inbox_add_leftovers(struct web_desk_call *call,
 enum assay_err web_inbox_add_lent(struct web_desk_call *call,
                                   struct web_inbox *inbox);
 
+/* Quotes that lack their page's markup: inbox_quotes.c. */
+enum assay_err web_inbox_add_quotes(struct web_desk_call *call,
+                                    struct web_inbox *inbox);
+
 /* What other desks still lack: inbox_not_arrived.c. */
 enum assay_err web_inbox_add_not_arrived(struct web_desk_call *call,
                                          struct web_inbox *inbox);

@@ -128,6 +128,7 @@ json_t *web_json_thread(struct fmt_doc *doc, const struct search_marks *marks)
     fmt_doc_put_word(doc, document, "service", thread->service);
     fmt_doc_put_bool(doc, document, "is_chat", thread->is_chat);
     fmt_doc_put_bool(doc, document, "is_transcript", thread->is_transcript);
+    fmt_doc_put_bool(doc, document, "has_time_labels", thread->has_time_labels);
     put_known(doc, document, "title", thread->title);
     put_known(doc, document, "url", thread->url);
     fmt_doc_put_number(doc, document, "missing_count", thread->missing_count);

@@ -5,6 +5,7 @@
 #include "formats/threads/origin.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/markup.h"
 #include "protocol/reading/reading.h"
 #include "protocol/rules/same_words.h"
 #include "protocol/rules/trace.h"
@@ -27,6 +28,17 @@ static bool is_interview(const struct store_place *place)
     return place->place.interview.how != ASSAY_INTERVIEW_NONE;
 }
 
+static const char *state_of(const struct web_passage *passage)
+{
+    if (passage->differs) {
+        return "differs";
+    }
+    if (assay_markup_has_stroke(passage->quote)) {
+        return "struck";
+    }
+    return passage->splits_word ? "cut" : "found";
+}
+
 static void look_up(struct web_page *page, const struct store_place *place,
                     struct lookup *lookup)
 {
@@ -42,7 +54,7 @@ static void look_up(struct web_page *page, const struct store_place *place,
     page->passage_count++;
     if (err == ASSAY_OK) {
         lookup->is_found = true;
-        lookup->state = lookup->passage.splits_word ? "cut" : "found";
+        lookup->state = state_of(&lookup->passage);
     } else if (err == ASSAY_E_CORRUPT) {
         lookup->state = "damaged";
     } else if (err != ASSAY_E_REMOTE) {
@@ -53,9 +65,8 @@ static void look_up(struct web_page *page, const struct store_place *place,
 
 static bool is_sound(const struct lookup *lookup)
 {
-    return lookup->is_found ? !lookup->passage.splits_word
-                            : lookup->state == NULL ||
-                                  strcmp(lookup->state, "unchecked") == 0;
+    return lookup->state == NULL || strcmp(lookup->state, "found") == 0 ||
+           strcmp(lookup->state, "unchecked") == 0;
 }
 
 static void write_note(struct web_page *page, bool holds, struct web_value note)
@@ -140,19 +151,21 @@ static void write_foot(struct web_page *page, const struct store_place *place,
 static void write_passage(struct web_page *page,
                           const struct web_passage *passage)
 {
-    if (assay_ascii_trim(passage->before).len == 0 &&
+    if (!passage->differs && assay_ascii_trim(passage->before).len == 0 &&
         assay_ascii_trim(passage->after).len == 0) {
         return;
     }
-    WEB_HTML(&page->html,
-             "<details{}><summary>{quote.context}</summary>"
-             "<blockquote dir='auto'>{}{}"
-             "<mark>{}</mark>{}{}</blockquote></details>\n",
-             web_string(passage->splits_word ? " open" : ""),
-             web_string(passage->is_cut_before ? "… " : ""),
-             web_text(passage->before), web_text(passage->quote),
-             web_text(passage->after),
-             web_string(passage->is_cut_after ? " …" : ""));
+    WEB_HTML(
+        &page->html,
+        "<details{}><summary>{}</summary>"
+        "<blockquote dir='auto'>{}{}"
+        "<mark>{}</mark>{}{}</blockquote></details>\n",
+        web_string(passage->splits_word || passage->differs ? " open" : ""),
+        web_word("quote.context", passage->adds_markup ? "marked" : NULL),
+        web_string(passage->is_cut_before ? "… " : ""),
+        web_text(passage->before), web_text(passage->quote),
+        web_text(passage->after),
+        web_string(passage->is_cut_after ? " …" : ""));
 }
 
 bool web_quote_write(struct web_page *page, const struct store_place *place,
@@ -167,7 +180,9 @@ bool web_quote_write(struct web_page *page, const struct store_place *place,
     }
     if (web_quote_is_open(place, told)) {
         WEB_HTML(&page->html, "<blockquote dir='auto'>{}</blockquote>\n",
-                 web_text(lookup.is_found ? lookup.passage.quote : words));
+                 web_text(lookup.is_found && !lookup.passage.adds_markup
+                              ? lookup.passage.quote
+                              : words));
     }
     write_foot(page, place, &lookup);
     const bool is_usual =

@@ -136,7 +136,7 @@ bool web_saved_page(struct web_page *page, const struct assay_id *capture)
                         store_page_open(page->room->ledger, &about, &saved))) {
         return false;
     }
-    write_page(page, &row.record, &about, saved.page.text);
+    write_page(page, &row.record, &about, saved.marked.text);
     store_page_close(&saved);
     return true;
 }

@@ -11,21 +11,19 @@
 /* With fewer bytes beside a quote, the neighbouring line is shown, too. */
 #define SIDE_MIN 60
 
-struct span {
-    size_t begin;
-    size_t end;
-};
-
 /* The cache keeps this, then the text of `kept`, then the path. Spans are of
  * the page's text. All zeros: there is no passage. */
 struct layout {
-    struct span quote;
-    struct span shown;
-    struct span kept;
+    struct assay_text_span quote;
+    struct assay_text_span shown;
+    struct assay_text_span kept;
     size_t first_line;
     size_t line_count; /* 0 if the lines can't be proved. */
     size_t is_cut_before;
     size_t is_cut_after;
+    size_t offset; /* Of the quote in the marked text. */
+    size_t adds_markup;
+    size_t differs;
 };
 
 static size_t count_breaks(struct assay_bytes text, size_t end)
@@ -38,24 +36,14 @@ static size_t count_breaks(struct assay_bytes text, size_t end)
     return count;
 }
 
-static struct span whole_lines(struct assay_bytes text, struct span span)
-{
-    while (span.begin > 0 && text.data[span.begin - 1] != '\n') {
-        span.begin--;
-    }
-    while (span.end < text.len && text.data[span.end] != '\n') {
-        span.end++;
-    }
-    return span;
-}
-
 /* The lines of a quote, and short neighbours if the quote nearly fills them. */
-static struct span lines_around(struct assay_bytes text, struct span quote)
+static struct assay_text_span lines_around(struct assay_bytes text,
+                                           struct assay_text_span quote)
 {
-    struct span own = whole_lines(text, quote);
-    struct span wider =
-        whole_lines(text, (struct span){own.begin - (own.begin > 0),
-                                        own.end + (own.end < text.len)});
+    struct assay_text_span own = store_page_lines(text, quote);
+    struct assay_text_span wider = store_page_lines(
+        text, (struct assay_text_span){own.begin - (own.begin > 0),
+                                       own.end + (own.end < text.len)});
 
     if (quote.begin - own.begin < SIDE_MIN &&
         quote.begin - wider.begin <= WEB_PASSAGE_SIDE_MAX) {
@@ -93,11 +81,11 @@ static size_t best_cut(struct assay_bytes text, size_t outer, bool is_before)
     return best + (is_before && text.data[best] == ' ');
 }
 
-static void choose_shown(struct assay_bytes text, struct span post,
+static void choose_shown(struct assay_bytes text, struct assay_text_span post,
                          struct layout *layout)
 {
-    const struct span quote = layout->quote;
-    struct span shown = lines_around(text, quote);
+    const struct assay_text_span quote = layout->quote;
+    struct assay_text_span shown = lines_around(text, quote);
 
     shown.begin = shown.begin < post.begin ? post.begin : shown.begin;
     shown.end = shown.end > post.end ? post.end : shown.end;
@@ -114,16 +102,17 @@ static void choose_shown(struct assay_bytes text, struct span post,
 }
 
 /* Keeps the lines of what is shown, and of the signed prefix and suffix. */
-static void choose_proved(struct assay_bytes text, struct span post,
+static void choose_proved(struct assay_bytes text, struct assay_text_span post,
                           const struct assay_text_quote *quote,
                           struct layout *layout)
 {
-    const struct span shown = layout->shown;
+    const struct assay_text_span shown = layout->shown;
     size_t begin = layout->quote.begin - quote->prefix.len;
     size_t end = layout->quote.end + quote->suffix.len;
-    struct span lines = whole_lines(
-        text, (struct span){begin < shown.begin ? begin : shown.begin,
-                            end > shown.end ? end : shown.end});
+    struct assay_text_span lines = store_page_lines(
+        text,
+        (struct assay_text_span){begin < shown.begin ? begin : shown.begin,
+                                 end > shown.end ? end : shown.end});
 
     /* A chat's line also has the sender. */
     if (lines.begin >= post.begin && lines.end <= post.end &&
@@ -174,8 +163,10 @@ static void add_path(struct assay_bytes text, const struct layout *layout,
 }
 
 /* Widens a quote as far as the page and the post agree around it. */
-static struct span widen_in_post(struct assay_bytes text, struct span span,
-                                 struct assay_bytes post, size_t offset)
+static struct assay_text_span widen_in_post(struct assay_bytes text,
+                                            struct assay_text_span span,
+                                            struct assay_bytes post,
+                                            size_t offset)
 {
     size_t end = offset + span.end - span.begin;
 
@@ -204,7 +195,7 @@ static struct span widen_in_post(struct assay_bytes text, struct span span,
  * pages are one post. */
 static enum assay_err find_post(const struct assay_page *page,
                                 const struct layout *layout,
-                                struct span *post_out)
+                                struct assay_text_span *post_out)
 {
     const struct fmt_thread_file file = {.bytes = page->bytes,
                                          .media_type = page->media_type,
@@ -215,9 +206,10 @@ static enum assay_err find_post(const struct assay_page *page,
     struct fmt_thread thread;
     const enum assay_err err = fmt_thread_read(&file, &thread);
     const size_t post_count = thread.is_transcript ? 0 : thread.post_count;
-    struct span post = thread.service != NULL && !thread.is_transcript
-                           ? layout->quote
-                           : (struct span){0, page->text.len};
+    struct assay_text_span post =
+        thread.service != NULL && !thread.is_transcript
+            ? layout->quote
+            : (struct assay_text_span){0, page->text.len};
 
     for (size_t i = 0; i < post_count; i++) {
         const struct assay_quote_result found =
@@ -234,23 +226,77 @@ static enum assay_err find_post(const struct assay_page *page,
     return err == ASSAY_E_NOMEM ? err : ASSAY_OK;
 }
 
-static void cut_out(const struct assay_page *page,
-                    const struct assay_place *place, struct assay_buffer *out)
+/* Rule 1 would misstate a neighbouring line that has markup, so it is left out.
+ */
+static struct assay_text_span without_markup(const struct store_page *saved,
+                                             struct assay_text_span quote,
+                                             struct assay_text_span post)
+{
+    const struct assay_bytes text = saved->page.text;
+    const struct assay_text_span own = store_page_lines(text, quote);
+    const struct assay_text_span wider = lines_around(text, quote);
+
+    if (assay_markup_touches(&saved->markup, wider.begin, own.begin) &&
+        post.begin < own.begin) {
+        post.begin = own.begin;
+    }
+    if (assay_markup_touches(&saved->markup, own.end, wider.end) &&
+        post.end > own.end) {
+        post.end = own.end;
+    }
+    return post;
+}
+
+/* Returns the text from which the passage is cut. */
+static const struct assay_page *locate(const struct store_page *saved,
+                                       const struct assay_place *place,
+                                       bool is_for_proof, struct layout *layout)
+{
+    const struct assay_page *page = store_page_of_rule(saved, place);
+    struct assay_bytes page_words = ASSAY_BYTES_NONE;
+    struct assay_text_span marked = {0, 0};
+
+    if (assay_sighting_locate(page, place, &layout->quote) != ASSAY_OK ||
+        store_page_locate(saved, place, &marked) != ASSAY_OK ||
+        store_page_find_difference(saved, place, &page_words) != ASSAY_OK) {
+        return NULL;
+    }
+    const struct assay_text_span lines =
+        store_page_lines(page->text, layout->quote);
+
+    layout->offset = marked.begin;
+    if (is_for_proof || page == &saved->marked || marked.begin == marked.end ||
+        !assay_markup_touches(&saved->markup, lines.begin, lines.end)) {
+        return page;
+    }
+    layout->quote = marked;
+    layout->adds_markup = true;
+    layout->differs = page_words.len > 0;
+    return &saved->marked;
+}
+
+static void cut_out(const struct store_page *saved,
+                    const struct assay_place *place, bool is_for_proof,
+                    struct assay_buffer *out)
 {
     const struct assay_text_quote *quote = &place->text_quote;
-    const struct assay_bytes text = page->text;
-    bool has_root = quote->rule == ASSAY_READING_RULE &&
-                    memcmp(quote->root, page->root, sizeof(page->root)) == 0;
     struct layout layout = {.line_count = 0};
-    struct assay_text_span found = {0, 0};
-    struct span post = {0, 0};
+    struct assay_text_span post = {0, 0};
+    const struct assay_page *page = locate(saved, place, is_for_proof, &layout);
 
-    if (assay_sighting_locate(page, place, &found) != ASSAY_OK) {
+    if (page == NULL) {
         out->has_failed = true;
+        return;
     }
-    layout.quote = (struct span){found.begin, found.end};
+    const struct assay_bytes text = page->text;
+    const bool has_root =
+        assay_reading_knows(quote->rule) &&
+        memcmp(quote->root, page->root, sizeof(page->root)) == 0;
+
     if (layout.quote.end > 0) {
         out->has_failed |= find_post(page, &layout, &post) != ASSAY_OK;
+        post = page == &saved->page ? without_markup(saved, layout.quote, post)
+                                    : post;
         choose_shown(text, post, &layout);
     }
     if (layout.quote.end > 0 && has_root) {
@@ -268,11 +314,12 @@ static void cut_out(const struct assay_page *page,
 /* Reads the whole page only the first time. */
 static enum assay_err load(struct store_ledger *ledger,
                            const struct assay_capture *capture,
-                           const struct assay_place *place,
+                           const struct assay_place *place, bool is_for_proof,
                            struct assay_buffer *kept)
 {
-    struct store_cache_slot slot =
-        store_page_slot(ledger, "passage 3", capture, place);
+    struct store_cache_slot slot = store_page_slot(
+        ledger, is_for_proof ? "passage to prove" : "passage to show", capture,
+        place);
     struct store_page page;
 
     if (store_cache_get(&slot, kept)) {
@@ -282,7 +329,7 @@ static enum assay_err load(struct store_ledger *ledger,
     if (err != ASSAY_OK) {
         return err;
     }
-    cut_out(&page.page, place, kept);
+    cut_out(&page, place, is_for_proof, kept);
     store_page_close(&page);
     if (!kept->has_failed) {
         store_cache_put(&slot, assay_buffer_bytes(kept));
@@ -310,7 +357,9 @@ static enum assay_err unpack(struct web_passage *passage)
     passage->splits_word = fmt_quote_is_cut(
         assay_ascii_slice(rest, 0, at.kept.end - base),
         (struct fmt_range){at.quote.begin - base, at.quote.end - base});
-    passage->offset = at.quote.begin;
+    passage->offset = at.offset;
+    passage->adds_markup = at.adds_markup != 0;
+    passage->differs = at.differs != 0;
     passage->is_cut_before = at.is_cut_before != 0;
     passage->is_cut_after = at.is_cut_after != 0;
     if (at.line_count > 0) {
@@ -341,11 +390,11 @@ static enum assay_err read_capture(struct web_visit *visit,
     return has_text ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
-enum assay_err web_passage_open(struct web_visit *visit,
-                                const struct store_place *place,
-                                struct web_passage *passage_out)
+static enum assay_err open_passage(struct web_visit *visit,
+                                   const struct assay_place *said,
+                                   bool is_for_proof,
+                                   struct web_passage *passage_out)
 {
-    const struct assay_place *said = &place->place;
     struct web_passage passage = {.line_count = 0};
     struct assay_capture capture;
     enum assay_err err = ASSAY_E_NOT_FOUND;
@@ -355,7 +404,8 @@ enum assay_err web_passage_open(struct web_visit *visit,
         err = read_capture(visit, &said->capture, &capture);
     }
     if (err == ASSAY_OK) {
-        err = load(visit->room->ledger, &capture, said, &passage.kept);
+        err = load(visit->room->ledger, &capture, said, is_for_proof,
+                   &passage.kept);
     }
     if (err == ASSAY_OK) {
         passage.page_len = capture.size;
@@ -367,6 +417,27 @@ enum assay_err web_passage_open(struct web_visit *visit,
     }
     *passage_out = passage;
     return ASSAY_OK;
+}
+
+enum assay_err web_passage_open(struct web_visit *visit,
+                                const struct store_place *place,
+                                struct web_passage *passage_out)
+{
+    return open_passage(visit, &place->place, false, passage_out);
+}
+
+/* Mostly it is the one that is shown, which has been cached. */
+enum assay_err web_passage_open_signed(struct web_visit *visit,
+                                       const struct assay_place *place,
+                                       struct web_passage *passage_out)
+{
+    const enum assay_err err = open_passage(visit, place, false, passage_out);
+
+    if (err != ASSAY_OK || !passage_out->adds_markup) {
+        return err;
+    }
+    web_passage_close(passage_out);
+    return open_passage(visit, place, true, passage_out);
 }
 
 void web_passage_close(struct web_passage *passage)

@@ -22,10 +22,12 @@ struct web_passage {
     struct assay_bytes before;
     struct assay_bytes quote;
     struct assay_bytes after;
-    size_t offset;      /* Of the quote, in the page's text. */
+    size_t offset;      /* Of the quote, in the page's marked text. */
     bool is_cut_before; /* In the middle of a paragraph: show an ellipsis. */
     bool is_cut_after;
     bool splits_word; /* The quote begins or ends inside a word or number. */
+    bool adds_markup; /* It has markup that the signed text lacks. */
+    bool differs;     /* That changes what the quote means. */
 
     /* The whole lines in which these three lie. None if they can't be proved:
      * the lines are too long, or the quote has no root. */
@@ -48,6 +50,13 @@ ASSAY_MUST_CHECK
 enum assay_err web_passage_open(struct web_visit *visit,
                                 const struct store_place *place,
                                 struct web_passage *passage_out);
+
+/* The same in the text of the quote's own rule, for a proof. */
+ASSAY_MUST_CHECK
+enum assay_err web_passage_open_signed(struct web_visit *visit,
+                                       const struct assay_place *place,
+                                       struct web_passage *passage_out);
+
 void web_passage_close(struct web_passage *passage);
 
 #endif

@@ -183,8 +183,8 @@ static void add_passage(struct making *making, const struct assay_id *id,
         place->text_quote.rule == 0) {
         return;
     }
-    const enum assay_err err = web_passage_open(
-        making->visit, &(struct store_place){.place = *place}, &passage);
+    const enum assay_err err =
+        web_passage_open_signed(making->visit, place, &passage);
 
     /* A damaged page costs only its passage. */
     if (err == ASSAY_E_CORRUPT || !is_ok(making, err)) {

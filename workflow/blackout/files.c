@@ -39,27 +39,64 @@ struct blackout_file {
     uint8_t root[ASSAY_HASH_SIZE]; /* Of the copy. */
 };
 
+static void read_pdf(struct blackout *blackout,
+                     const struct assay_capture *capture, bool is_as_drawn,
+                     struct assay_buffer *text)
+{
+    struct capture_pdf pdf = {.is_as_drawn = is_as_drawn};
+
+    if (capture_pdf_read(&pdf, blackout->ledger, capture->sha256) == NULL) {
+        blackout_is_ok(blackout,
+                       assay_reading_text(assay_bytes_of(PLAIN_TEXT),
+                                          assay_buffer_bytes(&pdf.text), text));
+    }
+    capture_pdf_clear(&pdf);
+}
+
+static size_t count_phrases(struct blackout *blackout,
+                            const struct assay_buffer *text)
+{
+    struct assay_buffer ranges = {0};
+
+    fmt_phrases_find(&blackout->phrases, assay_buffer_bytes(text), &ranges);
+    const size_t count = ranges.len / sizeof(struct fmt_range);
+
+    blackout_is_ok(blackout, assay_buffer_err(&ranges));
+    assay_buffer_clear(&ranges);
+    return count;
+}
+
+/* The words may follow each other only in the order in which a row is drawn. */
+static void open_pdf(struct blackout *blackout,
+                     const struct assay_capture *capture, struct file *file)
+{
+    struct assay_buffer other = {0};
+
+    read_pdf(blackout, capture, false, &file->pdf_text);
+    read_pdf(blackout, capture, true, &other);
+    if (count_phrases(blackout, &other) >
+        count_phrases(blackout, &file->pdf_text)) {
+        const struct assay_buffer sorted = file->pdf_text;
+
+        file->pdf_text = other;
+        other = sorted;
+    }
+    assay_buffer_clear(&other);
+    file->text = assay_buffer_bytes(&file->pdf_text);
+}
+
 static void open_file(struct blackout *blackout,
                       const struct assay_capture *capture, struct file *file)
 {
-    struct capture_pdf pdf = {.text.len = 0};
-
     *file = (struct file){.text.len = 0};
     if (assay_reading_has_text(capture->media_type)) {
         if (blackout_is_ok(blackout, store_page_open(blackout->ledger, capture,
                                                      &file->page))) {
-            file->text = file->page.page.text;
+            file->text = file->page.marked.text;
         }
-    } else if (capture_pdf_is(capture->media_type) &&
-               capture_pdf_read(&pdf, blackout->ledger, capture->sha256) ==
-                   NULL) {
-        blackout_is_ok(blackout,
-                       assay_reading_text(assay_bytes_of(PLAIN_TEXT),
-                                          assay_buffer_bytes(&pdf.text),
-                                          &file->pdf_text));
-        file->text = assay_buffer_bytes(&file->pdf_text);
+    } else if (capture_pdf_is(capture->media_type)) {
+        open_pdf(blackout, capture, file);
     }
-    capture_pdf_clear(&pdf);
 }
 
 static void close_file(struct file *file)
@@ -82,6 +119,41 @@ static bool picture_has_words(struct blackout *blackout,
     return has;
 }
 
+static bool has_all_words(struct assay_bytes line, struct assay_bytes words)
+{
+    for (size_t pos = 0; pos < words.len;) {
+        const size_t end = assay_ascii_until(words, pos, " \n");
+        const struct assay_place word = {
+            .exact = assay_ascii_slice(words, pos, end)};
+
+        if (end > pos && assay_quote_find(line, &word, false).count == 0) {
+            return false;
+        }
+        pos = end + 1;
+    }
+    return true;
+}
+
+/* The one row that has a quote's words, whose cells were signed in another
+ * order. */
+static struct assay_text_span find_row(struct assay_bytes text,
+                                       struct assay_bytes words)
+{
+    struct assay_text_span row = {0, 0};
+    size_t count = 0;
+
+    for (struct assay_bytes rest = text; rest.len > 0;) {
+        const size_t begin = text.len - rest.len;
+        const struct assay_bytes line = assay_ascii_line(&rest);
+
+        if (line.len <= CONTEXT_MAX && has_all_words(line, words)) {
+            row = (struct assay_text_span){begin, begin + line.len};
+            count++;
+        }
+    }
+    return count == 1 ? row : (struct assay_text_span){0, 0};
+}
+
 /* Where a place's quote is in the file's text; empty if it is not found. */
 static struct fmt_range locate(struct blackout *blackout,
                                const struct file *file,
@@ -92,13 +164,15 @@ static struct fmt_range locate(struct blackout *blackout,
     struct fmt_matches matches = {.count = 0};
 
     if (file->pdf_text.len == 0) {
-        blackout_is_ok(blackout,
-                       assay_sighting_locate(&file->page.page, place, &span));
+        blackout_is_ok(blackout, store_page_locate(&file->page, place, &span));
     }
     if (span.end == 0 && place->exact.len > 0) {
         fmt_fold(&folded, file->text);
         blackout_is_ok(blackout, fmt_matches_find(&folded, place, &matches));
         fmt_folded_clear(&folded);
+    }
+    if (matches.count == 0 && file->pdf_text.len > 0 && place->exact.len > 0) {
+        span = find_row(file->text, place->exact);
     }
     return matches.count > 0 ? matches.list[0].exact
                              : (struct fmt_range){span.begin, span.end};
@@ -167,6 +241,8 @@ void blackout_read_file(struct blackout *blackout,
     /* Partners get a page's source, too. */
     part->file_has_words =
         blackout_search(blackout, ASSAY_KIND_CAPTURE, file.text) ||
+        (file.page.markup.changes.len > 0 &&
+         blackout_search(blackout, 0, file.page.page.text)) ||
         blackout_search(blackout, 0, file.page.page.bytes) ||
         picture_has_words(blackout, &body);
     part->is_unread = file.text.len == 0;

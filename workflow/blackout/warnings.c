@@ -222,14 +222,14 @@ static void read_file(struct search *search, const struct assay_place *place)
         !open_page(search, &row.record, &page)) {
         return;
     }
-    struct assay_bytes text = page.page.text;
+    struct assay_bytes text = page.marked.text;
 
     search->kind = ASSAY_KIND_CAPTURE;
     find_phrases(search, text);
     if (is_private) {
         find_numbers(search, text);
     } else if (is_quoted &&
-               assay_sighting_locate(&page.page, place, &quote) == ASSAY_OK &&
+               store_page_locate(&page, place, &quote) == ASSAY_OK &&
                quote.end > 0) {
         const struct fmt_range passage = fmt_range_widen(
             text, (struct fmt_range){quote.begin, quote.end}, AROUND_QUOTE);

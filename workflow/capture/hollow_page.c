@@ -7,6 +7,10 @@
  * A copy is empty if it has no text, or only a script and words such as
  * "Loading" or a request to enable JavaScript.
  *
+ * A consent page has a form or button, no article or menu, and a short text
+ * that speaks of cookies from its start into its second half, or whose form
+ * goes to an address for consent. A redirect gives it away, too.
+ *
  * A gate is a page for a login or a verification, or one that says that you are
  * leaving the site. It has less than 600 bytes of text, with a form, a script
  * or a link to go on. A longer one passes for an ordinary page.
@@ -26,6 +30,7 @@
  * "Loading". */
 #define NOTICE_LEN_MAX 400
 #define LOADING_LEN_MAX 32
+#define CONSENT_LEN_MAX 6000
 
 /* Bytes of a page, and of a script, that do nothing but forward. */
 #define PAGE_LEN_MAX ((size_t)256 * 1024)
@@ -41,6 +46,8 @@ struct signs {
     bool has_leaving_script;
     bool has_way_on;  /* A form, a button, a frame, or a link with a host. */
     bool has_content; /* An article, or a site's menu. */
+    bool has_button;  /* Or a form. */
+    bool has_consent_form;
 };
 
 /* The address in a value such as "0; url='/page'"; empty if it has none. */
@@ -90,6 +97,11 @@ static bool leaves(struct assay_bytes script)
     return false;
 }
 
+static bool mentions(struct assay_bytes text, const char *word)
+{
+    return assay_ascii_find(text, 0, word) < text.len;
+}
+
 static void note_tag(const struct assay_html_token *tag,
                      struct assay_buffer *value, struct signs *signs)
 {
@@ -97,6 +109,12 @@ static void note_tag(const struct assay_html_token *tag,
 
     signs->has_content |=
         assay_ascii_is(name, "article") || assay_ascii_is(name, "nav");
+    signs->has_button |=
+        assay_ascii_is(name, "form") || assay_ascii_is(name, "button");
+    signs->has_consent_form |=
+        assay_ascii_is(name, "form") &&
+        assay_html_attribute(tag, "action", value) &&
+        mentions(assay_buffer_bytes(value), "//consent.");
     signs->has_way_on |= assay_ascii_is(name, "form") ||
                          assay_ascii_is(name, "button") ||
                          assay_ascii_is(name, "iframe") ||
@@ -142,6 +160,53 @@ static bool asks_for_scripts(struct assay_bytes text)
 {
     return text.len <= NOTICE_LEN_MAX &&
            assay_ascii_find(text, 0, "javascript") < text.len;
+}
+
+static bool asks_for_consent(const struct assay_page *page)
+{
+    const struct assay_bytes text = page->text;
+    struct signs signs = {.has_script = false};
+
+    if (text.len > CONSENT_LEN_MAX || !fmt_http_is_html(page->media_type) ||
+        !mentions(text, "cookie")) {
+        return false;
+    }
+    const bool is_all_about_cookies =
+        mentions(assay_ascii_slice(text, 0, NOTICE_LEN_MAX / 2), "cookie") &&
+        (text.len <= NOTICE_LEN_MAX / 2 ||
+         mentions(assay_ascii_slice(text, text.len / 2, text.len), "cookie"));
+
+    read_signs(page->bytes, &signs);
+    assay_buffer_clear(&signs.target);
+    return !signs.has_content && signs.has_button &&
+           (signs.has_consent_form || is_all_about_cookies);
+}
+
+static bool names_consent(struct assay_bytes text)
+{
+    return mentions(text, "consent") || mentions(text, "cookie") ||
+           mentions(text, "privacy") || mentions(text, "zustimmung");
+}
+
+/* An article's own address may have such a word, but not the way back. */
+bool capture_is_consent_address(struct assay_bytes asked,
+                                struct assay_bytes last)
+{
+    const struct fmt_url from = fmt_url_split(asked);
+    const struct fmt_url to = fmt_url_split(last);
+    const struct assay_bytes label =
+        assay_ascii_slice(to.host, 0, assay_ascii_until(to.host, 0, "."));
+    const bool has_way_back = mentions(to.query, "=http") ||
+                              mentions(to.query, "=%2f") ||
+                              mentions(to.query, "=/");
+    const bool is_subdomain =
+        assay_ascii_until(to.host, label.len + 1, ".") < to.host.len;
+
+    if (is_subdomain && names_consent(label)) {
+        return !assay_bytes_equal(from.host, to.host);
+    }
+    return names_consent(to.path) && !assay_bytes_equal(from.path, to.path) &&
+           has_way_back;
 }
 
 static enum capture_hollow judge(const struct assay_page *page)
@@ -217,7 +282,8 @@ enum capture_hollow capture_hollow_of(struct store_ledger *ledger,
     if ((fmt_http_is_html(capture->media_type) ||
          fmt_http_is(capture->media_type, "multipart/related")) &&
         store_page_open(ledger, capture, &saved) == ASSAY_OK) {
-        hollow = judge(&saved.page);
+        hollow = asks_for_consent(&saved.page) ? CAPTURE_CONSENT
+                                               : judge(&saved.page);
     }
     store_page_close(&saved);
     return hollow;
@@ -229,7 +295,7 @@ enum capture_gate capture_gate_of(const struct assay_page *page)
     struct assay_buffer html = {0};
 
     if (page->text.len >= FMT_THREAD_GATE_TEXT_MAX) {
-        return CAPTURE_GATE_NONE;
+        return asks_for_consent(page) ? CAPTURE_GATE_NOTICE : CAPTURE_GATE_NONE;
     }
     if (fmt_http_is_html(page->media_type)) {
         return judge_brief(page, page->bytes);

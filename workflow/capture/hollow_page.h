@@ -10,12 +10,21 @@
 #include "protocol/kinds/capture.h"
 #include "store/ledger.h"
 
-enum capture_hollow { CAPTURE_NOT_HOLLOW, CAPTURE_EMPTY, CAPTURE_FORWARDS };
+enum capture_hollow {
+    CAPTURE_NOT_HOLLOW,
+    CAPTURE_EMPTY,
+    CAPTURE_FORWARDS,
+    CAPTURE_CONSENT
+};
 
 /* Judges a saved web page. Other files, and a copy that is not here, are not
  * hollow. */
 enum capture_hollow capture_hollow_of(struct store_ledger *ledger,
                                       const struct assay_capture *capture);
+
+/* Whether a visit to one address has ended at another that asks for consent. */
+bool capture_is_consent_address(struct assay_bytes asked,
+                                struct assay_bytes last);
 
 /* What a page may be in place of the one that was asked for. Only its structure
  * is judged, so that its language doesn't matter. */

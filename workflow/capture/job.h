@@ -61,6 +61,7 @@ enum capture_note {
     CAPTURE_NOTE_EMPTY,
     CAPTURE_NOTE_EMPTY_IN_BROWSER,
     CAPTURE_NOTE_ONLY_FORWARDS,
+    CAPTURE_NOTE_CONSENT,
     CAPTURE_NOTE_UNCLEAR_ENCODING, /* The name of a file, or an address. */
     CAPTURE_NOTE_MISLABELLED, /* The name of a file, as for the next three. */
     CAPTURE_NOTE_MEDIA_CUT,
@@ -98,6 +99,7 @@ struct capture_saved {
     bool has[CAPTURE_PART_COUNT];
     struct assay_capture parts[CAPTURE_PART_COUNT];
     bool is_one_of_many;
+    bool asks_for_consent; /* In place of the page that was wanted. */
     const struct assay_id
         *earlier; /* The team has it: nothing to sign. Or NULL. */
 };

@@ -138,7 +138,9 @@ static enum assay_err compare(const struct store_comparison *comparison,
 static enum assay_err find_words(struct assay_bytes text,
                                  struct assay_bytes words)
 {
-    struct fmt_folded folded = {0};
+    /* Words that stood are gone if the page now strikes them out. */
+    struct fmt_folded folded = {.skips_struck =
+                                    !assay_markup_has_stroke(words)};
     struct fmt_matches matches;
 
     fmt_fold(&folded, text);

@@ -29,7 +29,7 @@
 #define TIME_MAX_S 30
 
 /* Count this up whenever formats/pdf makes another text. */
-#define CACHE_QUESTION "paragraphs 3"
+#define CACHE_QUESTION "paragraphs 4"
 
 /* The last two are what earlier versions took their quotes from. */
 enum reading { READING_WITH_GLYPHS, READING_WITHOUT_GLYPHS, READING_RAW };
@@ -108,10 +108,11 @@ static enum assay_err list_glyphs(struct assay_bytes file,
     return err;
 }
 
-static enum assay_err make_text(struct assay_bytes file,
-                                struct assay_bytes output, enum reading reading,
-                                struct assay_buffer *text)
+static enum assay_err make_text(struct capture_pdf *pdf,
+                                struct assay_bytes file,
+                                struct assay_bytes output, enum reading reading)
 {
+    struct assay_buffer *text = &pdf->text;
     struct system_output glyphs = {0};
     enum assay_err err = ASSAY_OK;
 
@@ -123,8 +124,11 @@ static enum assay_err make_text(struct assay_bytes file,
         err = list_glyphs(file, &glyphs);
     }
     if (err == ASSAY_OK) {
-        err = fmt_pdf_paragraphs(output, assay_buffer_bytes(&glyphs.output),
-                                 text);
+        const struct assay_bytes listed = assay_buffer_bytes(&glyphs.output);
+
+        err = pdf->is_as_drawn
+                  ? fmt_pdf_paragraphs_as_drawn(output, listed, text)
+                  : fmt_pdf_paragraphs(output, listed, text);
     }
     system_output_clear(&glyphs);
     return err;
@@ -144,9 +148,10 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
         assay_bytes_of(pdf->reader),
         assay_bytes_of(reading == READING_WITH_GLYPHS ? CACHE_QUESTION
                            " with glyphs"
-                                                      : CACHE_QUESTION)};
+                                                      : CACHE_QUESTION),
+        assay_bytes_of(pdf->is_as_drawn ? "as drawn" : "")};
     struct store_cache_slot slot =
-        store_cache_slot(ledger, sha256, question, is_raw ? 1 : 2);
+        store_cache_slot(ledger, sha256, question, is_raw ? 1 : 3);
     struct system_output result = {0};
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
 
@@ -162,8 +167,8 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     if (!is_raw && result.exit_code == SYSTEM_EXIT_SIGNAL + SIGXFSZ) {
         err = ASSAY_OK; /* The raw text is twenty times shorter. */
     } else if (err == ASSAY_OK) {
-        err = make_text(bytes, assay_buffer_bytes(&result.output), reading,
-                        &pdf->text);
+        err =
+            make_text(pdf, bytes, assay_buffer_bytes(&result.output), reading);
     }
     store_captures_release(bytes);
     pdf->failure = result.failure;
@@ -266,11 +271,17 @@ static void check_place(struct capture_pdf *pdf, struct store_ledger *ledger,
         return;
     }
     look_for(pdf, place);
+    pdf->is_as_drawn = true;
+    if (!place->pdf.is_found &&
+        capture_pdf_read(pdf, ledger, place->about.sha256) == NULL) {
+        look_for(pdf, place);
+    }
     if (!place->pdf.is_found && fmt_pdf_has_arabic(pdf->folded.original) &&
         read_as(pdf, ledger, place->about.sha256, READING_WITHOUT_GLYPHS) ==
             NULL) {
         look_for(pdf, place);
     }
+    pdf->is_as_drawn = false;
     if (!place->pdf.is_found &&
         capture_pdf_read_raw(pdf, ledger, place->about.sha256) == NULL) {
         look_for(pdf, place);
@@ -303,8 +314,8 @@ void capture_pdf_read_unsaved(struct capture_pdf *pdf, struct assay_bytes file)
     struct system_output result = {0};
 
     if (system_sandbox_run(argv, file, TIME_MAX_S, &result) == ASSAY_OK &&
-        make_text(file, assay_buffer_bytes(&result.output),
-                  READING_WITHOUT_GLYPHS, &pdf->text) == ASSAY_OK) {
+        make_text(pdf, file, assay_buffer_bytes(&result.output),
+                  READING_WITHOUT_GLYPHS) == ASSAY_OK) {
         note_pages(pdf);
     }
     pdf->failure = result.failure;

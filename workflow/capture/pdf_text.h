@@ -20,6 +20,7 @@ struct capture_pdf {
     struct fmt_folded folded;
     /* A size_t for each page: where it begins in text. May be empty. */
     struct assay_buffer pages;
+    bool is_as_drawn; /* Set it to read rows as versions up to 0.5.0 did. */
     enum system_failure failure; /* Of the last run of pdftotext. */
 };
 

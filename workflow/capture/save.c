@@ -5,6 +5,7 @@
 #include "file.h"
 #include "formats/warc/content_coding.h"
 #include "formats/warc/warc_write.h"
+#include "hollow_page.h"
 #include "page_title.h"
 #include "store/captures/capture_stage.h"
 
@@ -204,6 +205,39 @@ static void describe(struct saving *saving, const struct assay_capture *said)
     }
 }
 
+/* A page that asks for consent is not where anything was said. So the copy
+ * keeps the last address before it, and not its title. Returns whether it is
+ * one. */
+static bool keep_asked_address(struct saving *saving)
+{
+    const struct capture_web_page *page = saving->page;
+    struct assay_capture *parts = saving->saved.parts;
+    const struct assay_bytes last = parts[CAPTURE_DOCUMENT].url;
+    const bool has_such_text =
+        capture_hollow_of(saving->job->ledger, &parts[CAPTURE_DOCUMENT]) ==
+        CAPTURE_CONSENT;
+    struct assay_bytes asked = ASSAY_BYTES_NONE;
+
+    for (size_t i = 0; i < page->answer_count; i++) {
+        const struct assay_bytes url =
+            assay_buffer_bytes(&page->answers[i].url);
+
+        if (asked.len > 0 && capture_is_consent_address(asked, url)) {
+            break;
+        }
+        asked = assay_bytes_equal(url, last) ? asked : url;
+    }
+    if (asked.len == 0 ||
+        !(has_such_text || capture_is_consent_address(asked, last))) {
+        return has_such_text;
+    }
+    for (size_t part = 0; part < CAPTURE_PART_COUNT; part++) {
+        parts[part].url = part == CAPTURE_WARC ? parts[part].url : asked;
+        parts[part].title = saving->job->said.title;
+    }
+    return true;
+}
+
 enum capture_reason capture_save_page(struct capture_job *job,
                                       const struct capture_web_page *page)
 {
@@ -230,6 +264,9 @@ enum capture_reason capture_save_page(struct capture_job *job,
     }
     if (err == ASSAY_OK) {
         err = add_title(&saving);
+    }
+    if (err == ASSAY_OK && !page->is_one_of_many) {
+        saving.saved.asks_for_consent = keep_asked_address(&saving);
     }
     if (err == ASSAY_E_LIMIT) {
         return capture_fail(job, CAPTURE_UNPACKED_TOO_LARGE, url, "");

@@ -4,21 +4,40 @@
  *
  * For each capture, standard input has a line "LENGTH MEDIA-TYPE" and then the
  * bytes. Standard output gets a line "LENGTH ROOT" and then the text, or the
- * line "0 none".
+ * line "0 none". With an argument, the texts are those of rule 3.
  */
 #include "protocol/check.h"
+#include "protocol/reading/markup.h"
 #include "protocol/reading/reading.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-static void answer(const char *media_type, struct assay_bytes bytes)
+static enum assay_err read_marked(struct assay_bytes media_type,
+                                  struct assay_bytes bytes,
+                                  struct assay_buffer *text_out)
 {
+    struct assay_buffer runs = {0};
+    struct assay_lines read = {.runs = &runs};
+    struct assay_lines lines = {0};
+    const enum assay_err err = assay_reading_add(media_type, bytes, &read);
+
+    assay_markup_move(&read, &lines);
+    *text_out = lines.text;
+    return err;
+}
+
+static void answer(const char *media_type, struct assay_bytes bytes,
+                   bool is_marked)
+{
+    const struct assay_bytes type = assay_bytes_of(media_type);
     struct assay_buffer made = {0};
     uint8_t root[ASSAY_HASH_SIZE];
+    const enum assay_err err = is_marked
+                                   ? read_marked(type, bytes, &made)
+                                   : assay_reading_text(type, bytes, &made);
 
-    if (assay_reading_text(assay_bytes_of(media_type), bytes, &made) !=
-        ASSAY_OK) {
+    if (err != ASSAY_OK) {
         printf("0 none\n");
         return;
     }
@@ -34,10 +53,11 @@ static void answer(const char *media_type, struct assay_bytes bytes)
     assay_buffer_clear(&made);
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
     char line[1024];
 
+    (void)argv;
     while (fgets(line, sizeof(line), stdin) != NULL) {
         char *rest = NULL;
         size_t len = strtoul(line, &rest, 10);
@@ -45,8 +65,8 @@ int main(void)
 
         ASSAY_CHECK(data != NULL && *rest == ' ');
         rest[strcspn(rest, "\n")] = '\0';
-        answer(rest + 1,
-               (struct assay_bytes){data, fread(data, 1, len, stdin)});
+        answer(rest + 1, (struct assay_bytes){data, fread(data, 1, len, stdin)},
+               argc > 1);
         free(data);
     }
     return 0;

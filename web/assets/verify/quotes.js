@@ -60,7 +60,7 @@ export function readPassage(value) {
  * @returns {Pick<Quote, "state" | "context" | "span" | "isCut">}
  */
 export function findInPassage({ textQuote }, passage) {
-  if (!passage || textQuote?.rule !== 1) {
+  if (!passage || ![1, 3].includes(textQuote?.rule)) {
     return { state: "unchecked" };
   }
   const { root, prefix = "", exact, suffix = "" } = textQuote;

@@ -8,8 +8,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 
 import { rootOf } from "../../../../web/assets/verify/merkle.js";
-import { textOf } from "../../../../web/assets/verify/reading/reading.js";
-import { documents } from "./documents.js";
+import { markedTextOf, textOf } from "../../../../web/assets/verify/reading/reading.js";
+import { documents, markedPages } from "./documents.js";
 import { labels, randomBytes, sequences } from "./encodings.js";
 
 const TYPES = {
@@ -36,9 +36,9 @@ function* seeds(folder) {
   }
 }
 
-function answersOfC(captures) {
+function answersOfC(captures, rule) {
   const input = captures.map(([type, bytes]) => `${bytes.length} ${type}\n${bytes}`);
-  const output = execFileSync(program, {
+  const output = execFileSync(program, rule === 3 ? ["marked"] : [], {
     input: Buffer.from(input.join(""), "latin1"),
     maxBuffer: Infinity,
   });
@@ -51,8 +51,8 @@ function answersOfC(captures) {
   });
 }
 
-function answerOfJs(type, bytes) {
-  const text = textOf(type, bytes);
+function answerOfJs(type, bytes, rule) {
+  const text = (rule === 3 ? markedTextOf : textOf)(type, bytes);
   return { root: text === undefined ? "none" : rootOf(text), text: text ?? "" };
 }
 
@@ -66,12 +66,12 @@ function show({ type, bytes, name, c, js }) {
   console.log({ type, input: name ?? bytes.slice(0, 2000), c: near(c), js: near(js) });
 }
 
-function compare(title, [...captures]) {
+function compare(title, [...captures], rule = 1) {
   assert.ok(captures.length > 0, `there are no ${title}`);
-  const differences = answersOfC(captures)
+  const differences = answersOfC(captures, rule)
     .map((c, i) => {
       const [type, bytes, name] = captures[i];
-      return { type, bytes, name, c, js: answerOfJs(type, bytes) };
+      return { type, bytes, name, c, js: answerOfJs(type, bytes, rule) };
     })
     .filter(({ c, js }) => c.root !== js.root || c.text !== js.text)
     .sort((a, b) => a.bytes.length - b.bytes.length);
@@ -84,10 +84,14 @@ function compare(title, [...captures]) {
 
 compare("seeds", seeds(join(source, "tests/fuzz/corpus/reading")));
 compare("random documents", documents(count));
+compare("random documents by rule 3", documents(count), 3);
+compare("marked pages by rule 3", markedPages(count), 3);
 compare("labels", labels(bytesOf(source, "protocol/reading/tables/labels.inc")));
 compare("lists of byte sequences", sequences());
 compare("random bytes", randomBytes(count));
 if (files.length > 0) {
   const typeOf = (file) => TYPES[extname(file)] ?? "text/plain";
-  compare("files", files.map((file) => [typeOf(file), bytesOf(file), file]));
+  const captures = files.map((file) => [typeOf(file), bytesOf(file), file]);
+  compare("files", captures);
+  compare("files by rule 3", captures, 3);
 }

@@ -170,3 +170,19 @@ export function* documents(count) {
     yield [type + maybe(parameters(), 4), oneIn(5) ? damaged(make()) : make()];
   }
 }
+
+const MARKED_NAMES = words("s strike del sup sub rt ruby p br table td span S svg template");
+const MARKED_TEXTS = [" ", " ", "\0", "\u00a0", ...words("1 48 [2] - + − x 東 ٣ ७ कि 😀 \u0336 𐐁")];
+const STYLES = ["text-decoration: LINE-through", "a:b;vertical-align: super", "vertical-align:sub"];
+
+/** Pages that are full of the markup of rule 3. */
+export function* markedPages(count) {
+  const style = () => maybe(` style="${pick(STYLES)}"`, 6) + maybe(" hidden", 30);
+  const start = () => `<${pick(MARKED_NAMES)}${style()}${maybe("/", 20)}>`;
+  const end = () => `</${pick(MARKED_NAMES)}>`;
+  const word = () => pick(MARKED_TEXTS);
+  for (let i = 0; i < count; i++) {
+    const page = upTo(40, () => pick([start, end, end, word, word])());
+    yield [oneIn(8) ? "application/xhtml+xml" : "text/html", Buffer.from(page).toString("latin1")];
+  }
+}

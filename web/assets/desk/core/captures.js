@@ -38,6 +38,7 @@ import { convertMedia, inUploadTurn, send, sendMedia } from "./upload.js";
  * @property {boolean} isChat
  * @property {boolean} [isForSignedIn] Then only its quoted words are signed.
  * @property {boolean} [isTurn] Of a transcript.
+ * @property {boolean} [hasTimeLabels] Its file has words that nobody said.
  * @property {string} [author]
  * @property {string} [time]
  * @property {string} [url]
@@ -444,19 +445,20 @@ export async function captureText({ call }, id) {
   const entry = await entryOf(call, id);
   const { body, picture } = entry;
   const [thread] = named(recordOf(entry), RELATION.postOf);
-  const { output, warning } = await call("text", { id });
-  const marked = String(output ?? "").split("\n").slice(0, -1);
+  const { output, warning, marked: text } = await call("text", { id });
+  const marked = String(text ?? output ?? "").split("\n").slice(0, -1);
   return {
     id,
     lines: marked.map((line) => line.replaceAll("\f", "")),
     pages: marked.flatMap((line, i) => line.match(/\f/g)?.map(() => i) ?? []),
-    /** @type {"empty" | "forwards" | null} */
+    /** @type {"empty" | "forwards" | "consent" | null} */
     warning: warning ?? null,
     title: body.title,
     url: body.url,
     media_type: body.media_type,
     picture: /^image\/(png|jpeg|gif|webp)/.test(body.media_type) ? id : picture,
     original: originalOf(entry) ?? null,
+    ...(text ? { unmarked: String(output).slice(0, -1) } : {}),
     ...(body.derived ? { derived: String(body.derived) } : {}),
     ...(bodyOf(recordOf(entry))?.origin?.servedBy && { isFetched: true }),
     ...(thread && { postOf: formatId("capture", thread) }),

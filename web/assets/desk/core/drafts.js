@@ -29,7 +29,7 @@ import * as input from "./input.js";
 /**
  * With a root, the quote is of the page's text; else of its bytes.
  * @typedef {Partial<Quote> & Details & {url?: Typed, capture?: string,
- *   root?: string, is_in_bytes?: boolean}} Place
+ *   root?: string, rule?: number, is_in_bytes?: boolean}} Place
  */
 /**
  * @typedef {{text: string, lang?: Typed, speaker?: Typed, said?: Typed,
@@ -87,6 +87,7 @@ export const detailFields = ({ page, moment_s: moment, show, interview }) => ({
 
 /** @type {(place: Place) => Fields} */
 export function placeFields({ url, capture, root, ...place }) {
+  const { rule = READING_RULE } = place;
   const address = input.url("url", url);
   const quote = {
     3: input.verbatim("quote", place.exact),
@@ -98,7 +99,7 @@ export function placeFields({ url, capture, root, ...place }) {
     1: address,
     ...(capture && { 2: fromHex(input.hex(capture)) }),
     ...((!root || place.is_in_bytes) && quote),
-    ...(root && { 8: mapOf({ 1: READING_RULE, 2: fromHex(root), ...quote }) }),
+    ...(root && { 8: mapOf({ 1: rule, 2: fromHex(root), ...quote }) }),
     ...detailFields(place),
   };
 }

@@ -20,6 +20,9 @@ const CONTEXTS = [0, 16, 32, 64, 128, 256, 512, 1024, 2048];
 // A longer quote is not signed in both forms, so that its record has room.
 const BOTH_FORMS_MAX = 2048;
 
+// Older programs know only rule 1, so this one is signed only where needed.
+const MARKUP_RULE = 3;
+
 const AMBIGUOUS = "The page has these words several times. Select more words.";
 
 /** @type {(text: string, part: string) => boolean} */
@@ -59,6 +62,10 @@ function locate(text, selection) {
   }
   return [unsqueezed(text, at), unsqueezed(text, at + exact.length - 1) + 1];
 }
+
+/** @type {(text: string, span: number[]) => string} */
+const linesAt = (text, [begin, end]) =>
+  text.slice(text.lastIndexOf("\n", begin) + 1, `${text}\n`.indexOf("\n", end));
 
 /** @param {Quote} quote */
 const joined = ({ prefix = "", exact, suffix = "" }) => prefix + exact + suffix;
@@ -124,8 +131,8 @@ export async function place(member, capture, selection) {
       const named = await signPost(member, capture, { ...post, text });
       return place(member, named, { exact: text });
     }
-    const isInFile =
-      post.isTurn && (await hasWordsOnce(member, capture, exact));
+    const isInFile = post.isTurn && !post.hasTimeLabels &&
+      (await hasWordsOnce(member, capture, exact));
     const named = isInFile ? capture : await signPost(member, capture, post);
     return place(member, named, words);
   }
@@ -147,9 +154,15 @@ export async function place(member, capture, selection) {
   }
   // Older programs check only quotes of the bytes.
   const bytes = toBinary(toUtf8(joined(quote)));
+  const { unmarked = text } = saved;
+  const isOnceUnmarked = hasOnce(unmarked, joined(quote));
   const isInBytes =
     isTextual &&
+    isOnceUnmarked &&
     bytes.length <= BOTH_FORMS_MAX &&
     hasOnce(toBinary(await captureBytes(member, capture)), bytes);
-  return { capture, url, ...quote, root: rootOf(text), is_in_bytes: isInBytes };
+  const rule = isOnceUnmarked && unmarked.includes(linesAt(text, span))
+    ? { root: rootOf(unmarked) }
+    : { root: rootOf(text), rule: MARKUP_RULE };
+  return { capture, url, ...quote, ...rule, is_in_bytes: isInBytes };
 }

@@ -89,7 +89,8 @@ function postOf(answer, index, { earlier, isFetched }) {
   const spoken = !origin?.is_forwarded && { speaker: source.author, said };
   const offered =
     earlier?.index === index ? earlier : { ...spoken, link: source.url };
-  const kind = { isChat, isTurn, isForSignedIn };
+  const hasTimeLabels = answer.has_time_labels;
+  const kind = { isChat, isTurn, isForSignedIn, hasTimeLabels };
   return { text, time, origin, ...kind, index, offered, ...source };
 }
 

@@ -231,6 +231,8 @@ const ROWS = {
     [colleagueRow(session, item), setAsideView(item)],
   upgraded: (_, item) =>
     [headOf(item), h("p", "small", t(`unsettled.${item.cause}`))],
+  "quote-differs": (_, item) =>
+    [headOf(item), h("p", "small", t("inbox.why.quote-differs"))],
   "still-public": stillPublicRow,
   lent: (session, item) => [
     headOf(item),

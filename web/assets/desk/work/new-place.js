@@ -158,6 +158,7 @@ export function placeFinder(desk, live) {
     const saved =
       await readSaved(desk, captures.get(key) ?? "", { isFetched: !file });
     if (isNew && saved.warning) {
+      if (saved.warning === "consent") throw problem("copy-consent", "url");
       throw abilities.canBrowse
         ? problem(`copy-${saved.warning}`, "browser")
         : problem("copy-hollow", "url");

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Section 11.4: HTML and XHTML.
+import { AID, LOWERED, RAISED, STRUCK, withMarks } from "./markup.js";
 import { BREAK, characters, words } from "./syntax.js";
 import { Tokenizer, attribute } from "./tokenizer.js";
 
@@ -25,9 +26,23 @@ const FOREIGN = words("svg math");
 const ITEM_LIMIT = [...SCOPE, ...BLOCK].filter(
   (name) => !["address", "div", "p"].includes(name),
 );
+const STRIKE = words("s strike");
 const OPEN_MAX = 512;
 
 export const ELEMENTS = [VOID, UNSEEN, BLOCK, TABLE_PART, SCOPE, RUBY, FOREIGN];
+
+/** @param {Tag} tag */
+const styleOf = (tag) => words(attribute(tag, "style") ?? "").join("");
+
+/** @param {Tag} tag */
+function marksOf(tag) {
+  const [name, style] = [tag.name, styleOf(tag)];
+  const isRaised = name === "sup" || /(^|[;/])vertical-align:super/i.test(style);
+  const isLowered = name === "sub" || /(^|[;/])vertical-align:sub/i.test(style);
+  return (name === "rt" ? AID : 0) |
+    (name === "del" || /line-through/i.test(style) ? STRUCK : 0) |
+    (isRaised ? RAISED : 0) | (isLowered && !isRaised ? LOWERED : 0);
+}
 
 /** @param {Tag} tag */
 function hides(tag) {
@@ -36,12 +51,11 @@ function hides(tag) {
   if (tag.name === "template") {
     return !has("shadowrootmode") && !has("shadowmode");
   }
-  const style = words(attribute(tag, "style") ?? "").join("");
   return (
     UNSEEN.includes(tag.name) ||
     (tag.name === "dialog" && !has("open")) ||
     has("hidden") ||
-    /(^|[;/])display:none/i.test(style)
+    /(^|[;/])display:none/i.test(styleOf(tag))
   );
 }
 
@@ -74,8 +88,10 @@ function limitOfEndTag(name) {
 }
 
 class Page {
-  /** @type {{name: string, hides: boolean}[]} */
+  /** @type {{name: string, hides: boolean, marks: number, strikes: number}[]} */
   open = [];
+  whole = { strikes: 0 };
+  keepsMarks = false;
   given = "";
 
   /**
@@ -95,6 +111,20 @@ class Page {
     return this.isXhtml || this.innermost(FOREIGN) >= 0;
   }
 
+  /** It counts the tags of STRIKE that have not ended. */
+  get scope() {
+    return this.open[this.innermost(SCOPE)] ?? this.whole;
+  }
+
+  get marks() {
+    const { open, whole } = this;
+    if (open.some(({ marks }) => marks & AID)) return AID;
+    const height = open.findLast(({ marks }) => marks & (RAISED | LOWERED));
+    const isStruck = whole.strikes > 0 ||
+      open.some(({ marks, strikes }) => marks & STRUCK || strikes > 0);
+    return (height?.marks ?? 0) | (isStruck ? STRUCK : 0);
+  }
+
   /** @param {string[]} names */
   innermost(names) {
     return this.open.findLastIndex(({ name }) => names.includes(name));
@@ -103,7 +133,7 @@ class Page {
   /** @param {string} text */
   give(text) {
     if (!this.isHidden) {
-      this.given += text;
+      this.given += this.keepsMarks ? withMarks(text, this.marks) : text;
     }
   }
 
@@ -153,7 +183,7 @@ class Page {
   /** @param {Tag} tag */
   startTag(tag) {
     const name = tag.name;
-    const element = { name, hides: hides(tag) };
+    const element = { name, hides: hides(tag), marks: marksOf(tag), strikes: 0 };
     if (name === "html" || name === "body") {
       if (element.hides) {
         this.tokenizer.stop();
@@ -174,6 +204,7 @@ class Page {
     if (isFull && this.isHidden) {
       this.tokenizer.stop();
     } else if (!isFull || element.hides) {
+      if (STRIKE.includes(name)) this.scope.strikes++;
       this.open.push(element);
     }
     if (!this.isXhtml) {
@@ -184,6 +215,7 @@ class Page {
   /** @param {string} name */
   endTag(name) {
     const names = HEADING.includes(name) ? HEADING : [name];
+    if (STRIKE.includes(name) && this.scope.strikes > 0) this.scope.strikes--;
     const matched = this.close(names, limitOfEndTag(name));
     if (BREAKING.includes(name) && !matched?.hides) {
       this.give(BREAK);
@@ -195,8 +227,9 @@ class Page {
  * @param {string} source
  * @param {boolean} isXhtml
  */
-export function readHtml(source, isXhtml) {
+export function readHtml(source, isXhtml, keepsMarks = false) {
   const page = new Page(source, isXhtml);
+  page.keepsMarks = keepsMarks;
   while (!page.tokenizer.isAtEnd) {
     const token = page.tokenizer.next(page.isForeign);
     if (typeof token === "string") {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The text of a capture by rule 1 (records.md, 11). A test compares this folder
-// with the C code, so change it from that page, never from the C code.
+// The text of a capture (records.md, 11). A test compares this folder with the
+// C code, so change it from that page, never from the C code.
 //
 // In this folder, bytes are strings with one character for each byte.
 import { decode } from "./charset.js";
 import { readHtml } from "./html.js";
+import { applyMarks } from "./markup.js";
 import { readMime } from "./mime.js";
 import { readSubtitles } from "./subtitles.js";
 import { BREAK, essence, parameter } from "./syntax.js";
@@ -29,15 +30,15 @@ export const isTextual = (type) =>
 export const formatOf = (type) =>
   FORMATS.get(essence(type)) ?? (isTextual(type) ? "plain" : undefined);
 
-/** @type {(type: string, bytes: string) => string} */
-function read(type, bytes) {
+/** @type {(type: string, bytes: string, keepsMarks?: boolean) => string} */
+function read(type, bytes, keepsMarks) {
   const format = formatOf(type);
   if (format === "mime") {
-    return readMime(type, bytes, read);
+    return readMime(type, bytes, (...part) => read(...part, keepsMarks));
   }
   const source = decode(bytes, parameter(type, "charset"), format);
   if (format === "html" || format === "xhtml") {
-    return readHtml(source, format === "xhtml");
+    return readHtml(source, format === "xhtml", keepsMarks);
   }
   return format === "plain"
     ? source.replace(/\r\n|\n|\r/g, BREAK)
@@ -57,3 +58,10 @@ export const collapse = (given) =>
  */
 export const textOf = (type, bytes) =>
   formatOf(type) && collapse(read(type, bytes));
+
+/**
+ * The same by rule 3.
+ * @type {(type: string, bytes: string) => string | undefined}
+ */
+export const markedTextOf = (type, bytes) =>
+  formatOf(type) && collapse(applyMarks(collapse(read(type, bytes, true))));

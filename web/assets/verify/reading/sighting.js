@@ -6,7 +6,9 @@ import { locate } from "../cut.js";
 import { rootOf } from "../merkle.js";
 import { decodeHTML } from "../vendor/entities/decode.js";
 import { isUtf8 } from "./encodings.js";
-import { collapse, formatOf, isTextual, textOf } from "./reading.js";
+import {
+  collapse, formatOf, isTextual, markedTextOf, textOf,
+} from "./reading.js";
 import { characters } from "./syntax.js";
 
 /** @import { Body } from "../body.js" */
@@ -21,16 +23,49 @@ const wordsOf = ({ prefix = "", exact, suffix = "" }) =>
   prefix + exact + suffix;
 
 /**
+ * A page leaves out the lines beside a quote of rule 1 that have markup.
+ * @type {(found: Sighting, marked: string) => Sighting}
+ */
+function withoutMarkup(found, marked) {
+  if (!found?.span || !found.context) return found;
+  const { context, span: [start, end] } = found;
+  const lines = new Set(marked.split("\n"));
+  const [before, after] =
+    [context.slice(0, start).split("\n"), context.slice(end).split("\n")];
+  const from = lines.has(before.at(-2) ?? "")
+    ? 0
+    : start - before[before.length - 1].length;
+  const to = lines.has(after[1]) ? context.length : end + after[0].length;
+  const span = /** @type {[number, number]} */ ([start - from, end - from]);
+  return { ...found, context: context.slice(from, to), span };
+}
+
+/**
  * Returns a function that looks for the quote of a place. That function gives
  * undefined where it cannot tell.
  * @type {(type: string, page: Uint8Array) => (place: Body) => Sighting}
  */
 export function finderFor(type, page) {
-  const bytes = toBinary(page);
-  const text = textOf(toBinary(toUtf8(type)), bytes);
-  if (text === undefined) {
+  const [binaryType, bytes] = [toBinary(toUtf8(type)), toBinary(page)];
+  const text = textOf(binaryType, bytes);
+  const marked = markedTextOf(binaryType, bytes);
+  if (text === undefined || marked === undefined) {
     return () => undefined;
   }
+  const find = finderIn(text, type, page);
+  const findMarked = marked === text ? find : finderIn(marked, type, page);
+  return (place) => {
+    if (place.textQuote?.rule === 3) return findMarked(place);
+    return marked === text ? find(place) : withoutMarkup(find(place), marked);
+  };
+}
+
+/**
+ * @type {(text: string, type: string, page: Uint8Array) =>
+ *   (place: Body) => Sighting}
+ */
+function finderIn(text, type, page) {
+  const bytes = toBinary(page);
   const root = rootOf(text);
 
   // Words that are in the text several times are told apart only in the bytes.
@@ -61,7 +96,8 @@ export function finderFor(type, page) {
   const inText = (quote) => {
     // Engines differ in rare characters of old encodings, so another root of
     // such a page proves nothing.
-    if (quote.rule !== 1 || (quote.root !== root && !isUtf8(bytes))) {
+    const isKnown = quote.rule === 1 || quote.rule === 3;
+    if (!isKnown || (quote.root !== root && !isUtf8(bytes))) {
       return undefined;
     }
     return quote.root === root && text.includes(wordsOf(quote))

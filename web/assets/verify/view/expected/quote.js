@@ -92,15 +92,24 @@ export function quoteAt(page, record, index) {
     [...(isTold ? [] : [words]), footLines(page, place, states)];
   const id = idOf(record);
   const quote = page.setting.quotesOf(id).find((each) => each.place === index);
+  const isStruck = exact.includes("\u0336");
+  // Only the saved page shows the markup that rule 1 leaves out.
+  const fold = [FOLD, page.say("quote.context.marked"), () => true, FOLD_END];
+  const stated = open(signed(exact), "found", "cut", "struck", "differs");
+  const marked = place.textQuote?.rule === 3
+    ? []
+    : [{ lines: [...stated, ...fold], gap: "passage-unproved" }];
 
   if (quote?.context && quote.span) {
     const passage = passageOf(quote.context, quote.span);
     const [before, words, after] = splitAtQuote(passage) ?? [];
-    const lines = open(words, quote.isCut ? "cut" : "found");
+    const state = quote.isCut ? "cut" : "found";
+    const lines = open(words, isStruck ? "struck" : state);
     const options = [
       { lines: [...lines, ...inFold(page, passage)] },
       ...(tidy(before + after) ? [] : [{ lines }]),
       { lines: open(signed(exact), "unchecked"), gap: "passage-unshown" },
+      ...marked,
     ];
     return { options, record: id };
   }
@@ -109,12 +118,15 @@ export function quoteAt(page, record, index) {
   /** @param {string} shown */
   const marksQuote = (shown) =>
     spellings.includes(splitAtQuote(shown)?.[1].trim() ?? "");
-  const found = open(spellings, "found", "cut");
+  const found = isStruck
+    ? open(spellings, "struck")
+    : open(spellings, "found", "cut");
   const hasProblem = quote?.state === "changed" ||
     (quote?.counts && quote.state === "unchecked");
   const gap = hasProblem ? undefined : "passage-unproved";
   const unproved = [[...found, ...inFold(page, marksQuote)], found]
     .map((lines) => ({ lines, gap }));
   const alone = { lines: open(signed(exact), ...states) };
-  return { options: [alone, ...(quote ? unproved : [])], record: id };
+  const others = quote ? [...unproved, ...marked] : [];
+  return { options: [alone, ...others], record: id };
 }

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The desk app shows a page's markup, and signs the rule that a quote needs.
+import assert from "node:assert/strict";
+
+import { allowFetching, check } from "../../driver/index.js";
+import { newDesk, servePage } from "../desk/support.js";
+
+const page = await servePage(`<p><s>The fine is 900 euros.</s><p>The fine is 60 euros.
+  <p>It held 10<sup>6</sup> germs. The beach is closed.`);
+const consent = await servePage("<p>We use cookies.<form><button>Accept</button></form>");
+const struck = (text) => text.replace(/\S/g, "$&\u0336");
+allowFetching("http://127.0.0.1:");
+const { ann, ledger, node } = await newDesk("Harbor");
+
+await check("each quote is found by the rule that it names", async () => {
+  const capture = await ann.captureUrl(page.url);
+  const { lines } = await ann.captureText(capture);
+  assert.deepEqual(lines, [
+    struck("The fine is 900 euros."), "The fine is 60 euros.", "It held 10⁶ germs. The beach is closed.",
+  ]);
+  const quotes = [[lines[0], 3], [lines[1], 1], ["10⁶ germs", 3], ["The beach is closed.", 3]];
+  for (const [exact, rule] of quotes) {
+    const claim = await ann.claim({ text: "So.", places: [await ann.place(capture, { exact })] });
+    const [place] = ledger.json("chain", claim).claim.places;
+    assert.deepEqual([place.text_quote, place.text_rule, place.state], [exact, rule, "found"]);
+  }
+});
+
+await check("a page that asks for consent is warned of", async () => {
+  assert.equal((await ann.captureText(await ann.captureUrl(consent.url))).warning, "consent");
+  await node.stop();
+});

@@ -1,0 +1,94 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Struck-out words, raised digits and reading aids keep their meaning."""
+
+import json
+
+from pages import cite, flat, page_of, place_of, refuses, save, struck
+
+from driver import check, files_with, main, new_desk, same
+
+
+def the_text_has_the_markup(folder, _):
+    desk = new_desk(folder)
+    for body, text in [
+            ("a <s>b c</s> d", f"a {struck('b c')} d"),
+            ("<span style='text-decoration: line-through'>no</span> yes", struck("no") + " yes"),
+            ("<p><s>a<p>b</s><p>c", f"{struck('a')}\n{struck('b')}\nc"),
+            ("<strike><p>a</strike><p>b", struck("a") + "\nb"),
+            ("<table><td><s>a<td>b</table>", struck("a") + "\nb"),
+            ("<del>नहीं है</del>", "नहीं\u0336 है\u0336"),
+            ("10<sup>−3</sup> 1<sup>st</sup> 7<sup>[4]</sup> 11<sub>2</sub>", "10⁻³ 1st 7[4] 11₂"),
+            ("5<span style='vertical-align:super'>1,2</span>", "5¹,²"),
+            ("a <rt>b c</rt> d<p><rt>e</rt><p>f <rt>g</rt>", "a d\nf")]:
+        same(desk.run("capture", "--text", save(desk, body)), text)
+
+
+def rule_3_is_signed_only_where_rule_1_reads_the_lines_otherwise(folder, start):
+    desk = new_desk(folder)
+    node, law = start(desk, "--http", "127.0.0.1:0"), save(desk)
+    for typed, signed, rule in [
+            ("The fine is 60 euros.", None, 1), ("Wardens carry a badge.", None, 1),
+            ("ends in 2030[2]", None, 1), ("It is paid in cash.", None, 3),
+            ("held 10⁶ germs", None, 3), ("had CO2 in them", "had CO₂ in them", 3),
+            ("東京は大きい", None, 3), ("900 euros", struck("900 euros"), 3),
+            ("Section 4. The fine", None, 3),
+            ("Towing costs 20 euros.", f"Towing costs {struck('80')} 20 euros.", 3)]:
+        claim = cite(desk, law, typed)
+        place = place_of(desk, claim)
+        same([place["text_quote"], place["text_rule"], place["state"], place["page_quote"]],
+             [signed or typed, rule, "found", None])
+        proof = desk.write("proof", node.get(f"/api/v1/claims/{claim}/proof")[1])
+        verified = desk.run("verify", proof)
+        check("whose hash was signed" in flat(verified), verified)
+        for wrong in ("900 euros", "costs 80", "106 germs", "481 patients", "とうきょう"):
+            check(wrong not in page_of(node, claim) + flat(verified), f"{typed}: {wrong}")
+
+
+def a_joined_number_is_refused(folder, _):
+    desk = new_desk(folder)
+    law = save(desk)
+    check("10⁶" in refuses(desk, law, "The samples held 106 germs."), desk.said)
+    check("48¹" in refuses(desk, law, "Doctors saw 481 patients."), desk.said)
+
+
+def struck_words_are_told_everywhere(folder, start):
+    desk = new_desk(folder)
+    claim = cite(desk, save(desk), "The fine is 900 euros.")
+    check("strikes out" in flat(desk.said), desk.said)
+    for form in ("--brief", "--full"):
+        text = flat(desk.run("chain", claim, form))
+        check("which strikes out words" in text and "✓ in the" not in text, text)
+    check("strikes out the marked" in page_of(start(desk, "--http", "127.0.0.1:0"), claim), "page")
+
+
+def a_source_is_in_doubt_once_its_words_are_struck_out(folder, _):
+    desk = new_desk(folder)
+    claim = cite(desk, save(desk, "<p>The fine is 900 euros."), "The fine is 900 euros.")
+    save(desk, "<p><s>The fine is 900 euros.</s><p>The fine is 60 euros.")
+    check("in doubt" in flat(desk.run("chain", claim, "--brief", code=(0, 1))), "It still stands.")
+
+
+def a_black_out_keeps_the_strokes_and_finds_a_struck_name(folder, _):
+    desk = new_desk(folder)
+    copy = save(desk, "<p><s>Quentor Vale is banned.</s> The gate is open.")
+    claim = cite(desk, copy, "Quentor Vale is banned.")
+    claim = desk.run("blackout", claim, "--words", "Quentor Vale", "--yes").split()[0]
+    words = place_of(desk, claim)["text_quote"]
+    check(struck("is banned.") in words and "Q" not in words, words)
+    same(files_with(desk.export(), struck("Quentor")), [])
+
+
+def a_post_keeps_its_markup(folder, _):
+    desk = new_desk(folder)
+    toot = {"id": "1", "account": {"acct": "ann"}, "content": "<p>It cost <del>9</del> 10<sup>3</sup>."}
+    chat = {"messages": [{"type": "message", "date": "2026-03-01T10:00:00", "from": "Ann",
+                          "text": ["It cost ", {"type": "strikethrough", "text": "9"}, " 10³."]}]}
+    for thread in (toot, chat):
+        posts = desk.json("thread", desk.write("thread.json", json.dumps(thread)), code=(0, 1))["posts"]
+        same(posts[0]["text"], f"It cost {struck('9')} 10³.")
+
+
+main([the_text_has_the_markup, rule_3_is_signed_only_where_rule_1_reads_the_lines_otherwise,
+      a_joined_number_is_refused, struck_words_are_told_everywhere,
+      a_source_is_in_doubt_once_its_words_are_struck_out,
+      a_black_out_keeps_the_strokes_and_finds_a_struck_name, a_post_keeps_its_markup])

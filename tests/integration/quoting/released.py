@@ -1,0 +1,65 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Quotes that a released version has signed, and what it makes of today's."""
+
+from pages import cite, flat, page_of, place_of, rows, save, save_pdf, struck
+
+from driver import RELEASED, TODAY, check, main, new_desk, same
+
+
+def proof_of(desk, node, claim):
+    return desk.write("proof", node.get(f"/api/v1/claims/{claim}/proof")[1])
+
+
+def listed(desk):
+    waiting = desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]
+    return {row["claim"] for row in waiting if row["kind"] == "quote-differs"}
+
+
+def signed_words_stay_and_the_difference_is_told(folder, start):
+    desk = new_desk(folder, programs=RELEASED)
+    law = save(desk)
+    quotes = {"The fine is 900 euros.": struck("The fine is 900 euros."),
+              "held 106 germs": "held 10⁶ germs", "東京とうきょうは": "東京は",
+              "The fine is 60 euros.": None, "It is paid in cash.": None, "lakes hold CO2": None}
+    claims = {words: cite(desk, law, words) for words in quotes}
+    desk.programs = TODAY
+    node = start(desk, "--http", "127.0.0.1:0")
+    for words, shown in quotes.items():
+        place, page = place_of(desk, claims[words]), page_of(node, claims[words])
+        same([place["text_quote"], place["state"], place["page_quote"]], [words, "found", shown])
+        same([words, "shows these words differently" in page], [words, bool(shown)])
+        check(words in page and (shown or words) in page and "costs 80" not in page, page)
+        check(("✓ in the saved" in desk.run("chain", claims[words], "--brief")) == (not shown), words)
+        proof = proof_of(desk, node, claims[words])
+        check("whose hash was signed" in flat(desk.run("verify", proof)), words)
+    differing = {claims[words] for words, shown in quotes.items() if shown}
+    same([listed(desk), listed(desk)], [differing, differing])
+    gone = claims["held 106 germs"]
+    source = desk.json("chain", gone)["sources"][0]["record"]["id"]
+    desk.run("retract", source, "--reason", "It says a million.")
+    same(listed(desk), differing - {gone})
+
+
+def a_released_verifier_calls_no_quote_forged(folder, start):
+    desk, reader = new_desk(folder), new_desk(folder, "reader", RELEASED)
+    node, law = start(desk, "--http", "127.0.0.1:0"), save(desk)
+    for words, is_checked in (("held 10⁶ germs", False), ("900 euros", False),
+                              ("It is paid in cash.", False), ("The fine is 60 euros.", True)):
+        claim = cite(desk, law, words)
+        text = flat(reader.run("verify", proof_of(desk, node, claim)))
+        same([words, "whose hash was signed" in text, "✗" in text], [words, is_checked, False])
+        reader.run("import", desk.export())
+        check(place_of(reader, claim)["state"] in ("found", "unchecked"), words)
+
+
+def a_row_that_was_signed_as_drawn_is_found_and_blacked_out(folder, _):
+    desk = new_desk(folder, programs=RELEASED)
+    claim = cite(desk, save_pdf(desk, rows()), "21,000.00 CLERK ROTH, IDA")
+    desk.programs = TODAY
+    same(place_of(desk, claim)["found_in"], "pdf")
+    claim = desk.run("blackout", claim, "--words", "BERG, TOM", "--yes").split()[0]
+    same(place_of(desk, claim)["quote"], "ROTH, IDA CLERK 21,000.00")
+
+
+main([signed_words_stay_and_the_difference_is_told, a_released_verifier_calls_no_quote_forged,
+      a_row_that_was_signed_as_drawn_is_found_and_blacked_out])
