@@ -37,7 +37,8 @@ const styleOf = (tag) => words(attribute(tag, "style") ?? "").join("");
 /** @param {Tag} tag */
 function marksOf(tag) {
   const [name, style] = [tag.name, styleOf(tag)];
-  const isRaised = name === "sup" || /(^|[;/])vertical-align:super/i.test(style);
+  const isRaised =
+    name === "sup" || /(^|[;/])vertical-align:super/i.test(style);
   const isLowered = name === "sub" || /(^|[;/])vertical-align:sub/i.test(style);
   return (name === "rt" ? AID : 0) |
     (name === "del" || /line-through/i.test(style) ? STRUCK : 0) |
@@ -88,7 +89,9 @@ function limitOfEndTag(name) {
 }
 
 class Page {
-  /** @type {{name: string, hides: boolean, marks: number, strikes: number}[]} */
+  /**
+   * @type {{name: string, hides: boolean, marks: number, strikes: number}[]}
+   */
   open = [];
   whole = { strikes: 0 };
   keepsMarks = false;
@@ -183,7 +186,12 @@ class Page {
   /** @param {Tag} tag */
   startTag(tag) {
     const name = tag.name;
-    const element = { name, hides: hides(tag), marks: marksOf(tag), strikes: 0 };
+    const element = {
+      name,
+      hides: hides(tag),
+      marks: marksOf(tag),
+      strikes: 0,
+    };
     if (name === "html" || name === "body") {
       if (element.hides) {
         this.tokenizer.stop();
