@@ -14,6 +14,9 @@ for name in ${ASSAY_NEEDS:-}; do
 done
 
 case "${ASSAY_DEBIAN_NODE:+debian}:$* " in
+*" tools/eslint/"* | *" openapi/validate.js "*)
+    # These development tools need a newer Node: see their package.json.
+    ;;
 debian:*".js "* | debian:*".mjs "*)
     exec "$ASSAY_SOURCE_DIR/tools/with_debian_node.sh" "$@"
     ;;
