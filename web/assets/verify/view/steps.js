@@ -158,7 +158,7 @@ export function outcomeOf(problems) {
   return problems.some(({ isFailure }) => isFailure) ? "failed" : "open";
 }
 
-/** @type {(outcome: keyof SIGNS, text: string) => Element} */
+/** @type {(outcome: keyof typeof SIGNS, text: string) => Element} */
 export const badge = (outcome, text) =>
   element("span", { class: `finding ${SIGNS[outcome]}` }, text);
 
