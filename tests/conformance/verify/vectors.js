@@ -14,6 +14,7 @@ import { isPrimeOrder, verifySignature } from "../../../web/assets/verify/ed2551
 import { summaryOf } from "../../../web/assets/verify/headline.js";
 import { idOf, parseId } from "../../../web/assets/verify/id.js";
 import { kindName } from "../../../web/assets/verify/kinds.js";
+import { textOf } from "../../../web/assets/verify/reading/reading.js";
 import { openRecord } from "../../../web/assets/verify/record.js";
 import { Refusal, unlessRefused } from "../../../web/assets/verify/refusal.js";
 import { Point } from "../../../web/assets/verify/vendor/noble-ed25519/index.js";
@@ -87,4 +88,9 @@ test("quotes cut words and numbers as the examples say", () => {
     const text = prefix + exact + suffix;
     assert.equal(locate(text, { prefix, exact, suffix }).isCut, isCut, text);
   }
+});
+
+test("a character reference may have any number of digits", () => {
+  const page = `&#${"0".repeat(400)}65;&#x${"f".repeat(400)};`;
+  assert.equal(textOf("text/html", page), "A\ufffd");
 });
