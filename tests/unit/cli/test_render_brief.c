@@ -11,7 +11,7 @@ static enum assay_err write_brief(const struct store_chain *chain, FILE *out)
 {
     struct cli_term term;
 
-    cli_term_open(&term, out, &(struct cli_look){80, false, true, false});
+    cli_term_open(&term, out, &(struct cli_look){.width = 80, .is_utf8 = true});
     const enum assay_err err = cli_brief_write(&term, chain, ASSAY_BYTES_NONE);
 
     cli_term_close(&term);

@@ -18,22 +18,26 @@ static enum assay_err write_with(const struct store_chain *chain, FILE *out,
 
 static enum assay_err write_plain(const struct store_chain *chain, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){80, false, true, false});
+    return write_with(chain, out,
+                      (struct cli_look){.width = 80, .is_utf8 = true});
 }
 
 static enum assay_err write_ascii(const struct store_chain *chain, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){80, false, false, false});
+    return write_with(chain, out, (struct cli_look){.width = 80});
 }
 
 static enum assay_err write_colour(const struct store_chain *chain, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){80, true, true, false});
+    return write_with(
+        chain, out,
+        (struct cli_look){.width = 80, .has_colour = true, .is_utf8 = true});
 }
 
 static enum assay_err write_narrow(const struct store_chain *chain, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){40, false, true, false});
+    return write_with(chain, out,
+                      (struct cli_look){.width = 40, .is_utf8 = true});
 }
 
 static enum assay_err write_whole_ids(const struct store_chain *chain,
