@@ -3,7 +3,7 @@
 # Our targets link it PRIVATE, so that none of it reaches who embeds libassay.
 include(CheckPIESupported)
 
-set(CMAKE_C_STANDARD 11)
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_STANDARD_REQUIRED ON)
 set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
