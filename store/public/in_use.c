@@ -19,6 +19,7 @@ struct search {
     /* Only for a team that had no tie: */
     struct store_teams own;
     struct store_teams followed;
+    const struct assay_buffer *formers;
     struct assay_buffer *records;
     struct store_use *use;
 };
@@ -43,6 +44,19 @@ static bool is_of_team(const struct search *search,
     return assay_id_equal(&team, search->team);
 }
 
+/* A team that has ended the tie is still followed, but sends nothing. */
+static bool is_partner(const struct search *search, const struct assay_id *team)
+{
+    const struct store_former *formers = system_array_items(search->formers);
+
+    for (size_t i = 0; i < search->formers->len / sizeof(*formers); i++) {
+        if (assay_id_equal(&formers[i].team, team)) {
+            return false;
+        }
+    }
+    return store_teams_have(&search->followed, team);
+}
+
 static bool is_used_by_others(const struct search *search,
                               const struct assay_id *id)
 {
@@ -59,7 +73,7 @@ static bool is_used_by_others(const struct search *search,
             const bool is_own = store_teams_have(&search->own, &team);
 
             /* A partner holds the record, and passes its corrections on. */
-            if (!is_own && store_teams_have(&search->followed, &team)) {
+            if (!is_own && is_partner(search, &team)) {
                 return false;
             }
             if (!assay_id_equal(&team, search->team) &&
@@ -127,6 +141,7 @@ static int compare_records(const void *left, const void *right)
 
 enum assay_err store_in_use_list(struct store_view *view,
                                  const struct store_former *former,
+                                 const struct assay_buffer *formers,
                                  struct assay_buffer *records,
                                  struct store_use *use_out)
 {
@@ -135,6 +150,7 @@ enum assay_err store_in_use_list(struct store_view *view,
                             .takes_all = former->is_tied ||
                                          store_trust_has(view, &former->team) ||
                                          is_chosen(view, &former->team),
+                            .formers = formers,
                             .records = records,
                             .use = use_out};
     const struct store_log_query query = {.team = search.team};

@@ -247,7 +247,8 @@ static enum assay_err begin(struct round *round,
     if (err == ASSAY_OK) {
         round->copy = store_restored_shift(view).by;
         round->settings = store_former_settings(view);
-        err = store_in_use_list(view, former, &round->in_use, &round->use);
+        err = store_in_use_list(view, former, round->asking->formers,
+                                &round->in_use, &round->use);
         choose_room(round, view, former);
     }
     store_view_end(view);

@@ -162,6 +162,24 @@ def a_third_desks_check_is_corrected_after_both_partings(folder, start):
     check(coast.shows(claim, NAME), "The takedown stays.")
 
 
+def the_desk_that_was_left_learns_of_a_third_desks_takedown(folder, start):
+    harbor, inland = scene(folder, start)
+    coast = Newsroom(folder, start, "coast")
+    coast.partner(inland)
+    claim, verdict = lend(harbor, inland)
+    until(lambda: coast.ledger.has_record(verdict), "the check")
+    coast.by_root("verdict", "add", claim, "--rating", "false", "--rationale", "Our own.")
+    coast.node.end()
+    inland.by_root("partner", "remove", coast.team)
+    coast.start()
+    until(lambda: "refused" in coast.ledger.attempt("peers").stdout, "the refusal")
+    inland.part_from(harbor)
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    inland.sync()
+    coast.sync()
+    check(not coast.shows(claim, NAME), "The name stays.")
+
+
 def a_thiefs_changes_end_with_the_revocation(folder, start):
     harbor, inland = scene(folder, start)
     coast = Newsroom(folder, start, "coast")
@@ -252,6 +270,7 @@ def the_proof_of_changes_has_no_words_and_no_draft(folder, start):
 main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_and_at_its_start,
       the_side_that_was_left_asks_too, an_update_with_the_same_rating_keeps_ours,
       copied_reasons_and_cited_sources_go_with_their_original, a_page_says_when_no_path_is_left,
+      the_desk_that_was_left_learns_of_a_third_desks_takedown,
       a_third_desks_check_is_corrected_after_both_partings,
       a_thiefs_changes_end_with_the_revocation,
       the_side_that_was_left_says_when_the_author_is_gone,
