@@ -2,13 +2,15 @@
 #include "text.h"
 
 #include "../render/chain_words.h"
+#include "../render/claim_words.h"
 #include "../render/delivery.h"
 #include "formats/input/date.h"
 #include "formats/text/display.h"
 #include "formats/text/json_writer.h"
 
 /* Columns of a claim or a note: about three lines. */
-#define TEXT_WIDTH 220
+/* Columns. A stranger's objection may have any length. */
+#define NOTE_WIDTH_MAX 800
 
 /* Desks, and checks, that the row about corrections names. */
 #define NAMED_MAX 5
@@ -68,20 +70,29 @@ static void put_facts(struct cli_term *term, const json_t *row,
     }
 }
 
+static void put_note(struct cli_term *term, struct assay_bytes note)
+{
+    if (cli_text_width(term, note) <= NOTE_WIDTH_MAX) {
+        cli_put_text(term, CLI_PLAIN, note, CLI_LINE);
+    } else {
+        cli_put(term, CLI_DIM, "(long text left out; --json has it)");
+    }
+}
+
 static void put_texts(struct cli_term *term, const json_t *row)
 {
     const struct assay_bytes text = fmt_doc_text(row, "text");
     const struct assay_bytes note = fmt_doc_text(row, "note");
 
     if (text.len > 0) {
-        cli_put_cut(term, CLI_PLAIN, text, TEXT_WIDTH);
+        cli_claim_put(term, &(struct cli_claim_words){.words.text = text});
     } else if (fmt_doc_text(row, "claim").len > 0) {
         cli_put(term, CLI_DIM, "(the claim's words are removed or withheld)");
     }
     cli_end(term);
     if (note.len > 0) {
         cli_put(term, CLI_DIM, "says: ");
-        cli_put_cut(term, CLI_PLAIN, note, TEXT_WIDTH);
+        put_note(term, note);
         cli_end(term);
     }
 }

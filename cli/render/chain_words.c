@@ -190,6 +190,9 @@ struct assay_text_quote cli_place_words(const struct assay_place *place)
 
 const char *cli_place_markup(const struct store_place *place)
 {
+    if (place->pdf.mixes_rows) {
+        return "the saved PDF has these words in different rows";
+    }
     if (assay_markup_has_stroke(place->page_words)) {
         return "the saved copy strikes out words of this quote";
     }

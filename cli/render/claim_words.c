@@ -41,7 +41,9 @@ void cli_claim_put(struct cli_term *term, const struct cli_claim_words *claim)
     if (has_marks || claim->label != NULL) {
         cli_put(term, claim->style, has_marks ? "\u201c" : claim->label);
     }
-    if (is_shown) {
+    if (is_shown && claim->keeps_lines) {
+        cli_put_text(term, claim->style, claim->words.text, CLI_PROSE);
+    } else if (is_shown) {
         cli_snippet_put(term, claim->style, &claim->words);
     } else {
         cli_put(term, CLI_DIM, CLI_BRIEF_LEFT_OUT);

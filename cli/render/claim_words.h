@@ -14,6 +14,7 @@ struct cli_claim_words {
     bool is_verbatim;            /* By store/fact_check/verbatim.h. */
     const char *label;           /* Before the desk's own words; or NULL. */
     enum cli_style style;
+    bool keeps_lines;  /* Of a text without marks. */
     size_t line_count; /* For cli_brief_shows; 0 for no limit. */
 };
 

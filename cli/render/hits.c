@@ -20,7 +20,7 @@
 static const char *const field_labels[] = {
     [SEARCH_FIELD_SPEAKER] = "Said by: ",
     [SEARCH_FIELD_TOPIC] = "Topic: ",
-    [SEARCH_FIELD_QUOTE] = "Quote: ",
+    [SEARCH_FIELD_QUOTE] = "On a cited page: ",
     [SEARCH_FIELD_LABEL] = "Rated: ",
     [SEARCH_FIELD_RATIONALE] = "Rationale: ",
     [SEARCH_FIELD_NOTE] = "Note: ",

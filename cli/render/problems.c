@@ -405,6 +405,9 @@ enum cli_problem_kind cli_problem_of_place(const struct store_item *item,
     if (place->pdf.reader[0] != '\0' && !place->pdf.is_found) {
         return CLI_PROBLEM_QUOTE_ABSENT;
     }
+    if (place->pdf.mixes_rows) {
+        return CLI_PROBLEM_QUOTE_DIFFERS;
+    }
     switch (place->state) {
     case STORE_PLACE_BAD_BYTES:
         return item->row->record.payload.kind == ASSAY_KIND_CLAIM

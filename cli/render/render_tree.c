@@ -155,7 +155,7 @@ static void write_claim(struct cli_tree *tree)
         cli_put_time(term, CLI_WARN, chain->as_of_s);
     }
     cli_end(term);
-    cli_tree_says(tree, CLI_BOLD, "", chain->claim.text);
+    cli_tree_claim(tree, CLI_BOLD, chain);
     write_saying(tree, &chain->claim);
     cli_render_state(term, &chain->item, tree->id_chars);
     if (chain->is_replaced) {

@@ -2,6 +2,7 @@
 #include "render_tree_parts.h"
 
 #include "chain_words.h"
+#include "claim_words.h"
 #include "formats/quote/cut.h"
 #include "origin_words.h"
 #include "post_notes.h"
@@ -46,6 +47,18 @@ void cli_tree_says(struct cli_tree *tree, enum cli_style style,
     cli_put(&tree->term, CLI_DIM, label);
     cli_put_text(&tree->term, style, text, CLI_PROSE);
     cli_end(&tree->term);
+}
+
+void cli_tree_claim(struct cli_tree *tree, enum cli_style style,
+                    const struct store_chain *chain)
+{
+    if (chain->claim.text.data != NULL) {
+        cli_claim_put(&tree->term,
+                      &(struct cli_claim_words){.words.text = chain->claim.text,
+                                                .style = style,
+                                                .keeps_lines = true});
+        cli_end(&tree->term);
+    }
 }
 
 size_t cli_tree_find_source(const struct store_chain *chain,
@@ -209,7 +222,8 @@ static void write_place_state(struct cli_tree *tree,
     struct place_words words = words_of(place->state);
     char number[FMT_NUMBER_MAX];
 
-    if (place->pdf.problem != NULL || place->pdf.reader[0] != '\0') {
+    if (!place->pdf.mixes_rows &&
+        (place->pdf.problem != NULL || place->pdf.reader[0] != '\0')) {
         write_pdf_state(&tree->term, &place->pdf);
         return;
     }

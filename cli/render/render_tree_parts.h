@@ -34,6 +34,11 @@ void cli_tree_team(struct cli_tree *tree, enum cli_style style,
 void cli_tree_says(struct cli_tree *tree, enum cli_style style,
                    const char *label, struct assay_bytes text);
 
+/* Writes a claim's text, if it is held. Scripts read this line, so it never has
+ * quotation marks. */
+void cli_tree_claim(struct cli_tree *tree, enum cli_style style,
+                    const struct store_chain *chain);
+
 /* Adds where something was said: the title of a captured page, or a URL. */
 void cli_tree_where(struct cli_tree *tree, const struct store_place *place);
 

@@ -149,7 +149,7 @@ void cli_tree_part(struct cli_tree *tree, const struct store_chain *part,
 
     tree->chain = part;
     cli_node_begin(term, is_last);
-    cli_tree_says(tree, CLI_PLAIN, "", part->claim.text);
+    cli_tree_claim(tree, CLI_PLAIN, part);
     for (size_t i = 0; i <= part->joined_count; i++) {
         if (store_chain_at(part, i)->shares_ratings) {
             write_current(tree, store_chain_at(part, i), true);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../render/chain_words.h"
+#include "../render/claim_words.h"
 #include "../render/render_tree.h"
 #include "../render/witness_words.h"
 #include "passages.h"
@@ -336,7 +337,9 @@ static enum assay_err write_claim(struct cli_telling *telling,
     }
     if (err == ASSAY_OK && cli_tell_can_read(&item) &&
         assay_claim_read(record->body, claim, NULL) == ASSAY_OK) {
-        cli_put_text(term, CLI_BOLD, claim->text, CLI_PROSE);
+        cli_claim_put(term, &(struct cli_claim_words){.words.text = claim->text,
+                                                      .style = CLI_BOLD,
+                                                      .keeps_lines = true});
         cli_end(term);
         cli_tell_says(term, "Said by: ", claim->speaker);
         for (size_t i = 0; i < claim->place_count; i++) {

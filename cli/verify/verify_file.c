@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../interrupt.h"
 #include "../render/chain_words.h"
+#include "../render/claim_words.h"
 #include "../render/json.h"
 #include "../render/record_text.h"
 #include "../report.h"
@@ -181,7 +182,8 @@ static void write_standing(struct cli_term *term, const struct assay_id *claim,
     }
     if (chain->claim.text.data != NULL) {
         cli_put(term, CLI_PLAIN, ". The claim: ");
-        cli_put_text(term, CLI_PLAIN, chain->claim.text, CLI_LINE);
+        cli_claim_put(
+            term, &(struct cli_claim_words){.words.text = chain->claim.text});
     }
     cli_end(term);
     for (size_t i = 0; i < chain->verdict_count; i++) {

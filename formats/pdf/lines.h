@@ -33,8 +33,7 @@ struct fmt_pdf_lines {
     struct assay_buffer text; /* UTF-8, without control characters. */
     struct assay_buffer list; /* Of struct fmt_pdf_line. */
     size_t page_count;
-    bool
-        keeps_order; /* Set it to leave the cells of a row as they are drawn. */
+    bool keeps_order; /* Set it to leave a row's cells as they are drawn. */
 };
 
 /* glyphs is for ligatures.h, and may be empty. ASSAY_E_NOMEM. Clear lines in

@@ -21,6 +21,9 @@
 #define PITCH_MAX 2.6F
 #define INDENT_MAX 3.0F
 
+/* In heights of a line. A column of prose is wider. */
+#define CELL_WIDTH_MAX 7.0F
+
 /* Running heads and feet are drawn among this many first or last lines. */
 #define FURNITURE_MAX 4
 
@@ -110,6 +113,15 @@ static bool runs_over(struct lines lines, size_t index,
            may_follow(lines, index, next);
 }
 
+/* Whether two columns that follow each other are those of a table. */
+static bool are_cells(struct lines page, const struct fmt_pdf_line *line,
+                      const struct fmt_pdf_line *next)
+{
+    return width_of(line) < CELL_WIDTH_MAX * line->height ||
+           (width_of(next) < CELL_WIDTH_MAX * next->height &&
+            !uc_is_property_alphabetic(first_char(text_of(page, next))));
+}
+
 /* Whether a line of a page continues the line before it. */
 static bool continues(struct lines page, size_t index)
 {
@@ -118,6 +130,7 @@ static bool continues(struct lines page, size_t index)
 
     if (pitch == 0) {
         return line->box.top < line[-1].box.top &&
+               !are_cells(page, line - 1, line) &&
                runs_over(page, index - 1, line);
     }
     for (size_t near = index - 1; near <= index + 1; near += 2) {

@@ -27,6 +27,11 @@ static bool is_numeral(ucs4_t c)
            assay_text_is_in(c, U"〇零一二两兩三四五六七八九十百千万萬亿億兆");
 }
 
+static bool is_raised(ucs4_t c)
+{
+    return assay_text_is_in(c, U"⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻");
+}
+
 /* Counts up to one more than a group has. */
 static size_t count_digits(const ucs4_t *side)
 {
@@ -81,6 +86,8 @@ static bool is_cut_at(const struct assay_edge *edge)
                !uc_is_property_uppercase(after[0]);
     }
     return (is_numeral(before[0]) && is_numeral(after[0])) ||
+           ((is_digit(before[0]) || is_raised(before[0])) &&
+            is_raised(after[0])) ||
            (is_minus(before) && is_digit(after[0])) ||
            joins(before + 1, before[0], after) ||
            joins(before, after[0], after + 1);

@@ -36,7 +36,8 @@ static uint32_t char_at(struct assay_bytes text, size_t pos)
 
 static bool is_in_word(uint32_t code_point)
 {
-    return (uc_is_alnum(code_point) || code_point == 0xad) &&
+    return (uc_is_alnum(code_point) || code_point == 0xad ||
+            uc_is_general_category(code_point, UC_OTHER_NUMBER)) &&
            !fmt_is_unspaced(code_point);
 }
 
@@ -44,7 +45,7 @@ static bool is_in_word(uint32_t code_point)
  * space. */
 static void split(struct words *words, struct assay_bytes text, bool is_literal)
 {
-    struct fmt_folded folded = {0};
+    struct fmt_folded folded = {.keeps_heights = true};
 
     words->text = text;
     for (size_t pos = 0; pos < text.len && words->count < WORDS_MAX;) {

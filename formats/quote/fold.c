@@ -122,7 +122,8 @@ static void add_letter(struct fmt_folded *folded, uint32_t first,
     size_t len = sizeof(room);
 
     room[0] = level_form(first);
-    if (room[0] != 0 && !is_beside_number(folded->original, span.begin)) {
+    if (room[0] != 0 && !folded->keeps_heights &&
+        !is_beside_number(folded->original, span.begin)) {
         add(folded, (struct assay_bytes){room, 1}, span.begin);
         return;
     }

@@ -23,6 +23,7 @@ struct fmt_folded {
      * and Arabic, the order of lam and alef, the Persian forms of yeh and kaf,
      * and spaces between the letters of India's scripts. */
     bool is_lenient;
+    bool keeps_heights; /* Set it to keep all digits raised or lowered. */
     bool skips_struck; /* Set it to leave out the letters that have a stroke. */
 };
 

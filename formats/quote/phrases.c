@@ -8,6 +8,7 @@
 #include "protocol/text.h"
 #include "system/array.h"
 
+#include <stdlib.h>
 #include <unictype.h>
 
 /* Fewer bytes are inside too many other words. */
@@ -62,9 +63,10 @@ static struct fmt_range next_word(struct assay_bytes text, size_t pos)
     return word;
 }
 
+/* A footnote's raised number is no part of the name before it. */
 static void spell_plain(struct assay_bytes original, struct spelling *out)
 {
-    struct fmt_folded folded = {.is_hyphenated = false};
+    struct fmt_folded folded = {.keeps_heights = true};
 
     fmt_fold(&folded, original);
     const struct assay_bytes text = assay_buffer_bytes(&folded.text);
@@ -256,6 +258,32 @@ void fmt_phrases_find(const struct assay_buffer *phrases,
         }
     }
     clear_for(&spelling, ranges);
+}
+
+static int compare_ranges(const void *left, const void *right)
+{
+    const struct fmt_range *a = left;
+    const struct fmt_range *b = right;
+
+    return (a->begin > b->begin) - (a->begin < b->begin);
+}
+
+void fmt_phrases_merge(struct assay_buffer *ranges)
+{
+    struct fmt_range *all = system_array_items(ranges);
+    const size_t count = ranges->len / sizeof(*all);
+    struct assay_buffer merged = {.has_failed = ranges->has_failed};
+
+    if (count > 0) {
+        qsort(all, count, sizeof(*all), compare_ranges);
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (all[i].begin < all[i].end) {
+            add_range(&merged, all[i]);
+        }
+    }
+    assay_buffer_clear(ranges);
+    *ranges = merged;
 }
 
 bool fmt_phrases_are_in(const struct assay_buffer *phrases,

@@ -33,7 +33,10 @@ bool fmt_phrases_add(struct assay_buffer *phrases, struct assay_bytes words);
 void fmt_phrases_find(const struct assay_buffer *phrases,
                       struct assay_bytes text, struct assay_buffer *ranges);
 
-/* Whether it has any; also true if memory ran out. */
+/* Brings an array into that form again, after ranges were added to it. */
+void fmt_phrases_merge(struct assay_buffer *ranges);
+
+/* Whether a text has any phrase; also true if memory ran out. */
 bool fmt_phrases_are_in(const struct assay_buffer *phrases,
                         struct assay_bytes text);
 

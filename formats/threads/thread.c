@@ -292,20 +292,6 @@ bool fmt_thread_is_login_wall(struct assay_bytes html, size_t text_len)
     return is_wall;
 }
 
-/* The text of rule 3, in lines that may mark their paragraphs. */
-static enum assay_err read_layout(const struct fmt_thread_file *file,
-                                  struct assay_lines *lines)
-{
-    struct assay_buffer runs = {0};
-    struct assay_lines read = {.marks_paragraphs = lines->marks_paragraphs,
-                               .runs = &runs};
-    const enum assay_err err =
-        assay_reading_add(file->media_type, file->bytes, &read);
-
-    assay_markup_move(&read, lines);
-    return err == ASSAY_OK ? assay_buffer_err(&lines->text) : err;
-}
-
 /* A page may have a transcript, which shows only in its text. */
 static void add_text(struct fmt_collector *collector)
 {
@@ -329,7 +315,8 @@ static void read_as_text(struct fmt_collector *collector,
     struct assay_buffer *text = &collector->own.text;
 
     assay_buffer_clear(text);
-    enum assay_err err = read_layout(file, &collector->own);
+    enum assay_err err = assay_reading_add_marked(file->media_type, file->bytes,
+                                                  &collector->own);
 
     collector->input_len += text->len;
     collector->next_page = NULL;

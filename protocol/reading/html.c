@@ -53,16 +53,17 @@ static unsigned marks_of(struct reader *reader,
                          struct assay_bytes name)
 {
     const struct assay_bytes style = style_of(reader, token);
+    const unsigned height = assay_open_elements_count_child(&reader->open);
     unsigned marks = assay_ascii_is(name, "rt") ? ASSAY_MARK_AID : 0;
 
     if (assay_ascii_is(name, "del") ||
         assay_ascii_find(style, 0, "line-through") < style.len) {
         marks |= ASSAY_MARK_STRUCK;
     }
-    if (assay_ascii_is(name, "sup") ||
+    if (assay_ascii_is(name, "sup") || height == ASSAY_MARK_RAISED ||
         declares(style, "vertical-align:super")) {
         marks |= ASSAY_MARK_RAISED;
-    } else if (assay_ascii_is(name, "sub") ||
+    } else if (assay_ascii_is(name, "sub") || height == ASSAY_MARK_LOWERED ||
                declares(style, "vertical-align:sub")) {
         marks |= ASSAY_MARK_LOWERED;
     }

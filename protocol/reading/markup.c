@@ -22,6 +22,11 @@ static int value_of_digit(uint32_t code_point)
     return -1;
 }
 
+bool assay_markup_is_digit(uint32_t code_point)
+{
+    return value_of_digit(code_point) >= 0;
+}
+
 /* NULL for a character that stays as it is. */
 static const char *shifted(uint32_t code_point, unsigned marks)
 {
@@ -48,18 +53,29 @@ static bool stays_indic(uint32_t code_point, unsigned marks)
            shifted(code_point, marks) == NULL;
 }
 
+/* A note's number in brackets joins nothing, so it needs no height. */
+static bool is_in_brackets(bool was_in_brackets, uint32_t code_point)
+{
+    return code_point == '[' || (was_in_brackets && code_point != ']');
+}
+
 /* A stroke would break up an Indic word. */
 void assay_markup_write_run(struct assay_bytes text, struct assay_run run,
                             size_t end, struct assay_buffer *out)
 {
+    bool is_note = false;
+
     for (size_t pos = run.begin; pos < end && run.marks != ASSAY_MARK_AID;) {
         const size_t begin = pos;
         const uint32_t code_point = assay_text_next(text, &pos);
-        const char *other = shifted(code_point, run.marks);
+
+        is_note = is_in_brackets(is_note, code_point);
+        const unsigned height = is_note ? 0 : run.marks;
+        const char *other = shifted(code_point, height);
         size_t next = pos;
         const bool is_inside_word =
-            stays_indic(code_point, run.marks) && pos < run.end &&
-            stays_indic(assay_text_next(text, &next), run.marks);
+            stays_indic(code_point, height) && pos < run.end &&
+            stays_indic(assay_text_next(text, &next), height);
 
         assay_buffer_add(out, other != NULL
                                   ? assay_bytes_of(other)
@@ -71,12 +87,15 @@ void assay_markup_write_run(struct assay_bytes text, struct assay_run run,
     }
 }
 
-/* A note's number in brackets joins nothing. */
 static bool keeps_height(struct assay_bytes text, struct assay_run run)
 {
-    for (size_t pos = run.begin;
-         text.data[run.begin] != '[' && pos < run.end;) {
-        if (value_of_digit(assay_text_next(text, &pos)) >= 0) {
+    bool is_note = false;
+
+    for (size_t pos = run.begin; pos < run.end;) {
+        const uint32_t code_point = assay_text_next(text, &pos);
+
+        is_note = is_in_brackets(is_note, code_point);
+        if (!is_note && assay_markup_is_digit(code_point)) {
             return true;
         }
     }

@@ -44,6 +44,12 @@ enum assay_err assay_reading_add(struct assay_bytes media_type,
                                  struct assay_bytes bytes,
                                  struct assay_lines *lines);
 
+/* The same by rule 3. (reading.c) */
+ASSAY_MUST_CHECK
+enum assay_err assay_reading_add_marked(struct assay_bytes media_type,
+                                        struct assay_bytes bytes,
+                                        struct assay_lines *lines);
+
 /* Rewrites the runs that lines has noted. Without memory, its text fails. */
 void assay_markup_make(struct assay_lines *lines, struct assay_markup *markup);
 void assay_markup_clear(struct assay_markup *markup);
@@ -64,5 +70,8 @@ bool assay_markup_touches(const struct assay_markup *markup, size_t begin,
                           size_t end);
 
 bool assay_markup_has_stroke(struct assay_bytes text);
+
+/* Whether it is one of the digits that rule 3 raises and lowers. */
+bool assay_markup_is_digit(uint32_t code_point);
 
 #endif

@@ -139,6 +139,25 @@ unsigned assay_open_elements_marks(const struct assay_open_elements *open)
     return innermost->marks | (is_struck ? ASSAY_MARK_STRUCK : 0);
 }
 
+unsigned assay_open_elements_count_child(struct assay_open_elements *open)
+{
+    struct assay_open_element *parent = &open->list[open->depth];
+    const struct assay_bytes name =
+        assay_ascii_slice(assay_buffer_bytes(&open->names), parent->name_begin,
+                          parent->name_begin + parent->name_len);
+    const size_t number = ++parent->child_count;
+    const bool has_both = assay_ascii_is(name, "msubsup");
+
+    if (number == 2 && (has_both || assay_ascii_is(name, "msub"))) {
+        return ASSAY_MARK_LOWERED;
+    }
+    if ((number == 3 && has_both) ||
+        (number == 2 && assay_ascii_is(name, "msup"))) {
+        return ASSAY_MARK_RAISED;
+    }
+    return 0;
+}
+
 /* Of raised and lowered, the inner one counts. */
 static unsigned marks_inside(const struct assay_open_elements *open,
                              const struct assay_tag *tag)

@@ -20,6 +20,7 @@ struct assay_open_element {
     bool is_hidden;      /* By itself or by an element around it. */
     bool is_foreign;     /* Likewise. */
     unsigned marks;      /* Likewise. */
+    size_t child_count;  /* Start tags while it was the innermost. */
     size_t scope;        /* The index of the innermost scope, or 0. */
     size_t strike_count; /* Of a scope: its s and strike tags that have not
                             ended. */
@@ -49,6 +50,10 @@ bool assay_open_elements_prepare(struct assay_open_elements *open,
  * they end. */
 bool assay_open_elements_push(struct assay_open_elements *open,
                               const struct assay_tag *tag, bool is_hidden);
+
+/* Counts a start tag as a child of the innermost element. Returns the height
+ * that MathML gives to such a child, or 0. */
+unsigned assay_open_elements_count_child(struct assay_open_elements *open);
 
 /* The marks of the present place. */
 unsigned assay_open_elements_marks(const struct assay_open_elements *open);

@@ -29,6 +29,19 @@ enum assay_err assay_reading_add(struct assay_bytes media_type,
     return assay_buffer_err(&lines->text);
 }
 
+enum assay_err assay_reading_add_marked(struct assay_bytes media_type,
+                                        struct assay_bytes bytes,
+                                        struct assay_lines *lines)
+{
+    struct assay_buffer runs = {0};
+    struct assay_lines read = {.marks_paragraphs = lines->marks_paragraphs,
+                               .runs = &runs};
+    const enum assay_err err = assay_reading_add(media_type, bytes, &read);
+
+    assay_markup_move(&read, lines);
+    return err == ASSAY_OK ? assay_buffer_err(&lines->text) : err;
+}
+
 enum assay_err assay_reading_text(struct assay_bytes media_type,
                                   struct assay_bytes bytes,
                                   struct assay_buffer *text_out)

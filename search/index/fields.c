@@ -4,7 +4,7 @@
 #include "../words/url_terms.h"
 #include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/reading/reading.h"
+#include "protocol/reading/markup.h"
 #include "store/chain/chain.h"
 
 /* A thick book. Each hit on a page reads its text again. */
@@ -161,7 +161,10 @@ enum assay_err search_fields_page(struct store_ledger *ledger,
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOMEM ? err : ASSAY_E_NOT_FOUND;
     }
-    err = assay_reading_text(about.media_type, bytes, text_out);
+    struct assay_lines lines = {0};
+
+    err = assay_reading_add_marked(about.media_type, bytes, &lines);
+    *text_out = lines.text;
     store_captures_release(bytes);
     if (text_out->len > PAGE_TEXT_MAX) {
         text_out->len = PAGE_TEXT_MAX;

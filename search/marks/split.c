@@ -78,7 +78,8 @@ static bool is_abbreviation(struct assay_bytes run)
                &word, " dr dra dres dott exma exmo gov mlle mme mr mrs ms prof "
                       "profa rep sen smt sr sra sras sres srta srs st vs ") ||
            search_word_is_written_in(
-               &word, " Adv Arq Av Avv Bpk Capt Cel Col Dep Des Dhr Doç Dña "
+               &word, " Adm Adv Amb Arq Atty Av Avv Bpk Brig Capt Cdr Cel Cllr "
+                      "Cmdr Col Cpl Dep Des Det Dhr Doç Dña Insp Pvt Supt "
                       "Eng Fr Gen Gral Hj Hon Hr Ing Ir Lic Lt Mag Maj "
                       "Me Mevr Mgr Min Mons Pe Pr Pres Rev Sgt Sh Sig Sn Sta "
                       "Sto Ten Ver "

@@ -4,6 +4,7 @@
 #include "file.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
+#include "protocol/text.h"
 #include "remote_marks.h"
 #include "system/array.h"
 
@@ -135,21 +136,21 @@ struct assay_text_span store_page_lines(struct assay_bytes text,
     return span;
 }
 
-static bool is_numeric(int byte)
+/* Whether a side begins with a digit, or with one of some signs and a digit. */
+static bool has_number(const uint32_t side[ASSAY_EDGE_CHARS],
+                       const uint_least32_t *signs)
 {
-    return byte >= '0' && byte <= '9';
+    return assay_markup_is_digit(side[0]) ||
+           (assay_text_is_in(side[0], signs) && assay_markup_is_digit(side[1]));
 }
 
 /* Nobody misreads "CO2" or "m2", but "106" and "2019.3" are other numbers. */
 static bool joins_number(struct assay_bytes text, struct assay_run run)
 {
-    size_t before = run.begin;
-    size_t after = run.end;
+    const struct assay_edge first = assay_sighting_edge(text, run.begin);
+    const struct assay_edge last = assay_sighting_edge(text, run.end);
 
-    before -= before > 1 && strchr(" .,)", text.data[before - 1]) != NULL;
-    after += after + 1 < text.len && strchr(".,", text.data[after]) != NULL;
-    return (before > 0 && is_numeric(text.data[before - 1])) ||
-           is_numeric(assay_ascii_at(text, after));
+    return has_number(first.before, U" .,)") || has_number(last.after, U".,");
 }
 
 static bool misleads(struct assay_bytes text, struct assay_run run,

@@ -133,6 +133,7 @@ enum store_place_state {
 struct store_pdf_check {
     char reader[STORE_PDF_READER_SIZE]; /* Empty unless it has read the PDF. */
     bool is_found;
+    bool mixes_rows;     /* Found only as drawn, and in no single row. */
     const char *problem; /* Static; why it has not. */
 };
 

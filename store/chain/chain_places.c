@@ -3,6 +3,7 @@
 #include "chain_walk.h"
 #include "picture.h"
 #include "protocol/check.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 
 /* A capture that places name: looked up once. */
@@ -14,7 +15,7 @@ struct chain_capture {
     struct assay_id picture;
 };
 
-/* What the cache keeps of a quote that was found. */
+/* What the cache keeps of a quote that was found. Its page_words follow. */
 struct answer {
     uint64_t sight;
     uint64_t offset;
@@ -113,15 +114,12 @@ static enum assay_err find_edges(const struct assay_page *page,
     return err;
 }
 
-static enum assay_err find_page_words(struct store_chain_walk *walk,
+static enum assay_err keep_page_words(struct store_chain_walk *walk,
+                                      struct assay_bytes words,
                                       struct store_place *place)
 {
-    struct assay_bytes words;
-    const enum assay_err err =
-        store_page_find_difference(&walk->open.saved, &place->place, &words);
-
-    if (err != ASSAY_OK || words.len == 0) {
-        return err;
+    if (words.len == 0) {
+        return ASSAY_OK;
     }
     uint8_t *copy = system_arena_alloc(walk->arena, words.len);
 
@@ -131,6 +129,16 @@ static enum assay_err find_page_words(struct store_chain_walk *walk,
     memcpy(copy, words.data, words.len);
     place->page_words = (struct assay_bytes){copy, words.len};
     return ASSAY_OK;
+}
+
+static enum assay_err find_page_words(struct store_chain_walk *walk,
+                                      struct store_place *place)
+{
+    struct assay_bytes words;
+    const enum assay_err err =
+        store_page_find_difference(&walk->open.saved, &place->place, &words);
+
+    return err == ASSAY_OK ? keep_page_words(walk, words, place) : err;
 }
 
 static enum assay_err look_for_quote(struct store_chain_walk *walk,
@@ -166,12 +174,18 @@ static enum assay_err look_for_quote(struct store_chain_walk *walk,
 }
 
 /* Whether the quote was found before, in this very file. */
-static bool recall(const struct store_cache_slot *slot,
+static bool recall(struct store_chain_walk *walk,
+                   const struct store_cache_slot *slot,
                    struct store_place *place)
 {
     struct assay_buffer kept = {0};
     struct answer answer;
-    bool is_known = store_cache_get(slot, &kept) && kept.len == sizeof(answer);
+    const bool is_known =
+        store_cache_get(slot, &kept) && kept.len >= sizeof(answer) &&
+        keep_page_words(walk,
+                        assay_ascii_slice(assay_buffer_bytes(&kept),
+                                          sizeof(answer), kept.len),
+                        place) == ASSAY_OK;
 
     if (is_known) {
         memcpy(&answer, kept.data, sizeof(answer));
@@ -184,6 +198,22 @@ static bool recall(const struct store_cache_slot *slot,
     return is_known;
 }
 
+static void remember(const struct store_cache_slot *slot,
+                     const struct store_place *place)
+{
+    const struct answer answer = {
+        place->sight, place->quote_offset, {place->edges[0], place->edges[1]}};
+    struct assay_buffer kept = {0};
+
+    assay_buffer_add(
+        &kept, (struct assay_bytes){(const uint8_t *)&answer, sizeof(answer)});
+    assay_buffer_add(&kept, place->page_words);
+    if (!kept.has_failed) {
+        store_cache_put(slot, assay_buffer_bytes(&kept));
+    }
+    assay_buffer_clear(&kept);
+}
+
 static enum assay_err check_quote(struct store_chain_walk *walk,
                                   struct store_place *place)
 {
@@ -191,21 +221,15 @@ static enum assay_err check_quote(struct store_chain_walk *walk,
         store_page_slot(walk->captures_of, "quote found as it is shown",
                         &place->about, &place->place);
 
-    if (recall(&slot, place)) {
+    if (recall(walk, &slot, place)) {
         return ASSAY_OK;
     }
     enum assay_err err = open_page(walk, place);
     if (err == ASSAY_OK) {
         err = look_for_quote(walk, place);
     }
-    if (err == ASSAY_OK && place->state == STORE_PLACE_FOUND &&
-        place->page_words.len == 0) {
-        const struct answer answer = {place->sight,
-                                      place->quote_offset,
-                                      {place->edges[0], place->edges[1]}};
-
-        store_cache_put(&slot, (struct assay_bytes){(const uint8_t *)&answer,
-                                                    sizeof(answer)});
+    if (err == ASSAY_OK && place->state == STORE_PLACE_FOUND) {
+        remember(&slot, place);
     }
     return err;
 }

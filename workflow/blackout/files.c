@@ -7,8 +7,10 @@
 #include "parts.h"
 
 #include "../capture/pdf_text.h"
+#include "formats/pdf/rows.h"
 #include "formats/quote/matches.h"
 #include "formats/quote/phrases.h"
+#include "older_texts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "search/words/image_words.h"
@@ -28,7 +30,8 @@
 struct file {
     struct store_page page;
     struct assay_buffer pdf_text;
-    struct assay_bytes text; /* Empty if there is none to copy. */
+    struct assay_buffer drawn_text; /* Of a PDF, with unsorted cells. */
+    struct assay_bytes text;        /* Empty if there is none to copy. */
 };
 
 /* Many checks may quote a file, so it is read and searched only once. */
@@ -53,38 +56,6 @@ static void read_pdf(struct blackout *blackout,
     capture_pdf_clear(&pdf);
 }
 
-static size_t count_phrases(struct blackout *blackout,
-                            const struct assay_buffer *text)
-{
-    struct assay_buffer ranges = {0};
-
-    fmt_phrases_find(&blackout->phrases, assay_buffer_bytes(text), &ranges);
-    const size_t count = ranges.len / sizeof(struct fmt_range);
-
-    blackout_is_ok(blackout, assay_buffer_err(&ranges));
-    assay_buffer_clear(&ranges);
-    return count;
-}
-
-/* The words may follow each other only in the order in which a row is drawn. */
-static void open_pdf(struct blackout *blackout,
-                     const struct assay_capture *capture, struct file *file)
-{
-    struct assay_buffer other = {0};
-
-    read_pdf(blackout, capture, false, &file->pdf_text);
-    read_pdf(blackout, capture, true, &other);
-    if (count_phrases(blackout, &other) >
-        count_phrases(blackout, &file->pdf_text)) {
-        const struct assay_buffer sorted = file->pdf_text;
-
-        file->pdf_text = other;
-        other = sorted;
-    }
-    assay_buffer_clear(&other);
-    file->text = assay_buffer_bytes(&file->pdf_text);
-}
-
 static void open_file(struct blackout *blackout,
                       const struct assay_capture *capture, struct file *file)
 {
@@ -95,7 +66,9 @@ static void open_file(struct blackout *blackout,
             file->text = file->page.marked.text;
         }
     } else if (capture_pdf_is(capture->media_type)) {
-        open_pdf(blackout, capture, file);
+        read_pdf(blackout, capture, false, &file->pdf_text);
+        read_pdf(blackout, capture, true, &file->drawn_text);
+        file->text = assay_buffer_bytes(&file->pdf_text);
     }
 }
 
@@ -103,6 +76,7 @@ static void close_file(struct file *file)
 {
     store_page_close(&file->page);
     assay_buffer_clear(&file->pdf_text);
+    assay_buffer_clear(&file->drawn_text);
 }
 
 static bool picture_has_words(struct blackout *blackout,
@@ -119,39 +93,18 @@ static bool picture_has_words(struct blackout *blackout,
     return has;
 }
 
-static bool has_all_words(struct assay_bytes line, struct assay_bytes words)
-{
-    for (size_t pos = 0; pos < words.len;) {
-        const size_t end = assay_ascii_until(words, pos, " \n");
-        const struct assay_place word = {
-            .exact = assay_ascii_slice(words, pos, end)};
-
-        if (end > pos && assay_quote_find(line, &word, false).count == 0) {
-            return false;
-        }
-        pos = end + 1;
-    }
-    return true;
-}
-
 /* The one row that has a quote's words, whose cells were signed in another
  * order. */
 static struct assay_text_span find_row(struct assay_bytes text,
                                        struct assay_bytes words)
 {
-    struct assay_text_span row = {0, 0};
-    size_t count = 0;
+    struct fmt_range row = {0, 0};
+    const bool is_found = fmt_pdf_rows_next(text, words, 1, &row);
+    struct fmt_range next = row;
 
-    for (struct assay_bytes rest = text; rest.len > 0;) {
-        const size_t begin = text.len - rest.len;
-        const struct assay_bytes line = assay_ascii_line(&rest);
-
-        if (line.len <= CONTEXT_MAX && has_all_words(line, words)) {
-            row = (struct assay_text_span){begin, begin + line.len};
-            count++;
-        }
-    }
-    return count == 1 ? row : (struct assay_text_span){0, 0};
+    return is_found && !fmt_pdf_rows_next(text, words, 1, &next)
+               ? (struct assay_text_span){row.begin, row.end}
+               : (struct assay_text_span){0, 0};
 }
 
 /* Where a place's quote is in the file's text; empty if it is not found. */
@@ -178,6 +131,18 @@ static struct fmt_range locate(struct blackout *blackout,
                              : (struct fmt_range){span.begin, span.end};
 }
 
+/* The words may have been copied from a quote that an older version signed. */
+static void find_words(const struct blackout *blackout, const struct file *file,
+                       struct assay_buffer *ranges)
+{
+    fmt_phrases_find(&blackout->phrases, file->text, ranges);
+    blackout_find_without_markup(&blackout->phrases, &file->page, ranges);
+    blackout_find_as_drawn(&blackout->phrases,
+                           assay_buffer_bytes(&file->drawn_text), file->text,
+                           ranges);
+    fmt_phrases_merge(ranges);
+}
+
 /* The open page outlives the capture's row, so it needs its own media type. */
 static void make_copy(struct blackout *blackout, struct assay_capture capture,
                       struct blackout_file *file)
@@ -190,7 +155,7 @@ static void make_copy(struct blackout *blackout, struct assay_capture capture,
     const struct assay_bytes text = file->original.text;
 
     if (text.len > 0) {
-        fmt_phrases_find(&blackout->phrases, text, &file->ranges);
+        find_words(blackout, &file->original, &file->ranges);
         fmt_phrases_bar(text, &file->ranges, NULL, &file->copy);
     } else {
         assay_buffer_add(&file->copy, assay_bytes_of(NO_FILE));
@@ -243,6 +208,7 @@ void blackout_read_file(struct blackout *blackout,
         blackout_search(blackout, ASSAY_KIND_CAPTURE, file.text) ||
         (file.page.markup.changes.len > 0 &&
          blackout_search(blackout, 0, file.page.page.text)) ||
+        blackout_search(blackout, 0, assay_buffer_bytes(&file.drawn_text)) ||
         blackout_search(blackout, 0, file.page.page.bytes) ||
         picture_has_words(blackout, &body);
     part->is_unread = file.text.len == 0;

@@ -74,14 +74,25 @@ static void find_phrases(struct search *search, struct assay_bytes text)
     assay_buffer_clear_for(&ranges, &search->phrases);
 }
 
-static void find_numbers(struct search *search, struct assay_bytes text)
+/* A number that is struck out can still be read. */
+static void find_numbers(struct search *search, struct assay_bytes marked)
 {
     struct fmt_range number = {0, 0};
+    struct assay_buffer unstruck = {0};
+
+    for (size_t pos = 0; pos < marked.len;) {
+        const size_t end = assay_ascii_find(marked, pos, ASSAY_STROKE);
+
+        assay_buffer_add(&unstruck, assay_ascii_slice(marked, pos, end));
+        pos = end + strlen(ASSAY_STROKE);
+    }
+    const struct assay_bytes text = assay_buffer_bytes(&unstruck);
 
     while (json_array_size(search->list) < WARNINGS_MAX &&
            fmt_phone_next(text, &number)) {
         warn(search, "phone", text, number);
     }
+    assay_buffer_clear_for(&unstruck, &search->phrases);
 }
 
 static void read_text(void *search, struct assay_bytes *text,
@@ -226,6 +237,9 @@ static void read_file(struct search *search, const struct assay_place *place)
 
     search->kind = ASSAY_KIND_CAPTURE;
     find_phrases(search, text);
+    if (page.markup.changes.len > 0) {
+        find_phrases(search, page.page.text);
+    }
     if (is_private) {
         find_numbers(search, text);
     } else if (is_quoted &&

@@ -11,6 +11,7 @@
 
 #include "formats/pdf/ligatures.h"
 #include "formats/pdf/paragraphs.h"
+#include "formats/pdf/rows.h"
 #include "formats/quote/matches.h"
 #include "system/array.h"
 #include "system/sandbox.h"
@@ -271,10 +272,16 @@ static void check_place(struct capture_pdf *pdf, struct store_ledger *ledger,
         return;
     }
     look_for(pdf, place);
+    const bool is_in_row =
+        place->pdf.is_found ||
+        fmt_pdf_rows_next(pdf->folded.original, place->place.exact, 1,
+                          &(struct fmt_range){0, 0});
+
     pdf->is_as_drawn = true;
     if (!place->pdf.is_found &&
         capture_pdf_read(pdf, ledger, place->about.sha256) == NULL) {
         look_for(pdf, place);
+        place->pdf.mixes_rows = place->pdf.is_found && !is_in_row;
     }
     if (!place->pdf.is_found && fmt_pdf_has_arabic(pdf->folded.original) &&
         read_as(pdf, ledger, place->about.sha256, READING_WITHOUT_GLYPHS) ==

@@ -17,12 +17,10 @@ static enum assay_err read_marked(struct assay_bytes media_type,
                                   struct assay_bytes bytes,
                                   struct assay_buffer *text_out)
 {
-    struct assay_buffer runs = {0};
-    struct assay_lines read = {.runs = &runs};
     struct assay_lines lines = {0};
-    const enum assay_err err = assay_reading_add(media_type, bytes, &read);
+    const enum assay_err err =
+        assay_reading_add_marked(media_type, bytes, &lines);
 
-    assay_markup_move(&read, &lines);
     *text_out = lines.text;
     return err;
 }

@@ -18,6 +18,9 @@ def the_text_has_the_markup(folder, _):
             ("<table><td><s>a<td>b</table>", struck("a") + "\nb"),
             ("<del>नहीं है</del>", "नहीं\u0336 है\u0336"),
             ("10<sup>−3</sup> 1<sup>st</sup> 7<sup>[4]</sup> 11<sub>2</sub>", "10⁻³ 1st 7[4] 11₂"),
+            ("a<sup>[b]</sup><p><sup>12</sup>40 days", "a[b]\n¹²40 days"),
+            ("<math><msup><mn>10</mn><mrow><mo>−</mo><mn>6</mn></mrow></msup><mo>+</mo>"
+             "<msubsup><mi>x</mi><mn>1</mn><mn>2</mn></msubsup></math>", "10⁻⁶+x₁²"),
             ("5<span style='vertical-align:super'>1,2</span>", "5¹,²"),
             ("a <rt>b c</rt> d<p><rt>e</rt><p>f <rt>g</rt>", "a d\nf")]:
         same(desk.run("capture", "--text", save(desk, body)), text)
@@ -51,6 +54,28 @@ def a_joined_number_is_refused(folder, _):
     check("48¹" in refuses(desk, law, "Doctors saw 481 patients."), desk.said)
 
 
+def a_quote_without_its_exponent_is_cut(folder, _):
+    desk = new_desk(folder)
+    claim = cite(desk, save(desk), "The samples held 10")
+    check("cuts a word or number" in flat(desk.said), desk.said)
+    same(place_of(desk, claim)["is_cut"], True)
+
+
+def a_refusal_marks_the_raised_digits(folder, _):
+    desk = new_desk(folder)
+    said = refuses(desk, save(desk, "The risk is 3 × 10<sup>−4</sup> a year."), "is 3 × 10-4 a year")
+    check("⁻⁴]" in said and "Only a space" not in said, said)
+
+
+def a_search_shows_the_markup(folder, _):
+    desk = new_desk(folder)
+    cite(desk, save(desk), "Wardens carry a badge.")
+    for words, shown in (("900 euros", struck("900")), ("germs", "10⁶"), ("CO2", "CO₂")):
+        found = flat(desk.run("search", words))
+        check(shown in found and "106" not in found and "900" not in found, found)
+    check("On a cited page: [Wardens]" in desk.run("search", "wardens"), "It seems to be the speaker's.")
+
+
 def struck_words_are_told_everywhere(folder, start):
     desk = new_desk(folder)
     claim = cite(desk, save(desk), "The fine is 900 euros.")
@@ -78,6 +103,23 @@ def a_black_out_keeps_the_strokes_and_finds_a_struck_name(folder, _):
     same(files_with(desk.export(), struck("Quentor")), [])
 
 
+def a_black_out_finds_a_name_before_a_footnote(folder, _):
+    desk = new_desk(folder)
+    claim = cite(desk, save(desk, "<p>The witness Ann Lee<sup>1</sup> saw it."), "witness Ann Lee1 saw")
+    claim = desk.run("blackout", claim, "--words", "Ann Lee", "--yes").split()[0]
+    same(place_of(desk, claim)["text_quote"], "witness █████¹ saw")
+
+
+def a_struck_phone_number_is_warned_of(folder, _):
+    desk = new_desk(folder)
+    copy = save(desk, "<p>Call <s>+49 171 5551234</s> today. The gate is open.")
+    claim = desk.add_claim("The gate is shut.")
+    desk.run("source", "add", claim, "--stance", "refutes", "--capture", copy, "--quote", "The gate is open.")
+    said = desk.said
+    desk.add_verdict(claim, "false", "See there.", "--cite-all", "--publish")
+    check("49 171 5551234\", which looks like a phone" in flat(said + desk.said), said + desk.said)
+
+
 def a_post_keeps_its_markup(folder, _):
     desk = new_desk(folder)
     toot = {"id": "1", "account": {"acct": "ann"}, "content": "<p>It cost <del>9</del> 10<sup>3</sup>."}
@@ -89,6 +131,8 @@ def a_post_keeps_its_markup(folder, _):
 
 
 main([the_text_has_the_markup, rule_3_is_signed_only_where_rule_1_reads_the_lines_otherwise,
-      a_joined_number_is_refused, struck_words_are_told_everywhere,
+      a_joined_number_is_refused, a_quote_without_its_exponent_is_cut,
+      a_refusal_marks_the_raised_digits, a_search_shows_the_markup, struck_words_are_told_everywhere,
       a_source_is_in_doubt_once_its_words_are_struck_out,
-      a_black_out_keeps_the_strokes_and_finds_a_struck_name, a_post_keeps_its_markup])
+      a_black_out_keeps_the_strokes_and_finds_a_struck_name, a_black_out_finds_a_name_before_a_footnote,
+      a_struck_phone_number_is_warned_of, a_post_keeps_its_markup])

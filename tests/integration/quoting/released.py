@@ -61,5 +61,37 @@ def a_row_that_was_signed_as_drawn_is_found_and_blacked_out(folder, _):
     same(place_of(desk, claim)["quote"], "ROTH, IDA CLERK 21,000.00")
 
 
-main([signed_words_stay_and_the_difference_is_told, a_released_verifier_calls_no_quote_forged,
+def a_black_out_takes_words_as_they_were_signed(folder, _):
+    def page(desk):
+        return save(desk, "<p>犯人は<ruby>山田<rt>やまだ</rt></ruby>です。<p>Patient 48<sup>1</sup> died.")
+
+    def table(desk):
+        return save_pdf(desk, rows())
+
+    cases = [(page, "犯人は山田やまだです。", ["山田やまだ"], "犯人は█████です。"),
+             (page, "Patient 481 died.", ["Patient 481"], "█████ died."),
+             (table, "21,000.00 CLERK ROTH, IDA", ["CLERK ROTH, IDA", "BERG, TOM INTERN"],
+              "█████, █████ █████ 21,000.00")]
+    for number, (copy, quote, phrases, barred) in enumerate(cases):
+        desk = new_desk(folder, f"desk{number}", RELEASED)
+        claim = cite(desk, copy(desk), quote)
+        desk.programs = TODAY
+        options = [word for phrase in phrases for word in ("--words", phrase)]
+        claim = desk.run("blackout", claim, *options, "--yes").split()[0]
+        same(place_of(desk, claim)["quote"], barred)
+
+
+def a_quote_from_two_rows_or_in_other_digits_is_marked(folder, _):
+    desk = new_desk(folder, programs=RELEASED)
+    mixed = cite(desk, save_pdf(desk, rows()), "LIND, ANNA 21,000.00")
+    million = cite(desk, save(desk, "<p>It has १०<sup>६</sup> cells."), "has १०६ cells")
+    desk.programs = TODAY
+    for form in ("--brief", "--full"):
+        text = flat(desk.run("chain", mixed, form, code=(0, 1)))
+        check("these words in different rows" in text, text)
+    same([place_of(desk, million)["page_quote"] for _ in range(2)], ["has १०⁶ cells"] * 2)
+
+
+main([a_black_out_takes_words_as_they_were_signed, a_quote_from_two_rows_or_in_other_digits_is_marked,
+      signed_words_stay_and_the_difference_is_told, a_released_verifier_calls_no_quote_forged,
       a_row_that_was_signed_as_drawn_is_found_and_blacked_out])

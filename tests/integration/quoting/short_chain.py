@@ -46,6 +46,7 @@ def a_claim_and_a_note_are_whole_on_a_terminal(folder, _):
     desk.run("edit", claim, "--rating", "false", "--correction", sentence(60, 1), "--publish")
     text = flat(shown(desk, claim))
     check(sentence(90) in text and sentence(60, 1) in text, text)
+    check(sentence(90) in flat(desk.on_terminal("inbox", NO_COLOR="1")), "The inbox cuts the claim.")
     piped = desk.run("chain", claim, "--brief")
     same([flat(piped).count(LEFT_OUT), "was taken" in piped, len(piped.splitlines()) <= 24],
          [2, False, True])
@@ -64,6 +65,7 @@ def only_the_speakers_words_get_quotation_marks(folder, _):
             text = flat(re.sub(r"[][]", "", desk.run(*words)))
             same([words[0], f"“{ours}”" in text, f"Claim: {ours}" in text],
                  [words[0], has_marks, not has_marks])
+        check(f"\n{ours}\n" in desk.run("chain", claim, "--full"), "Scripts get other words.")
 
 
 main([a_quote_is_whole_or_left_out, long_quotes_mean_fewer_sources,

@@ -94,7 +94,8 @@ def only_a_statement_gets_the_rating(folder, _):
             ("hi", "", "शर्मा ने अस्पताल से दो करोड़ रुपये चुराए।", ["यह सच नहीं है कि डॉ. %s"]),
             ("ar", "", "خالد سرق مليوني دينار من ميزانية المستشفى.", ["نفت الوزارة أن د. %s"]),
             ("pt", "", "Silva desviou dois milhões de reais da merenda",
-             ["É mentira que o Sr. %s.", "Dizem que a dra. %s.", "%s⁉️", "%s‽", "**Alegação:**\n\n%s."]),
+             ["É mentira que o Sr. %s.", "Dizem que a dra. %s.", "Nega o Insp. %s.", "%s⁉️",
+              "%s‽", "**Alegação:**\n\n%s."]),
             ("pt", "", "Eu nunca recebi dinheiro da empresa de ônibus.", [chat]),
             ("pt", "Ivo Reis", "Eu nunca recebi dinheiro da empresa de ônibus.", [chat])]):
         desk = new_desk(folder, f"desk{number}")

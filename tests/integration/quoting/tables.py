@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A row of a PDF's table is read as it is seen."""
 
-from pages import TABLE, cite, flat, refuses, rows, save_pdf
+from pages import TABLE, cite, flat, place_of, refuses, rows, save_pdf
 
 from driver import check, main, new_desk, same
 
@@ -30,5 +30,19 @@ def a_quote_into_the_next_row_is_warned_of(folder, _):
     check("from one row" in flat(desk.said), desk.said)
 
 
+def a_quote_into_the_next_column_is_warned_of(folder, _):
+    desk = new_desk(folder)
+    cite(desk, save_pdf(desk, rows((0,)) + rows((2,))), "BERG, TOM 37,500.00")
+    check("from one row" in flat(desk.said), desk.said)
+
+
+def a_black_out_keeps_a_quote_in_its_row(folder, _):
+    desk = new_desk(folder)
+    claim = cite(desk, save_pdf(desk, rows()), "BERG, TOM INTERN 1,260.00")
+    claim = desk.run("blackout", claim, "--words", "CLERK ROTH", "--yes").split()[0]
+    same(place_of(desk, claim)["quote"], "BERG, TOM INTERN 1,260.00")
+
+
 main([any_order_of_cells_gives_the_same_rows, two_columns_of_prose_stay_apart,
-      a_quote_into_the_next_row_is_warned_of])
+      a_quote_into_the_next_row_is_warned_of, a_quote_into_the_next_column_is_warned_of,
+      a_black_out_keeps_a_quote_in_its_row])

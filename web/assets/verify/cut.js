@@ -6,11 +6,13 @@
 // From the combining accents to Sinhala, all scripts set words apart.
 const LETTER = /\p{Cased}|(?=[\u0300-\u0dff])[\p{L}\p{M}]/u.source;
 const NUMERAL = "[\\p{Nd}〇零一二两兩三四五六七八九十百千万萬亿億兆]";
+const RAISED = "[⁰¹²³⁴⁵⁶⁷⁸⁹⁺⁻]";
 const GROUP_GAP = "[ '\u00a0\u2009\u2019\u202f]";
 
 /** A sign that makes one word or number of what is left and right of it. */
 const JOINS = [
   [NUMERAL, "", NUMERAL],
+  [`\\p{Nd}|${RAISED}`, "", RAISED],
   [`(^|(?!${LETTER})[^\\p{Nd}%$£€])[-\u2013\u2212]`, "", "\\p{Nd}"],
   ["\\p{Nd}", "[.,]", "\\p{Nd}"],
   ["(^|\\P{Nd})\\p{Nd}{1,3}", GROUP_GAP, "\\p{Nd}{3}(?!\\p{Nd})"],

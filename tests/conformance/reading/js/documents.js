@@ -171,8 +171,9 @@ export function* documents(count) {
   }
 }
 
-const MARKED_NAMES = words("s strike del sup sub rt ruby p br table td span S svg template");
-const MARKED_TEXTS = [" ", " ", "\0", "\u00a0", ...words("1 48 [2] - + − x 東 ٣ ७ कि 😀 \u0336 𐐁")];
+const MARKED_NAMES = words(`s strike del sup sub rt ruby p br table td span S svg template
+  math msup msub msubsup mn`);
+const MARKED_TEXTS = [" ", " ", "\0", "\u00a0", ...words("1 48 [2] [ ] - + − x 東 ٣ ७ कि 😀 \u0336 𐐁")];
 const STYLES = ["text-decoration: LINE-through", "a:b;vertical-align: super", "vertical-align:sub"];
 
 /** Pages that are full of the markup of rule 3. */

@@ -34,12 +34,16 @@ export const ELEMENTS = [VOID, UNSEEN, BLOCK, TABLE_PART, SCOPE, RUBY, FOREIGN];
 /** @param {Tag} tag */
 const styleOf = (tag) => words(attribute(tag, "style") ?? "").join("");
 
-/** @param {Tag} tag */
-function marksOf(tag) {
+/**
+ * @param {Tag} tag
+ * @param {string} child Its parent's name, and its number there: "msup 2".
+ */
+function marksOf(tag, child) {
   const [name, style] = [tag.name, styleOf(tag)];
-  const isRaised =
-    name === "sup" || /(^|[;/])vertical-align:super/i.test(style);
-  const isLowered = name === "sub" || /(^|[;/])vertical-align:sub/i.test(style);
+  const isRaised = name === "sup" || ["msup 2", "msubsup 3"].includes(child) ||
+    /(^|[;/])vertical-align:super/i.test(style);
+  const isLowered = name === "sub" || ["msub 2", "msubsup 2"].includes(child) ||
+    /(^|[;/])vertical-align:sub/i.test(style);
   return (name === "rt" ? AID : 0) |
     (name === "del" || /line-through/i.test(style) ? STRUCK : 0) |
     (isRaised ? RAISED : 0) | (isLowered && !isRaised ? LOWERED : 0);
@@ -90,7 +94,8 @@ function limitOfEndTag(name) {
 
 class Page {
   /**
-   * @type {{name: string, hides: boolean, marks: number, strikes: number}[]}
+   * @type {{name: string, hides: boolean, marks: number, strikes: number,
+   *   children: number}[]}
    */
   open = [];
   whole = { strikes: 0 };
@@ -186,11 +191,14 @@ class Page {
   /** @param {Tag} tag */
   startTag(tag) {
     const name = tag.name;
+    const parent = this.open.at(-1);
+    const child = parent ? `${parent.name} ${++parent.children}` : "";
     const element = {
       name,
       hides: hides(tag),
-      marks: marksOf(tag),
+      marks: marksOf(tag, child),
       strikes: 0,
+      children: 0,
     };
     if (name === "html" || name === "body") {
       if (element.hides) {

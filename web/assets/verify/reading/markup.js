@@ -30,8 +30,13 @@ function shifted(character, forms) {
 function rewritten(run, marks) {
   if (marks & AID) return "";
   const forms = HEIGHTS[marks & (RAISED | LOWERED)];
-  const text = forms && DIGIT.test(run) && !run.startsWith("[")
-    ? [...run].map((character) => shifted(character, forms)).join("")
+  const pieces = run.split(/(\[[^\]]*\]?)/);
+  const isNote = (/** @type {string} */ piece) => piece.startsWith("[");
+  const keepsHeight = pieces.some((each) => !isNote(each) && DIGIT.test(each));
+  const text = forms && keepsHeight
+    ? pieces.map((piece) => isNote(piece)
+      ? piece
+      : [...piece].map((each) => shifted(each, forms)).join("")).join("")
     : run;
   return marks & STRUCK
     ? text.replace(/(?![\u0900-\u0dff]{2})[^ \n]/gu, "$&\u0336")
@@ -42,8 +47,14 @@ function rewritten(run, marks) {
  * The gaps are still to be collapsed once more.
  * @param {string} text Collapsed, with its signs.
  */
-export const applyMarks = (text) =>
-  text
-    .replace(/([\udc01-\udc0f])([ \n]?)\1/gu, "$2")
-    .replace(/([\udc01-\udc0f])([^\udc01-\udc0f]*)\1/gu, (_, sign, run) =>
-      rewritten(run, sign.charCodeAt(0) - FIRST_SIGN));
+export function applyMarks(text) {
+  const joined = text.replace(/([\udc01-\udc0f])([ \n]?)\1/gu, "$2");
+  // Unmarked text, a sign, its run and the sign again follow in turn.
+  const pieces = joined.split(/([\udc01-\udc0f])/u);
+  let result = pieces[0];
+  for (let at = 1; at < pieces.length; at += 4) {
+    const marks = pieces[at].charCodeAt(0) - FIRST_SIGN;
+    result += rewritten(pieces[at + 1], marks) + pieces[at + 3];
+  }
+  return result;
+}
