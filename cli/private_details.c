@@ -21,9 +21,10 @@ static void tell(const json_t *warning)
                  "See: assay room list",
                  words);
     } else if (assay_ascii_is(sort, "alike")) {
-        cli_note("Warning: a %s keeps something like \"%s\", with other "
-                 "accents or inside a longer word. Black out that form, too.",
-                 kind, words);
+        cli_note("Warning: a %s keeps \"%s\", which is something like \"%s\". "
+                 "If it names the same person, black it out, too.",
+                 kind, json_string_value(json_object_get(warning, "form")),
+                 words);
     } else if (assay_ascii_is(sort, "not-found")) {
         cli_note("Warning: \"%s\" is nowhere in this check. Is it spelt right?",
                  words);

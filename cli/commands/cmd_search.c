@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "formats/url/claim_page.h"
 #include "search/index/index.h"
+#include "search/query/names.h"
 
 static const struct cli_option options[] = {
     CLI_SEARCH_OPTIONS,
@@ -64,6 +65,14 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_search_run(&search, CLI_FIND_MATCHES);
     }
+    if (code == CLI_DONE && search_names_are_asked(&search.query)) {
+        const enum assay_err err =
+            search_names_find(search.view, search.query.words, &search.names);
+
+        code = err == ASSAY_OK
+                   ? CLI_DONE
+                   : cli_report_err("reading the ledger", err, NULL);
+    }
     if (code == CLI_DONE) {
         code =
             cli_search_print(&search, args->positional_count == 0
@@ -100,6 +109,8 @@ const struct cli_command cli_cmd_search = {
                "newest checks come first. "
                "--team TEAM shows only claims that the team wrote or checked. "
                "Dates are days of publication.\n\n"
+               "With --withdrawn, a name is also found in addresses and in "
+               "other forms. That reads the whole ledger.\n\n"
                "--sort spread puts first what was seen in the most places, and "
                "--sort speaker the speakers with the most claims.",
     .example = "assay search controls --since 2025-10-01",

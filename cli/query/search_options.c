@@ -169,12 +169,17 @@ static enum cli_exit add_standard_input(struct cli_search *search)
     return code;
 }
 
-static void write_page(const struct search_hits *hits)
+static void write_page(const struct search_hits *hits,
+                       const struct assay_buffer *names)
 {
     struct cli_term term;
 
     cli_term_open(&term, stdout, NULL);
     cli_hits_write(&term, hits);
+    if (hits->count > 0 && names->len > 0) {
+        cli_gap_line(&term);
+    }
+    cli_names_write(&term, names);
     if (hits->next[0] != '\0') {
         cli_gap_line(&term);
         cli_putf(&term, CLI_PLAIN,
@@ -265,6 +270,7 @@ void cli_search_end(struct cli_search *search)
     store_view_end(search->view);
     free(search->own_teams);
     assay_buffer_clear(&search->words);
+    assay_buffer_clear(&search->names);
 }
 
 enum cli_exit cli_search_words(struct cli_search *search,
@@ -332,21 +338,23 @@ enum cli_exit cli_search_print(const struct cli_search *search,
         json_t *document = web_json_hits(search->view, hits);
         struct fmt_doc doc = {document == NULL};
 
+        cli_names_put(&doc, document, &search->names);
         code = cli_doc_print(&doc, document);
     } else {
-        write_page(hits);
+        write_page(hits, &search->names);
         code = cli_report_output();
         cli_replaced_tell(&hits->replaced);
         if (hits->is_behind) {
             cli_note("The index is catching up, so hits may be missing. Search "
                      "again in a minute.");
-        } else if (hits->count + hits->replaced.count == 0) {
+        } else if (hits->count + hits->replaced.count + search->names.len ==
+                   0) {
             cli_note("%s", if_empty);
             cli_speakers_suggest(search);
         }
         explain(hits);
     }
-    if (code != CLI_DONE || hits->count > 0) {
+    if (code != CLI_DONE || hits->count + search->names.len > 0) {
         return code;
     }
     return search->asker.has_budget && hits->is_behind ? CLI_ENVIRONMENT

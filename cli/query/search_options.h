@@ -32,6 +32,8 @@ struct cli_search {
     struct assay_id *own_teams;
     struct assay_id team;
     struct assay_buffer words;
+    struct assay_buffer
+        names;            /* Of search_names_find; printed with the hits. */
     bool waits_for_index; /* However far it is behind. */
 };
 

@@ -6,11 +6,13 @@
 #include "chain_words.h"
 #include "claim_words.h"
 #include "protocol/utf8.h"
+#include "search/query/names.h"
 #include "search/similar/similar.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/verbatim.h"
+#include "system/array.h"
 #include "web/item_id.h"
 
 /* More lines of verdicts would hide the next hit. */
@@ -304,6 +306,49 @@ void cli_hits_write(struct cli_term *term, const struct search_hits *hits)
         cli_gap_line(term);
         write_some(term, hits, true);
     }
+}
+
+static enum assay_id_type type_of(const struct search_name *name)
+{
+    return name->is_capture ? ASSAY_ID_CAPTURE : ASSAY_ID_CLAIM;
+}
+
+void cli_names_write(struct cli_term *term, const struct assay_buffer *names)
+{
+    const struct search_name *all = system_array_items(names);
+    char id[ASSAY_ID_TEXT_MAX];
+
+    for (size_t i = 0; i < names->len / sizeof(*all); i++) {
+        const char *label = field_labels[all[i].field];
+
+        if (i == 0) {
+            cli_put(term, CLI_BOLD, "In addresses, or in other forms:");
+            cli_end(term);
+        }
+        fmt_id_short(type_of(&all[i]), all[i].subject.hash, 0, id);
+        cli_put(term, CLI_BOLD, id);
+        cli_dot(term);
+        cli_put(term, CLI_DIM, label != NULL ? label : "In the claim: ");
+        cli_put_text(term, CLI_PLAIN, assay_bytes_of(all[i].form), CLI_LINE);
+        cli_end(term);
+    }
+}
+
+void cli_names_put(struct fmt_doc *doc, json_t *document,
+                   const struct assay_buffer *names)
+{
+    const struct search_name *all = system_array_items(names);
+    json_t *list = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < names->len / sizeof(*all); i++) {
+        json_t *entry = fmt_doc_object(doc);
+
+        fmt_doc_put_id(doc, entry, "id", type_of(&all[i]), all[i].subject.hash);
+        fmt_doc_put_word(doc, entry, "field", search_field_name(all[i].field));
+        fmt_doc_put_word(doc, entry, "form", all[i].form);
+        fmt_doc_add(doc, list, entry);
+    }
+    fmt_doc_put(doc, document, "other_forms", list);
 }
 
 void cli_replaced_tell(const struct search_replaced *replaced)

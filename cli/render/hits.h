@@ -7,6 +7,7 @@
 #define ASSAY_CLI_RENDER_HITS_H
 
 #include "../terminal/term.h"
+#include "formats/text/json_writer.h"
 #include "search/query/search.h"
 
 /* Writes the hits with an empty line between them. */
@@ -23,5 +24,10 @@ void cli_findings_write(struct cli_term *term, const struct store_chain *chain);
 /* The verdicts on the claim that another one translates. */
 void cli_original_write(struct cli_term *term,
                         const struct store_chain *original);
+
+/* The forms of search_names_find, as lines and as the member "other_forms". */
+void cli_names_write(struct cli_term *term, const struct assay_buffer *names);
+void cli_names_put(struct fmt_doc *doc, json_t *document,
+                   const struct assay_buffer *names);
 
 #endif

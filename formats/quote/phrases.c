@@ -4,15 +4,11 @@
 #include "protocol/key.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/references.h"
-#include "protocol/rules/quote.h"
 #include "protocol/text.h"
 #include "system/array.h"
 
 #include <stdlib.h>
 #include <unictype.h>
-
-/* Fewer bytes are inside too many other words. */
-#define ALIKE_MIN 5
 
 struct word {
     struct fmt_range spelt; /* In the spelling. */
@@ -175,25 +171,6 @@ static void add_range(struct assay_buffer *ranges, struct fmt_range range)
     }
 }
 
-/* Only letters without accents, and digits without the first zeros. */
-static void add_bare(struct assay_bytes original, struct assay_buffer *out)
-{
-    struct fmt_folded folded = {.is_hyphenated = false};
-
-    fmt_fold(&folded, original);
-    for (size_t pos = 0; pos < folded.text.len;) {
-        const uint32_t character =
-            assay_text_next(assay_buffer_bytes(&folded.text), &pos);
-
-        if (uc_is_alnum(character) &&
-            !uc_is_general_category(character, UC_MARK) &&
-            (character != '0' || out->len > 0)) {
-            assay_buffer_add_char(out, character);
-        }
-    }
-    fmt_folded_clear(&folded);
-}
-
 /* Emphasis that begins or ends among the words goes around the bar. */
 static void add_bar(struct assay_bytes words, struct assay_buffer *out)
 {
@@ -296,25 +273,6 @@ bool fmt_phrases_are_in(const struct assay_buffer *phrases,
 
     assay_buffer_clear(&ranges);
     return are_in;
-}
-
-bool fmt_phrases_has_alike(struct assay_bytes text, struct assay_bytes words)
-{
-    struct assay_buffer whole = {0};
-    struct assay_buffer part = {0};
-
-    add_bare(words, &part);
-    if (part.len >= ALIKE_MIN) {
-        add_bare(text, &whole);
-    }
-    const struct assay_place quote = {.exact = assay_buffer_bytes(&part)};
-    const bool has =
-        assay_quote_find(assay_buffer_bytes(&whole), &quote, false).state !=
-        ASSAY_QUOTE_ABSENT;
-
-    assay_buffer_clear(&whole);
-    assay_buffer_clear(&part);
-    return has;
 }
 
 void fmt_phrases_bar(struct assay_bytes text, const struct assay_buffer *ranges,

@@ -5,7 +5,8 @@
  * A phrase matches whole words, whatever capitals and marks are between them:
  * "Ann Lee" is also in "ann-lee" and "**Ann** Lee's", and "0123 456" in
  * "(01) 23456". It is kept as a hash, so a desk can remember it without the
- * words. Failures are those of the buffers.
+ * words. Failures are those of the buffers. tests/vectors/private.json has the
+ * examples, also for the desk app's core/phrases.js.
  */
 #ifndef ASSAY_FORMATS_QUOTE_PHRASES_H
 #define ASSAY_FORMATS_QUOTE_PHRASES_H
@@ -39,10 +40,6 @@ void fmt_phrases_merge(struct assay_buffer *ranges);
 /* Whether a text has any phrase; also true if memory ran out. */
 bool fmt_phrases_are_in(const struct assay_buffer *phrases,
                         struct assay_bytes text);
-
-/* Whether a text has the words with other accents, or inside a longer word or
- * number. */
-bool fmt_phrases_has_alike(struct assay_bytes text, struct assay_bytes words);
 
 /* Adds the text with a bar for each range. Unless NULL, a part of the text is
  * moved to where it is in the result; a bar that it cuts becomes part of it. */

@@ -14,7 +14,7 @@ IDS = ("(origin|trace|doubt)/source|resting|"
 LISTS = ("unsettled|origins|resting|traces|traced_sources|"
          "records|witnesses|about|prev|last|langs|words|topics|places|verdicts|sources|"
          "quotes|links|challenges|endorsements|missing|cites|cited|joined|teams|replaced_in|"
-         "grants|claims|hits|parts|differences|other_checks|posts|marks|assay-thread/1/checks|takedowns")
+         "grants|claims|hits|parts|differences|other_checks|other_forms|posts|marks|assay-thread/1/checks|takedowns")
 NOT_LISTS = "(assay-team/1|body of found|body of profile)/about"
 TYPES = {
     "is_.*|has_.*|stands|counts|applies": ["boolean"],

@@ -298,6 +298,7 @@ json_t *web_json_hits(struct store_view *view, const struct search_hits *hits)
     fmt_doc_put_word(&doc, document, "meaning",
                      web_json_meaning(hits->meaning));
     web_json_put_replaced(&doc, document, "replaced_in", &hits->replaced);
+    fmt_doc_put(&doc, document, "other_forms", fmt_doc_list(&doc));
     if (doc.has_failed) {
         json_decref(document);
         return NULL;

@@ -1,22 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Tells where a black-out may not do what was meant: where it finds the words
- * nowhere, or leaves a longer form readable, such as #FindAnnLee.
+ * nowhere, or leaves another form readable, such as #FindAnnLee.
  */
 #include "parts.h"
 
+#include "formats/quote/alike.h"
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/utf8.h"
 #include "system/array.h"
 
 static void add_doubt(struct fmt_doc *doc, json_t *list, const char *sort,
-                      uint64_t kind, struct assay_bytes words)
+                      struct blackout_form form, struct assay_bytes words)
 {
     json_t *entry = fmt_doc_object(doc);
 
     fmt_doc_put_word(doc, entry, "sort", sort);
-    fmt_doc_put_word(doc, entry, "kind", assay_kind_name(kind));
+    fmt_doc_put_word(doc, entry, "kind", assay_kind_name(form.kind));
     fmt_doc_put_text(doc, entry, "words", words);
+    if (form.text.len > 0) {
+        fmt_doc_put_text(doc, entry, "form", form.text);
+    }
     fmt_doc_add(doc, list, entry);
 }
 
@@ -30,6 +36,54 @@ bool blackout_add_words(struct blackout *blackout, struct assay_bytes typed)
     blackout_is_ok(blackout, SYSTEM_ARRAY_PUSH(blackout->words,
                                                blackout->words_count, &words));
     return true;
+}
+
+static bool has_form(const struct blackout_words *words,
+                     struct assay_bytes text)
+{
+    for (size_t i = 0; i < words->form_count; i++) {
+        if (assay_bytes_equal(words->forms[i].text, text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void find_forms(struct blackout *blackout, struct blackout_words *words,
+                       uint64_t kind, struct assay_bytes text)
+{
+    struct assay_buffer ranges = {0};
+
+    fmt_alike_find(text, words->typed, &ranges);
+    const struct fmt_range *all = system_array_items(&ranges);
+
+    for (size_t i = 0; i < ranges.len / sizeof(*all) &&
+                       words->form_count < BLACKOUT_FORMS_MAX;
+         i++) {
+        const struct assay_bytes form = assay_utf8_prefix(
+            assay_ascii_slice(text, all[i].begin, all[i].end), FMT_PHRASE_MAX);
+        struct assay_buffer copy = {0};
+
+        if (!has_form(words, form)) {
+            assay_buffer_add(&copy, form);
+            words->forms[words->form_count++] =
+                (struct blackout_form){kind, blackout_keep(blackout, &copy)};
+        }
+    }
+    blackout_is_ok(blackout, assay_buffer_err(&ranges));
+    assay_buffer_clear(&ranges);
+}
+
+/* Several of the phrases may lead to one form. */
+static bool is_told(const struct blackout *blackout, size_t before,
+                    struct assay_bytes form)
+{
+    for (size_t i = 0; i < before; i++) {
+        if (has_form(&blackout->words[i], form)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool blackout_search(struct blackout *blackout, uint64_t kind,
@@ -50,9 +104,8 @@ bool blackout_search(struct blackout *blackout, uint64_t kind,
             fmt_phrases_add(&one, words->typed)) {
             words->is_found = fmt_phrases_are_in(&one, text);
         }
-        if (kind != 0 && words->alike_kind == 0 &&
-            fmt_phrases_has_alike(assay_buffer_bytes(&rest), words->typed)) {
-            words->alike_kind = kind;
+        if (kind != 0) {
+            find_forms(blackout, words, kind, assay_buffer_bytes(&rest));
         }
         assay_buffer_clear_for(&one, &rest);
     }
@@ -69,10 +122,15 @@ enum assay_err blackout_doubts(const struct blackout *blackout, json_t *list)
     for (size_t i = 0; i < blackout->words_count; i++) {
         const struct blackout_words *words = &blackout->words[i];
 
-        if (words->alike_kind != 0) {
-            add_doubt(&doc, list, "alike", words->alike_kind, words->typed);
-        } else if (!words->is_found) {
-            add_doubt(&doc, list, "not-found", ASSAY_KIND_CLAIM, words->typed);
+        for (size_t at = 0; at < words->form_count; at++) {
+            if (!is_told(blackout, i, words->forms[at].text)) {
+                add_doubt(&doc, list, "alike", words->forms[at], words->typed);
+            }
+        }
+        if (words->form_count == 0 && !words->is_found) {
+            add_doubt(&doc, list, "not-found",
+                      (struct blackout_form){.kind = ASSAY_KIND_CLAIM},
+                      words->typed);
         }
     }
     for (size_t i = 0; i < blackout->part_count; i++) {
@@ -80,7 +138,9 @@ enum assay_err blackout_doubts(const struct blackout *blackout, json_t *list)
 
         if (part->kind == ASSAY_KIND_VERDICT && part->is_draft &&
             part->is_copied && !part->is_signers) {
-            add_doubt(&doc, list, "new-author", part->kind, ASSAY_BYTES_NONE);
+            add_doubt(&doc, list, "new-author",
+                      (struct blackout_form){.kind = part->kind},
+                      ASSAY_BYTES_NONE);
             break;
         }
     }

@@ -8,10 +8,20 @@
 #include "blackout.h"
 #include "body.h"
 
+/* Of one phrase. Nobody reads more, and the next preview has the others. */
+#define BLACKOUT_FORMS_MAX 12
+
+/* Another form of some words, which stays in a record of a kind. */
+struct blackout_form {
+    uint64_t kind;
+    struct assay_bytes text;
+};
+
 struct blackout_words {
     struct assay_bytes typed;
     bool is_found;
-    uint64_t alike_kind; /* Of a record in which another form stays; or 0. */
+    size_t form_count;
+    struct blackout_form forms[BLACKOUT_FORMS_MAX];
 };
 
 struct blackout_part {

@@ -18,14 +18,19 @@ struct walk {
     bool is_found;
 };
 
-static bool is_in_address(struct blackout *blackout, struct assay_bytes url)
+/* An address with the words loses its whole path, and so their other forms. */
+static bool is_in_address(struct blackout *blackout, uint64_t kind,
+                          struct assay_bytes url)
 {
-    struct assay_buffer plain = {0};
+    struct assay_buffer decoded = {0};
 
     for (size_t pos = 0; pos < url.len;) {
-        assay_buffer_add_byte(&plain, fmt_url_next_byte(url, &pos));
+        assay_buffer_add_byte(&decoded, fmt_url_next_byte(url, &pos));
     }
-    return blackout_search(blackout, 0, blackout_keep(blackout, &plain));
+    const struct assay_bytes text = blackout_keep(blackout, &decoded);
+
+    return blackout_search(blackout, blackout_is_in(blackout, text) ? 0 : kind,
+                           text);
 }
 
 /* The article's address stays: readers and imports know the check by it. */
@@ -42,7 +47,7 @@ static void look(void *context, struct assay_bytes *text,
     if (is_article(walk, form) == walk->only_article) {
         walk->is_found |=
             form == FMT_TEXT_URL
-                ? is_in_address(walk->blackout, *text)
+                ? is_in_address(walk->blackout, walk->body->kind, *text)
                 : blackout_search(walk->blackout, walk->body->kind, *text);
     }
 }
@@ -53,7 +58,7 @@ static struct assay_bytes bar_address(struct blackout *blackout,
     const struct fmt_url url = fmt_url_split(text);
     struct assay_buffer out = {0};
 
-    if (is_in_address(blackout, url.host)) {
+    if (is_in_address(blackout, 0, url.host)) {
         return assay_bytes_of(BARRED_SITE BARRED_PATH);
     }
     assay_buffer_add(&out, url.scheme);
@@ -70,7 +75,7 @@ static void bar(void *context, struct assay_bytes *text,
     if (form != FMT_TEXT_URL) {
         *text = blackout_text(walk->blackout, *text);
     } else if (!is_article(walk, form) &&
-               is_in_address(walk->blackout, *text)) {
+               is_in_address(walk->blackout, 0, *text)) {
         *text = bar_address(walk->blackout, *text);
     }
     /* A bar may be longer than its words. */

@@ -186,6 +186,20 @@ await step("only the quoted words of a message go out", async () => {
   await page.locator("dialog").last().getByText(LINK).waitFor();
 });
 
+await step("other forms of a blacked-out name are pointed out", async () => {
+  await takeIn(ann, "Frau Großkopf lügt, sagt GROSSKOPF zu #FindGrosskopf.");
+  await pick("Frau");
+  await hide("Großkopf");
+  await ann.sees("edited.forms");
+  await ann.fill({ "edited.from": "https://social.example/gro%C3%9Fkopf77" });
+  await ann.look("private-forms");
+  await pressWith("edited.hide.words", "FindGrosskopf");
+  await pressWith("edited.hide.words", "großkopf77");
+  assert.equal(await claimText(), `Frau ${BAR} lügt, sagt ${BAR} zu #${BAR}.`);
+  const [place] = await publish(await startCheck(ann));
+  assert.deepEqual([place.body.url, place.body.title], [null, `https://social.example/${BAR}`]);
+});
+
 await step("a whole text goes out without what is blacked out", async () => {
   await takeIn(ann, NO_CHAT);
   await pick("Forwarded many times");

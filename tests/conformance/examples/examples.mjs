@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
+import { formsIn } from "../../../web/assets/desk/core/alike.js";
 import { blackOut, contactsIn, wholeQuote } from "../../../web/assets/desk/core/blackout.js";
 import { url } from "../../../web/assets/desk/core/input.js";
 import { decode } from "../../../web/assets/verify/cbor.js";
@@ -56,12 +57,15 @@ test("ratings have their order, sides and words", () => {
 });
 
 test("private details are found and become bars", () => {
-  const { phones, bars } = load("tests/vectors/private.json");
+  const { phones, bars, forms } = load("tests/vectors/private.json");
   for (const [text, sort] of phones) {
     assert.equal(contactsIn(text).length > 0, sort === "phone", text);
   }
   for (const [words, text, barred] of bars) {
     assert.equal(blackOut(text, [words]), barred);
+  }
+  for (const [name, text, found] of forms) {
+    assert.equal(formsIn(text, [name]).join("|"), found);
   }
 });
 

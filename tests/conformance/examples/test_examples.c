@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "formats/quote/alike.h"
 #include "formats/quote/phone.h"
 #include "formats/quote/phrases.h"
 #include "formats/url/clean.h"
 #include "formats/url/compare.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/proof/passages.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/rules/minor_edit.h"
+#include "system/array.h"
 #include "testing.h"
 #include "vectors.h"
 
@@ -153,7 +156,33 @@ static void whole_words_become_bars(void **state)
 {
     (void)state;
     expect_bars("bars");
-    expect_bars("bars in a whole check");
+    expect_bars("bars in CommonMark");
+}
+
+static void other_forms_of_a_name_are_found(void **state)
+{
+    json_t *rows = load("private.json", "forms");
+
+    (void)state;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const struct assay_bytes text = assay_bytes_of(cell(rows, i, 1));
+        struct assay_buffer ranges = {0};
+        struct assay_buffer out = {0};
+
+        fmt_alike_find(text, assay_bytes_of(cell(rows, i, 0)), &ranges);
+        const struct fmt_range *all = system_array_items(&ranges);
+
+        for (size_t at = 0; at < ranges.len / sizeof(*all); at++) {
+            assay_buffer_add(&out, assay_bytes_of(at > 0 ? "|" : ""));
+            assay_buffer_add(
+                &out, assay_ascii_slice(text, all[at].begin, all[at].end));
+        }
+        assay_buffer_add_byte(&out, 0);
+        assert_string_equal((const char *)out.data, cell(rows, i, 2));
+        assay_buffer_clear(&ranges);
+        assay_buffer_clear(&out);
+    }
+    json_decref(rows);
 }
 
 static const char *judge_passage(const json_t *row)
@@ -287,6 +316,7 @@ int main(void)
         cmocka_unit_test(a_changed_rating_is_never_minor),
         cmocka_unit_test(phone_numbers_are_told_from_other_numbers),
         cmocka_unit_test(whole_words_become_bars),
+        cmocka_unit_test(other_forms_of_a_name_are_found),
         cmocka_unit_test(addresses_are_cleaned_or_refused_with_a_reason),
         cmocka_unit_test(addresses_are_the_same_page_or_citation),
         cmocka_unit_test(an_address_from_a_web_archive_loses_its_password),

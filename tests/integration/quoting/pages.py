@@ -26,7 +26,7 @@ def save(desk, body=LAW, url="https://laws.example/parking"):
                     "--url", url)
 
 
-def save_pdf(desk, pieces):
+def pdf_of(pieces):
     """Each piece is (x, y, words), in the order of drawing."""
     drawing = "".join(f"BT /F 9 Tf {x} {y} Td ({words}) Tj ET\n" for x, y, words in pieces)
     objects = ["<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
@@ -37,8 +37,11 @@ def save_pdf(desk, pieces):
     for number, content in enumerate(objects, 1):
         table += f"{len(text):010} 00000 n \n"
         text += f"{number} 0 obj\n{content}\nendobj\n"
-    text += f"{table}trailer\n<</Size 5/Root 1 0 R>>\nstartxref\n{len(text)}\n%%EOF\n"
-    return desk.run("capture", desk.write("pay.pdf", text), "--url", "https://city.example/pay.pdf")
+    return text + f"{table}trailer\n<</Size 5/Root 1 0 R>>\nstartxref\n{len(text)}\n%%EOF\n"
+
+
+def save_pdf(desk, pieces):
+    return desk.run("capture", desk.write("pay.pdf", pdf_of(pieces)), "--url", "https://city.example/pay.pdf")
 
 
 def rows(order=(2, 1, 0), columns=(72, 280, 480)):

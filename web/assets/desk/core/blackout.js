@@ -3,6 +3,7 @@
 // The text of an edited copy (records.md, 12.6): what is left of an original
 // once words are blacked out.
 import { isCutAt } from "../../verify/cut.js";
+import { spansOf } from "./phrases.js";
 
 /** @import { Quote } from "./drafts.js" */
 /** @typedef {[start: number, end: number]} Span */
@@ -62,34 +63,6 @@ const matches = (text, pattern) =>
   Array.from(text.matchAll(pattern), (hit) =>
     [hit.index, hit.index + hit[0].length]);
 
-/** @param {string} words In any case and spacing, but not inside a word. */
-function patternOf(words) {
-  const literal = words
-    .trim()
-    .replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")
-    .replace(/\s+/g, "\\s+");
-  return new RegExp(`(?!${IN_LETTERS})${literal}(?!${IN_LETTERS})`, "giu");
-}
-
-/**
- * Wherever a text has any of these words, in order and without overlaps.
- * @type {(text: string, hidden: string[]) => Span[]}
- */
-export function spansOf(text, hidden) {
-  const all = hidden
-    .filter((words) => words.trim())
-    .flatMap((words) => matches(text, patternOf(words)))
-    .sort((a, b) => a[0] - b[0]);
-  /** @type {Span[]} */
-  const merged = [];
-  for (const span of all) {
-    const last = merged.at(-1);
-    if (last && span[0] <= last[1]) last[1] = Math.max(last[1], span[1]);
-    else merged.push(span);
-  }
-  return merged;
-}
-
 /** @type {(a: Span, b: Span) => boolean} */
 export const overlap = (a, b) => a[0] < b[1] && b[0] < a[1];
 
@@ -106,6 +79,24 @@ function masked(text, bars, part) {
 /** @type {(text: string, hidden: string[]) => string} */
 export const blackOut = (text, hidden) =>
   masked(text, spansOf(text, hidden), [0, text.length]);
+
+/**
+ * An address is searched without its escapes.
+ * @type {(typed: string) => string}
+ */
+export function unescaped(typed) {
+  try {
+    return decodeURI(typed);
+  } catch {
+    return typed;
+  }
+}
+
+/** @type {(typed: string, hidden: string[]) => string} */
+export function blackOutAddress(typed, hidden) {
+  const plain = unescaped(typed);
+  return blackOut(spansOf(plain, hidden).length > 0 ? plain : typed, hidden);
+}
 
 /**
  * A span as a quote of the blacked-out text, with all the rest around it.

@@ -2,7 +2,7 @@
 //
 // A pasted message or an uploaded file stays in the desk. Here its author makes
 // the copy that a claim or source names, and sees all that the copy says.
-import { blackOut } from "../core/blackout.js";
+import { blackOutAddress } from "../core/blackout.js";
 import { hasCode } from "../core/error.js";
 import { choice, labelled, worded } from "../page/controls.js";
 import { fill, h, isAddress } from "../page/dom.js";
@@ -154,7 +154,7 @@ async function signCopy(desk, choices, editor) {
   }
   const { id, signed } = choices;
   const [from, title] = [choices.from, choices.title ?? ""]
-    .map((typed) => blackOut(typed, choices.hidden));
+    .map((typed) => blackOutAddress(typed, choices.hidden));
   const showing = derived === "still" ? choices.showing : null;
   const of = JSON.stringify({ ...choices, signed: null, showing });
   const origin = from === choices.from && isAddress(from)
@@ -227,7 +227,7 @@ export async function copyMaker(desk, choices, onChange) {
   const shares = choice(name, fields ? "edited.out" : "edited.share", options);
   const outcome = h("p", { class: "small", role: "status" });
   const texts = /** @type {const} */ (["title", "from"])
-    .map((each) => textField(choices, each, onChange));
+    .map((each) => textField(choices, each, () => [draw(), onChange()]));
   const linking =
     editor.kind === "text" && choices.isInUse && linkField(choices, onChange);
   /** @type {unknown[]} */

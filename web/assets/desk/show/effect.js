@@ -171,8 +171,9 @@ export const allTicked = (parts) =>
   Object.fromEntries(parts.map(({ id }) => [id, true]));
 
 /** @param {Json} warning */
-export const warningView = ({ sort, kind, words }) =>
-  h("p", "notice", t(`effect.warn.${sort}`, { words, thing: kindWord(kind) }));
+export const warningView = ({ sort, kind, words, form }) =>
+  h("p", "notice",
+    t(`effect.warn.${sort}`, { words, form, thing: kindWord(kind) }));
 
 /** @param {number} size */
 const sizeOf = (size) =>

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Makes the copy of a text: its quote or all of it, with words blacked out.
+import { formsIn } from "../core/alike.js";
 import {
-  BAR, blackOut, contactsIn, overlap, quoteOf, spansOf, wholeQuote, wholeWords,
+  BAR, blackOut, contactsIn, overlap, quoteOf, unescaped, wholeQuote,
+  wholeWords,
 } from "../core/blackout.js";
+import { spansOf } from "../core/phrases.js";
 import { pageAt, pageStarts } from "../core/quotes.js";
 import { button, labelled } from "../page/controls.js";
 import { fill, h, tame } from "../page/dom.js";
 import { whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
-import { contactsNotice, wordsButton } from "./contacts.js";
+import { contactsNotice, hidingNotice, wordsButton } from "./contacts.js";
 import { quotePicker } from "./picker.js";
 import { mayBeChat, postAt } from "./thread.js";
 
@@ -184,10 +187,20 @@ export class TextCopy {
     return [...new Set(open.map((span) => this.text.slice(...span)))];
   }
 
+  /** The other forms of blacked-out words that would go out. */
+  openForms() {
+    const { from, title = "", hidden } = this.choices;
+    const beside = blackOut(unescaped(`${from}\n${title}`), hidden);
+    const texts = [this.outgoing().slice(0, SHOWN_MAX), this.suggestion()];
+    const forms = [...texts, beside].flatMap((text) => formsIn(text, hidden));
+    return [...new Set(forms)];
+  }
+
   /** In a few words, for the panel beside the selection. */
   warning() {
     const count = this.openContacts().length;
-    return count > 0 && t("edited.contacts", { count });
+    if (count > 0) return t("edited.contacts", { count });
+    return this.openForms().length > 0 && t("edited.forms");
   }
 
   draw() {
@@ -196,8 +209,10 @@ export class TextCopy {
     const rest = text.length > SHOWN_MAX && h("p", "small", t("edited.long"));
     this.preview.hidden = !text;
     fill(this.preview, tame(text.slice(0, SHOWN_MAX)), rest);
-    fill(this.found, contactsNotice(this.openContacts(), (more) =>
-      this.setHidden([...hidden, ...more])));
+    /** @param {string[]} more */
+    const hide = (more) => this.setHidden([...hidden, ...more]);
+    fill(this.found, contactsNotice(this.openContacts(), hide),
+      hidingNotice(t("edited.forms"), this.openForms(), hide));
     fill(this.undo, hidden.map((words) =>
       wordsButton("edited.unhide", words, () =>
         this.setHidden(hidden.filter((other) => other !== words)))));

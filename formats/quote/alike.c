@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "alike.h"
+
+#include "protocol/text.h"
+#include "system/array.h"
+
+#include <unicase.h>
+#include <unictype.h>
+
+/* A name with so many letters counts anywhere in a word. */
+#define LONG_NAME 5
+
+/* Letters of an ending, or between the words of a name. */
+#define ENDING_MAX 3
+
+/* Letters of the words that Arabic and Hebrew join to the next one. */
+#define PREFIX_MAX 2
+
+/* From here on, marks are vowels and not accents. */
+#define INDIC_FIRST 0x900
+
+/* What one character becomes at most; a ligature may be a sentence. */
+#define FOLDED_MAX 32
+
+struct letter {
+    uint32_t origin;
+    unsigned code : 21;
+    bool begins_word : 1;
+    bool begins_part : 1; /* Also in "#FindAnn" and "ann92", but not "1 2". */
+};
+
+struct letters {
+    const struct letter *list;
+    size_t count;
+};
+
+/* How far a name has been followed in a text. */
+struct match {
+    size_t end;
+    bool is_split;   /* A part of the text begins inside one of its words. */
+    bool is_changed; /* A word ends with another vowel. */
+};
+
+/* Letters that no accent tells from their plain form, and those forms. */
+static uint32_t plain_form(uint32_t code)
+{
+    static const uint_least32_t pairs[] = U"ıiłløoœoæađdðdىيیيکكةه";
+
+    for (size_t i = 0; code >= 0x80 && pairs[i] != 0; i += 2) {
+        if (pairs[i] == code) {
+            return pairs[i + 1];
+        }
+    }
+    return code;
+}
+
+static bool is_digit(uint32_t code)
+{
+    return uc_is_general_category(code, UC_DECIMAL_DIGIT_NUMBER);
+}
+
+static bool is_skipped(uint32_t code)
+{
+    return code >= 0x80 &&
+           (code == 0x640 ||
+            uc_is_property_default_ignorable_code_point(code) ||
+            (code < INDIC_FIRST && uc_is_general_category(code, UC_MARK)));
+}
+
+static bool is_letter(uint32_t code)
+{
+    return uc_is_alnum(code) || uc_is_general_category(code, UC_MARK);
+}
+
+static void add_letter(struct letter letter, struct assay_buffer *out)
+{
+    const uint32_t code = letter.code;
+    uint32_t room[FOLDED_MAX] = {code >= 'A' && code <= 'Z' ? code + 32 : code};
+    size_t count = code < 0x80 ? 1 : FOLDED_MAX;
+
+    if (code >= 0x80 &&
+        u32_casefold(&code, 1, NULL, UNINORM_NFKD, room, &count) != room) {
+        out->has_failed = true;
+        return;
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (!is_skipped(room[i])) {
+            letter.code = plain_form(room[i]) & 0x1fffffU;
+            SYSTEM_ARRAY_ADD(out, letter);
+            letter = (struct letter){.origin = letter.origin};
+        }
+    }
+}
+
+static struct letters read_letters(struct assay_bytes text,
+                                   struct assay_buffer *out)
+{
+    uint32_t last = 0;
+    bool has_gap = true;
+
+    for (size_t pos = 0; pos < text.len;) {
+        const uint32_t origin = (uint32_t)pos;
+        const uint32_t code = assay_text_next(text, &pos);
+
+        if (is_skipped(code) || !is_letter(code)) {
+            has_gap |= !is_skipped(code);
+            continue;
+        }
+        has_gap |= fmt_is_unspaced(code) || fmt_is_unspaced(last);
+        const bool is_in_number = is_digit(last) && is_digit(code);
+        const bool changes = is_digit(last) != is_digit(code) ||
+                             (uc_is_lower(last) && uc_is_upper(code));
+
+        add_letter((struct letter){origin, code & 0x1fffffU, has_gap,
+                                   (has_gap || changes) && !is_in_number},
+                   out);
+        last = code;
+        has_gap = false;
+    }
+    return (struct letters){system_array_items(out),
+                            out->len / sizeof(struct letter)};
+}
+
+static bool is_edge(struct letters text, size_t at)
+{
+    return at >= text.count || text.list[at].begins_part;
+}
+
+/* With the last letters that Russian and Greek names change. */
+static bool is_vowel(uint32_t code)
+{
+    return assay_text_is_in(code, U"aeiouyаеиоуыэюяіьαεηιουωσ");
+}
+
+/* "Müller" is also written "Mueller". */
+static bool is_umlaut_e(struct letters letters, size_t at)
+{
+    return at > 0 && at < letters.count && letters.list[at].code == 'e' &&
+           assay_text_is_in(letters.list[at - 1].code, U"aou");
+}
+
+/* Moves a match behind one word of the name. */
+static bool take_word(struct letters text, struct letters word,
+                      struct match *match)
+{
+    struct match next = *match;
+
+    for (size_t i = 0; i < word.count; i++) {
+        const uint32_t code = word.list[i].code;
+
+        next.end += i > 0 && code != 'e' && is_umlaut_e(text, next.end);
+        const uint32_t seen =
+            next.end < text.count ? text.list[next.end].code : 0;
+
+        if (seen != code && is_umlaut_e(word, i)) {
+            continue;
+        }
+        if (seen != code &&
+            !(i + 1 == word.count && i >= ENDING_MAX && is_vowel(code) &&
+              is_vowel(seen) && !is_edge(text, next.end))) {
+            return false;
+        }
+        next.is_changed |= seen != code;
+        next.is_split |= i > 0 && is_edge(text, next.end);
+        next.end++;
+    }
+    *match = next;
+    return true;
+}
+
+/* The same behind the ending of the word before, an initial or a "de". */
+static bool take_later_word(struct letters text, struct letters word,
+                            struct match *match)
+{
+    for (size_t gap = 0; gap <= ENDING_MAX; gap++) {
+        struct match next = *match;
+
+        next.end += gap;
+        if ((gap == 0 || is_edge(text, next.end)) &&
+            take_word(text, word, &next)) {
+            *match = next;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Takes the name's words from the letter at first on, and then those before. */
+static bool take_name(struct letters text, struct letters name, size_t first,
+                      struct match *match)
+{
+    size_t at = first;
+
+    do {
+        struct letters word = {name.list + at, 1};
+
+        while (!is_edge(name, at + word.count)) {
+            word.count++;
+        }
+        if (at == first && !take_word(text, word, match)) {
+            return false;
+        }
+        if (at != first && !take_later_word(text, word, match)) {
+            return false;
+        }
+        at = (at + word.count) % name.count;
+    } while (at != first);
+    return true;
+}
+
+static bool begins_name(struct letters text, size_t at)
+{
+    const uint32_t code = text.list[at].code;
+    const size_t most = code >= 0x590 && code <= 0x6ff ? PREFIX_MAX : 0;
+
+    for (size_t count = 0; count <= most && count <= at; count++) {
+        if (is_edge(text, at - count)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a match lies close enough to the edges of its words. */
+static bool fits(struct letters text, struct letters name, size_t begin,
+                 struct match match)
+{
+    const bool begins = begins_name(text, begin);
+    size_t ending = 0;
+
+    while (ending <= ENDING_MAX && !is_edge(text, match.end + ending)) {
+        ending++;
+    }
+    if (name.count >= LONG_NAME) {
+        return !match.is_split || (begins && ending == 0);
+    }
+    if (match.is_split && !fmt_is_unspaced(name.list[0].code)) {
+        return false;
+    }
+    if (is_digit(name.list[name.count - 1].code)) {
+        return begins && ending == 0;
+    }
+    if (name.count == LONG_NAME - 1 && !match.is_changed) {
+        return begins || ending == 0;
+    }
+    return begins && ending < name.count && ending < ENDING_MAX;
+}
+
+/* Where a form ends that begins at a letter; 0 without one. */
+static size_t end_of_form(struct letters text, struct letters name, size_t at,
+                          size_t surname)
+{
+    struct match match = {.end = at};
+
+    if (take_name(text, name, 0, &match) && fits(text, name, at, match)) {
+        return match.end;
+    }
+    match = (struct match){.end = at};
+    return surname > 0 && take_name(text, name, surname, &match) &&
+                   fits(text, name, at, match)
+               ? match.end
+               : 0;
+}
+
+/* Where the last word begins, which may also come first; else 0. */
+static size_t find_surname(struct letters name)
+{
+    size_t at = name.count - 1;
+
+    while (at > 0 && !(name.list[at].begins_word && is_edge(name, at))) {
+        at--;
+    }
+    return fmt_is_unspaced(name.list[at].code) ? 0 : at;
+}
+
+void fmt_alike_find(struct assay_bytes text, struct assay_bytes name,
+                    struct assay_buffer *ranges)
+{
+    struct assay_buffer buffers[2] = {{0}};
+    const struct letters all = read_letters(text, &buffers[0]);
+    struct letters wanted = read_letters(name, &buffers[1]);
+
+    /* A phone number loses its first zeros abroad. */
+    while (wanted.count > LONG_NAME && wanted.list[0].code == '0') {
+        wanted = (struct letters){wanted.list + 1, wanted.count - 1};
+    }
+    const size_t surname = wanted.count > 0 ? find_surname(wanted) : 0;
+
+    for (size_t at = 0, word = 0; wanted.count > 0 && at < all.count; at++) {
+        size_t end = end_of_form(all, wanted, at, surname);
+
+        word = all.list[at].begins_word ? at : word;
+        while (end > 0 && end < all.count && !all.list[end].begins_word) {
+            end++;
+        }
+        if (end > 0) {
+            const struct fmt_range range = {
+                all.list[word].origin,
+                fmt_letter_end(text, all.list[end - 1].origin)};
+
+            SYSTEM_ARRAY_ADD(ranges, range);
+            at = end - 1;
+        }
+    }
+    assay_buffer_clear_for(&buffers[0], ranges);
+    assay_buffer_clear_for(&buffers[1], ranges);
+}
