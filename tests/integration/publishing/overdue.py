@@ -93,9 +93,13 @@ def one_sync_that_is_interrupted_publishes_nothing(folder, start):
     with socket.create_server(("127.0.0.1", 0)) as silent:
         silent.settimeout(TIMEOUT_S)
         peer = f"{scene.partner.node.id}@127.0.0.1:{silent.getsockname()[1]}"
-        with scene.desk.spawn("sync", peer, env=scene.clock.env) as sync, silent.accept()[0]:
+        with scene.desk.spawn("sync", peer, env=scene.clock.env) as sync, silent.accept()[0] as link:
             sync.send_signal(signal.SIGINT)
             sync.wait(TIMEOUT_S)
+            # The command's node ends a moment later. If the peer hung up first, it would be away.
+            link.settimeout(TIMEOUT_S)
+            while link.recv(4096):
+                pass
     same(scene.desk.json("stats")["kinds"].get("publish", 0), 0)
 
 
