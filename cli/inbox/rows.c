@@ -57,6 +57,7 @@ static const char *detail_of(const struct listing *listing,
         [WEB_INBOX_UNDELIVERED] = "notices.failure"};
 
     if (item->kind == WEB_INBOX_STOPPED || item->kind == WEB_INBOX_WITHDRAWN ||
+        item->kind == WEB_INBOX_WITHHELD_FILE ||
         item->kind == WEB_INBOX_FORMER ||
         item->kind == WEB_INBOX_QUOTE_DIFFERS) {
         return message(listing, "inbox.why", web_inbox_kind_name(item->kind));
@@ -135,7 +136,8 @@ static struct facts facts_of_record(struct listing *listing,
         facts.owner =
             web_note_value(call->view, &call->me.team, "remark", &row);
         facts.words = fmt_doc_text(facts.owner, "text");
-    } else if (row.record.payload.kind == ASSAY_KIND_CHALLENGE &&
+    } else if ((row.record.payload.kind == ASSAY_KIND_CHALLENGE ||
+                row.record.payload.kind == ASSAY_KIND_CAPTURE) &&
                !is_covered(listing, &row)) {
         facts.words = web_fields_gist(&row.record);
     }

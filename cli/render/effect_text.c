@@ -49,6 +49,18 @@ static const struct group changes[] = {
      "These records would be restored:", "These records were restored:", NULL},
     {0}};
 
+static const struct group losses[] = {
+    {"erased",
+     "Readers and partners would lose these files, with any pictures in them:",
+     "Readers and partners have lost these files, with any pictures in them:",
+     NULL},
+    {"withheld", "Readers would no longer see these pictures and recordings:",
+     "Readers no longer see these pictures and recordings:",
+     "The files stay in the ledger. If the claim's own picture or recording is "
+     "erased, its check shows no other, since that might be the same. To show "
+     "them again, use them in a new check."},
+    {0}};
+
 static const char remove_part[] = "To remove one:";
 
 static const struct group reasons[] = {
@@ -104,6 +116,16 @@ static const struct group reasons[] = {
      "These other captures of the same file keep the words:",
      "If a check uses one, black out the words there, too. Otherwise: assay "
      "retract CAPTURE --erase"},
+    {"same-material",
+     "These checks show the same chat, picture or file, and would stay as they "
+     "are:",
+     "These checks show the same chat, picture or file, and stay as they are:",
+     "Look at each. To remove the words there: assay blackout CLAIM --words "
+     "WORDS"},
+    {"their-material",
+     "Other desks show the same file in these checks, which would stay:",
+     "Other desks show the same file in these checks, which stay:",
+     "Ask those desks to black out the words, too."},
     {"other-check", "These linked claims have the words, and would stay:",
      "These linked claims have the words, and stay:",
      "Each is a check of its own. To remove the words there: assay blackout "
@@ -315,6 +337,7 @@ void cli_effect_text(FILE *out, struct store_view *view, const json_t *effect,
         write_checks(&writer);
         write_schedules(&writer);
         write_groups(&writer, "records", "change", changes);
+        write_groups(&writer, "lost_files", "cause", losses);
     }
     write_groups(&writer, "stays", "reason", reasons);
     if (json_integer_value(json_object_get(effect, "report_count")) > 0) {

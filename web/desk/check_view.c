@@ -3,7 +3,9 @@
 
 #include "../json/chain.h"
 #include "../json/delivery.h"
+#include "../room/checked_file.h"
 #include "../room/reports.h"
+#include "../room/shown.h"
 #include "entries.h"
 #include "protocol/kinds/ratings.h"
 #include "store/delivery/cut_off.h"
@@ -128,6 +130,36 @@ static enum assay_err put_wordings(struct web_desk_call *call,
     return assay_allow_not_found(err);
 }
 
+/* A source that is a draft would be withheld, too. */
+static enum assay_err put_withheld(struct web_desk_call *call,
+                                   const struct store_chain *whole)
+{
+    json_t *list = web_desk_list(call, call->out, "withheld_files");
+    struct store_visibility room = {.ledger = call->desk->ledger,
+                                    .view = call->unmasked,
+                                    .team = &call->me.team};
+    char id[ASSAY_ID_TEXT_MAX];
+
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->source_count; i++) {
+            const struct store_place *place = &chain->sources[i].place;
+
+            if (web_shown_suits(place->place.show, place->about.media_type) &&
+                web_checked_file_of(&room, whole, place) ==
+                    WEB_CHECKED_PERHAPS) {
+                assay_id_format(ASSAY_ID_CAPTURE, place->capture->id.hash, id);
+                fmt_doc_add(&call->doc, list, json_string(id));
+            }
+        }
+    }
+    const enum assay_err err = room.err;
+
+    store_visibility_clear(&room);
+    return err;
+}
+
 static enum assay_err put_closed_reports(struct web_desk_call *call,
                                          const struct store_wordings *wordings)
 {
@@ -196,6 +228,9 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     put_notes(call, chain, &wordings);
     web_entries_put_waiting_parts(call, call->out, chain);
     err = put_keepable(call, chain);
+    if (err == ASSAY_OK) {
+        err = put_withheld(call, chain);
+    }
     store_chain_free(chain);
     if (err == ASSAY_OK) {
         err = put_wordings(call, &wordings);

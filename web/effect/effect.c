@@ -142,8 +142,10 @@ static enum assay_err compare(struct web_comparison *comparison)
     if (err == ASSAY_OK) {
         err = web_effect_stays(comparison, &parts);
     }
-    if (err == ASSAY_OK && comparison->request->blackout == NULL) {
-        err = web_effect_rest_of_checks(comparison, &parts);
+    if (err == ASSAY_OK) {
+        err = comparison->request->blackout != NULL
+                  ? web_effect_lost_files(comparison)
+                  : web_effect_rest_of_checks(comparison, &parts);
     }
     if (err == ASSAY_OK && comparison->has_erased) {
         err = web_effect_fallen_originals(comparison);
@@ -177,6 +179,7 @@ static void begin_effect(struct web_comparison *comparison)
     fmt_doc_put(doc, effect, "other_checks", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "schedules", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "records", fmt_doc_list(doc));
+    fmt_doc_put(doc, effect, "lost_files", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "stays", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "warnings", fmt_doc_list(doc));
     fmt_doc_put_number(doc, effect, "report_count", 0);

@@ -427,7 +427,11 @@ static enum assay_err list_remainders(struct web_comparison *comparison,
     }
     for (size_t i = 0;
          err == ASSAY_OK && i < blackout->remainders.len / sizeof(*all); i++) {
-        struct store_view *view = view_for(&comparison->after, all[i].is_ours);
+        /* An unread file may stay in the copy of an erased capture. */
+        const bool is_unread = strcmp(all[i].reason, "unread") == 0;
+        struct store_view *view =
+            view_for(is_unread ? &comparison->before : &comparison->after,
+                     all[i].is_ours);
 
         err = store_item_find(view, &all[i].id, &row, &item);
         if (err == ASSAY_OK) {

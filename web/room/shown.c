@@ -6,16 +6,28 @@
  */
 #include "shown.h"
 
+#include "checked_file.h"
+#include "current_wording.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
 #include "store/fact_check/wordings.h"
-#include "store/public/visibility.h"
 #include "store/refs.h"
+#include "system/array.h"
+
+/* The most that a chain lists. */
+#define SOURCES_MAX 4096
 
 struct wanted {
     const struct assay_id *capture;
     bool is_player;
     uint32_t moment_s;
+};
+
+struct listing {
+    struct web_visit *visit;
+    const struct store_chain *whole;
+    bool wants_withheld;
+    struct assay_buffer *captures;
 };
 
 static bool is_video(struct assay_bytes media_type)
@@ -48,87 +60,6 @@ bool web_shown_suits(enum assay_show show, struct assay_bytes media_type)
            (is_picture(media_type) || is_video(media_type));
 }
 
-/* The capture of which this one is a copy or a still; else the capture itself.
- */
-static const struct assay_id *origin_of(const struct assay_record *capture)
-{
-    const struct assay_id *original =
-        assay_record_about(capture, ASSAY_REL_EDITED_FROM);
-
-    return original != NULL ? original : &capture->id;
-}
-
-/* Whether a capture has the bytes or the origin of a place's file. */
-static bool is_same_file(const struct assay_record *capture,
-                         const struct assay_capture *about,
-                         const struct store_place *place)
-{
-    return memcmp(about->sha256, place->about.sha256, ASSAY_HASH_SIZE) == 0 ||
-           assay_id_equal(origin_of(capture),
-                          origin_of(&place->capture->row->record));
-}
-
-/* A source with the same file must not give the checked picture out bare. */
-static bool is_checked(const struct store_chain *whole,
-                       const struct store_place *place)
-{
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
-
-        for (size_t i = 0; i < chain->place_count; i++) {
-            const struct store_place *made_in = &chain->places[i];
-
-            if (made_in->about.media_type.len > 0 &&
-                is_same_file(&made_in->capture->row->record, &made_in->about,
-                             place)) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* An erased capture has lost its hash, so it counts as any file. */
-static bool was_made_in(struct store_view *view, const struct assay_id *claim,
-                        const struct store_place *place)
-{
-    struct store_row row;
-    struct store_row saved;
-    struct assay_capture about;
-
-    if (store_view_by_id(view, claim, &row) != ASSAY_OK) {
-        return false;
-    }
-    for (size_t i = 0; i < row.record.payload.about_count; i++) {
-        const struct assay_about *named = &row.record.payload.about[i];
-
-        if (named->relation == ASSAY_REL_CAPTURE &&
-            store_view_by_id(view, &named->id, &saved) == ASSAY_OK &&
-            (assay_capture_read(saved.record.body, &about, NULL) != ASSAY_OK ||
-             is_same_file(&saved.record, &about, place))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The same as is_checked, with the wordings that the room doesn't show. */
-static bool was_checked(struct store_visibility *visibility,
-                        const struct assay_id *claim,
-                        const struct store_place *place)
-{
-    struct store_wordings wordings;
-    bool is_found = !store_visibility_is_ok(
-        visibility, store_wordings_find(visibility->view, claim,
-                                        STORE_FOR_PUBLIC, &wordings));
-
-    for (size_t i = 0; !is_found && i < wordings.all.count; i++) {
-        is_found =
-            was_made_in(visibility->view, &wordings.all.claims[i].id, place);
-    }
-    return is_found;
-}
-
 /* A new wording may have taken the picture out, and taking that wording down
  * must not bring it back. */
 static bool was_reworded(struct store_visibility *visibility,
@@ -155,11 +86,19 @@ static bool was_reworded(struct store_visibility *visibility,
     return false;
 }
 
-/* The desk app draws an edited copy without the original's metadata. */
-static const char *signed_ending_of(const struct store_place *place)
+/* The desk app draws an edited copy without the original's metadata. A
+ * black-out's copy has the same bytes as the capture that it names. */
+static const char *signed_ending_of(struct store_view *view,
+                                    const struct store_place *place)
 {
-    if (assay_record_about(&place->capture->row->record,
-                           ASSAY_REL_EDITED_FROM) == NULL) {
+    const struct assay_id *original =
+        assay_record_about(&place->capture->row->record, ASSAY_REL_EDITED_FROM);
+    struct store_item item;
+    struct store_row row;
+
+    if (original == NULL ||
+        (store_item_find(view, original, &row, &item) == ASSAY_OK &&
+         item.is_blacked_out)) {
         return NULL;
     }
     if (assay_ascii_is(place->about.media_type, "image/png")) {
@@ -186,16 +125,12 @@ static bool has_place(const struct store_chain *wording,
 }
 
 /* Links to an earlier wording keep what the current one shows, too. */
-static bool is_current(struct web_visit *visit, const struct store_chain *whole,
+static bool is_current(const struct store_chain *whole,
                        const struct store_item *item,
                        const struct store_place *place)
 {
-    const struct store_chain *current = whole->shown;
-
-    return store_item_is_live(&current->item) &&
-           (item != &whole->item || has_place(current, place)) &&
-           !(is_checked(whole, place) &&
-             was_reworded(visit->visibility, &current->item));
+    return store_item_is_live(&whole->shown->item) &&
+           (item != &whole->item || has_place(whole->shown, place));
 }
 
 static enum assay_show show_of(struct web_visit *visit,
@@ -219,29 +154,47 @@ static enum assay_show show_of(struct web_visit *visit,
                : ASSAY_SHOW_NOTHING;
 }
 
+/* ASSAY_SHOW_NOTHING unless a place is shown, if its file may be. */
+static enum assay_show wish_of(struct web_visit *visit,
+                               const struct store_chain *whole,
+                               const struct store_item *item,
+                               const struct store_place *place)
+{
+    const enum assay_show show = show_of(visit, whole, item, place);
+
+    /* The past must not bring back what was taken out since. */
+    return whole->as_of_s == STORE_NOW &&
+                   web_shown_suits(show, place->about.media_type) &&
+                   is_current(whole, item, place)
+               ? show
+               : ASSAY_SHOW_NOTHING;
+}
+
 bool web_shown_of(struct web_visit *visit, const struct store_chain *whole,
                   const struct store_item *item,
                   const struct store_place *place, struct web_shown *shown_out)
 {
+    struct store_visibility *room = visit->visibility;
     const struct assay_bytes type = place->about.media_type;
-    const enum assay_show show = show_of(visit, whole, item, place);
+    const enum assay_show show = wish_of(visit, whole, item, place);
 
-    /* The past must not bring back what was taken out since. */
-    if (whole->as_of_s != STORE_NOW || !web_shown_suits(show, type) ||
-        !is_current(visit, whole, item, place)) {
+    if (show == ASSAY_SHOW_NOTHING) {
         return false;
     }
-    const bool checked = is_checked(whole, place);
+    const enum web_checked_file file = web_checked_file_of(room, whole, place);
+    const bool is_checked = file == WEB_CHECKED_YES;
 
-    if (!checked && was_checked(visit->visibility, &whole->item.id, place)) {
+    if (file != WEB_CHECKED_NO &&
+        (!is_checked || was_reworded(room, &whole->shown->item))) {
         return false;
     }
     *shown_out = (struct web_shown){
         .place = place,
         .player = show == ASSAY_SHOW_PLAYER ? fmt_media_playable(type) : NULL,
         .has_picture = web_shown_suits(ASSAY_SHOW_PICTURE, type),
-        .is_checked = checked,
-        .signed_ending = checked ? NULL : signed_ending_of(place),
+        .is_checked = is_checked,
+        .signed_ending =
+            is_checked ? NULL : signed_ending_of(room->view, place),
     };
     return true;
 }
@@ -304,4 +257,59 @@ bool web_shown_find_player(struct web_visit *visit,
                            struct web_shown *shown_out)
 {
     return find(visit, whole, &(struct wanted){capture, true, 0}, shown_out);
+}
+
+static void list_place(const struct listing *listing,
+                       const struct store_item *item,
+                       const struct store_place *place)
+{
+    struct web_visit *visit = listing->visit;
+    const struct store_chain *whole = listing->whole;
+    struct web_shown shown;
+    const bool is_listed =
+        listing->wants_withheld
+            ? wish_of(visit, whole, item, place) != ASSAY_SHOW_NOTHING &&
+                  web_checked_file_of(visit->visibility, whole, place) ==
+                      WEB_CHECKED_PERHAPS
+            : web_shown_of(visit, whole, item, place, &shown);
+
+    if (is_listed &&
+        !system_array_has_id(system_array_items(listing->captures),
+                             listing->captures->len / ASSAY_ID_SIZE,
+                             &place->capture->id)) {
+        SYSTEM_ARRAY_ADD(listing->captures, place->capture->id);
+    }
+}
+
+enum assay_err web_shown_list(struct web_visit *visit,
+                              const struct assay_id *claim, bool wants_withheld,
+                              struct assay_buffer *captures)
+{
+    const struct store_chain_options options = {.page_max = SOURCES_MAX};
+    struct store_chain *whole = NULL;
+    struct assay_id page;
+    enum assay_err err =
+        store_wordings_public(visit->visibility->view, claim, &page);
+
+    if (err == ASSAY_OK) {
+        err = web_current_wording_chain(visit, &page, &options, &whole);
+    }
+    if (err != ASSAY_OK) {
+        return assay_allow_not_found(err);
+    }
+    const struct listing listing = {visit, whole, wants_withheld, captures};
+
+    for (size_t i = 0; i < whole->place_count; i++) {
+        list_place(&listing, &whole->item, &whole->places[i]);
+    }
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->source_count; i++) {
+            list_place(&listing, &chain->sources[i].item,
+                       &chain->sources[i].place);
+        }
+    }
+    store_chain_free(whole);
+    return assay_buffer_err(captures);
 }

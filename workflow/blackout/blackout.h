@@ -21,6 +21,7 @@
 #define ASSAY_WORKFLOW_BLACKOUT_BLACKOUT_H
 
 #include "protocol/buffer.h"
+#include "protocol/kinds/capture.h"
 #include "store/write/author.h"
 
 #include <jansson.h>
@@ -101,6 +102,19 @@ enum assay_err blackout_doubts(const struct blackout *blackout, json_t *list);
 /* Whether a record gets a copy. */
 bool blackout_copies(const struct blackout *blackout,
                      const struct assay_id *id);
+
+/* The id of a record's copy if it has one by now; else its own. */
+struct assay_id blackout_new_id(const struct blackout *blackout,
+                                const struct assay_id *id);
+
+/* Whether a published file is erased, and its copy lacks more than the words:
+ * a picture, a recording, an archive, or a document with pictures. */
+bool blackout_takes_file(const struct blackout *blackout,
+                         const struct assay_id *id);
+
+/* Whether a capture is the sentence that takes the place of a file without a
+ * text. */
+bool blackout_is_placeholder(const struct assay_capture *capture);
 
 /* Whether a text has the words; also true if memory ran out. */
 bool blackout_is_in(const struct blackout *blackout, struct assay_bytes text);

@@ -12,6 +12,7 @@
 #include "formats/quote/phrases.h"
 #include "older_texts.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/document.h"
 #include "protocol/reading/reading.h"
 #include "search/words/image_words.h"
 #include "store/captures/capture_stage.h"
@@ -21,6 +22,8 @@
 #include <stdlib.h>
 
 #define PLAIN_TEXT "text/plain; charset=utf-8"
+
+/* RECORDS 12.8: "The desk has removed this file when it blacked out words." */
 #define NO_FILE "The desk has removed this file when it blacked out words."
 
 /* Bytes around a quote that make it the only one in its text. */
@@ -93,6 +96,30 @@ static bool picture_has_words(struct blackout *blackout,
     return has;
 }
 
+static bool has_mark(struct assay_bytes bytes, const char *mark)
+{
+    return assay_ascii_find(bytes, 0, mark) < bytes.len;
+}
+
+/* An attachment counts as a picture, and a page's link to one doesn't. */
+static bool may_have_picture(struct blackout *blackout,
+                             const struct assay_capture *capture,
+                             const struct file *file)
+{
+    const struct assay_bytes bytes = file->page.page.bytes;
+
+    if (capture_pdf_is(capture->media_type)) {
+        return capture_pdf_may_have_picture(blackout->ledger, capture->sha256);
+    }
+    if (assay_format_of(capture->media_type) == ASSAY_FORMAT_MIME) {
+        return has_mark(bytes, "image/") || has_mark(bytes, "video/") ||
+               has_mark(bytes, "audio/") || has_mark(bytes, "application/");
+    }
+    /* The last two are those of RTF and of OpenDocument's flat files. */
+    return has_mark(bytes, "data:image/") || has_mark(bytes, "\\pict") ||
+           has_mark(bytes, "<office:binary-data");
+}
+
 /* The one row that has a quote's words, whose cells were signed in another
  * order. */
 static struct assay_text_span find_row(struct assay_bytes text,
@@ -151,7 +178,10 @@ static void make_copy(struct blackout *blackout, struct assay_capture capture,
 
     assay_buffer_add(&media_type, capture.media_type);
     capture.media_type = blackout_keep(blackout, &media_type);
-    open_file(blackout, &capture, &file->original);
+    /* With bars, that sentence would pass for the copy of a text. */
+    if (!blackout_is_placeholder(&capture)) {
+        open_file(blackout, &capture, &file->original);
+    }
     const struct assay_bytes text = file->original.text;
 
     if (text.len > 0) {
@@ -192,6 +222,14 @@ static void set_quote(const struct blackout_file *file, struct fmt_range quote,
     memcpy(place->text_quote.root, file->root, sizeof(file->root));
 }
 
+bool blackout_is_placeholder(const struct assay_capture *capture)
+{
+    uint8_t sha256[ASSAY_HASH_SIZE];
+
+    assay_hash(assay_bytes_of(NO_FILE), sha256);
+    return memcmp(capture->sha256, sha256, sizeof(sha256)) == 0;
+}
+
 void blackout_read_file(struct blackout *blackout,
                         const struct assay_record *capture,
                         struct blackout_part *part)
@@ -212,6 +250,8 @@ void blackout_read_file(struct blackout *blackout,
         blackout_search(blackout, 0, file.page.page.bytes) ||
         picture_has_words(blackout, &body);
     part->is_unread = file.text.len == 0;
+    part->has_picture =
+        !part->is_unread && may_have_picture(blackout, &body, &file);
     close_file(&file);
 }
 

@@ -160,6 +160,15 @@ bool blackout_copies(const struct blackout *blackout, const struct assay_id *id)
            !(part->file_has_words && part->is_unread);
 }
 
+bool blackout_takes_file(const struct blackout *blackout,
+                         const struct assay_id *id)
+{
+    const struct blackout_part *part = blackout_part_of(blackout, id);
+
+    return part != NULL && part->is_erased && !part->is_draft &&
+           part->file_has_words && (part->is_unread || part->has_picture);
+}
+
 bool blackout_is_in(const struct blackout *blackout, struct assay_bytes text)
 {
     return fmt_phrases_are_in(&blackout->phrases, text);

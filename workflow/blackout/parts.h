@@ -41,10 +41,13 @@ struct blackout_part {
 
     /* Of a capture: */
     bool file_has_words;
-    bool is_unread;   /* It has no text that a program reads reliably. */
-    bool is_quoted;   /* By a live part of this desk. */
-    bool is_original; /* Private material, of which only a copy goes out. */
-    bool has_users;   /* The checks that share it are gathered. */
+    bool is_unread;      /* It has no text that a program reads reliably. */
+    bool has_picture;    /* Beside its text, there may be one in the file. */
+    bool has_screenshot; /* A picture belongs to this page. */
+    bool is_checked;     /* A claim was made in it. */
+    bool is_quoted;      /* By a live part of this desk. */
+    bool is_original;    /* Private material, of which only a copy goes out. */
+    bool has_users;      /* The checks that share it are gathered. */
     struct blackout_file *file; /* Owned; open once it is copied. */
 
     /* Of a verdict that only gave its article a new address: */
@@ -79,10 +82,6 @@ void blackout_sort_parts(struct blackout *blackout, size_t first);
 struct blackout_part *blackout_part_of(const struct blackout *blackout,
                                        const struct assay_id *id);
 
-/* The id of a record's copy if it has one by now; else its own. */
-struct assay_id blackout_new_id(const struct blackout *blackout,
-                                const struct assay_id *id);
-
 /* Takes a buffer, and lends its bytes until the black-out is cleared. */
 struct assay_bytes blackout_keep(struct blackout *blackout,
                                  struct assay_buffer *text);
@@ -114,6 +113,12 @@ void blackout_gather_sharing(struct blackout *blackout,
 bool blackout_is_done_by_other(struct blackout *blackout,
                                struct store_view *view);
 
+/* same_material.c */
+
+/* Adds other checks to the remainders, once all parts are decided. */
+void blackout_list_same_material(struct blackout *blackout,
+                                 struct store_view *view);
+
 /* rewrite.c */
 
 /* An article's address is never changed, so it is asked for by itself. */
@@ -127,7 +132,7 @@ void blackout_rewrite(struct blackout *blackout, struct blackout_body *body);
 
 /* files.c */
 
-/* Sets file_has_words and is_unread. */
+/* Sets file_has_words, is_unread and has_picture. */
 void blackout_read_file(struct blackout *blackout,
                         const struct assay_record *capture,
                         struct blackout_part *part);

@@ -3,6 +3,7 @@
 #include "parts.h"
 
 #include "notes.h"
+#include "protocol/reading/ascii.h"
 #include "store/chain/chain.h"
 #include "store/chain/erasure_request.h"
 #include "store/desk/schedule.h"
@@ -55,6 +56,32 @@ static struct blackout_part *named(const struct step *step,
                             assay_record_about(step->record, relation));
 }
 
+/* The picture of a page's first screen belongs to that of the whole page. */
+static struct blackout_part *page_of(const struct step *step)
+{
+    struct blackout_part *owner = named(step, ASSAY_REL_BELONGS_TO);
+    struct blackout_part *page = NULL;
+    struct store_row row;
+
+    if (owner != NULL && owner->kind == ASSAY_KIND_CAPTURE &&
+        blackout_is_ok(step->blackout,
+                       store_view_by_lsn(step->view, owner->lsn, &row))) {
+        page = blackout_part_of(
+            step->blackout,
+            assay_record_about(&row.record, ASSAY_REL_BELONGS_TO));
+    }
+    return page != NULL ? page : owner;
+}
+
+static bool is_picture(const struct assay_record *record)
+{
+    struct assay_capture file;
+
+    return record->payload.kind == ASSAY_KIND_CAPTURE &&
+           assay_capture_read(record->body, &file, NULL) == ASSAY_OK &&
+           assay_ascii_has(file.media_type, 0, "image/");
+}
+
 static struct blackout_check *check_of(const struct step *step)
 {
     return &step->blackout->checks[step->part->check_index];
@@ -94,6 +121,7 @@ static void spread_to_files(const struct step *step)
             continue;
         }
         file->is_quoted |= step->part->is_live;
+        file->is_checked |= step->part->kind == ASSAY_KIND_CLAIM;
         if (blackout_is_in(step->blackout, place->exact) ||
             blackout_is_in(step->blackout, place->text_quote.exact)) {
             file->has_words = true;
@@ -107,10 +135,13 @@ static void spread(const struct step *step)
 {
     const struct blackout_part *part = step->part;
     struct blackout_part *original = named(step, ASSAY_REL_EDITED_FROM);
-    struct blackout_part *whole =
-        named(step, part->kind == ASSAY_KIND_ENDORSE ? ASSAY_REL_ON
-                                                     : ASSAY_REL_BELONGS_TO);
+    struct blackout_part *whole = part->kind == ASSAY_KIND_ENDORSE
+                                      ? named(step, ASSAY_REL_ON)
+                                      : page_of(step);
 
+    if (whole != NULL && is_picture(step->record)) {
+        whole->has_screenshot = true;
+    }
     /* A thread has its posts' words, in whatever encoding. */
     if (whole == NULL && part->kind == ASSAY_KIND_CAPTURE) {
         whole = named(step, ASSAY_REL_POST_OF);
@@ -127,11 +158,13 @@ static void spread(const struct step *step)
 static void decide_file(const struct step *step)
 {
     struct blackout_part *part = step->part;
-    const struct blackout_part *page = named(step, ASSAY_REL_BELONGS_TO);
+    const struct blackout_part *page = page_of(step);
     const struct blackout_part *whole = page != NULL ? page : part;
+    const bool may_hide_words = page == NULL && !part->is_original &&
+                                (part->is_unread || part->has_picture);
 
     if (!whole->has_words) {
-        if (part->is_unread && page == NULL && !part->is_original) {
+        if (may_hide_words || (part->has_screenshot && !part->is_original)) {
             leave(step, "unread");
         }
         return;
@@ -144,6 +177,10 @@ static void decide_file(const struct step *step)
         leave(step, "original");
     } else {
         part->is_erased = true;
+        /* If only its title or address has the words, the copy has the file. */
+        if (may_hide_words && part->is_copied && !part->file_has_words) {
+            leave(step, "unread");
+        }
     }
 }
 
@@ -482,6 +519,7 @@ enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
     each_part(blackout, view, 0, decide);
     each_part(blackout, view, 0, list_linked);
     each_part(blackout, view, 0, list_same_file);
+    blackout_list_same_material(blackout, view);
     list_erased_here(blackout, view);
     blackout_is_ok(blackout, assay_buffer_err(&blackout->remainders));
     blackout->refusal = refusal_of(blackout);

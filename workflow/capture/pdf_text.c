@@ -329,6 +329,28 @@ void capture_pdf_read_unsaved(struct capture_pdf *pdf, struct assay_bytes file)
     system_output_clear(&result);
 }
 
+bool capture_pdf_may_have_picture(struct store_ledger *ledger,
+                                  const uint8_t sha256[ASSAY_HASH_SIZE])
+{
+    static const char *const argv[] = {"pdfimages", "-list", "-", NULL};
+    struct system_output result = {0};
+    struct assay_bytes file = ASSAY_BYTES_NONE;
+
+    if (store_captures_read(ledger, sha256, &file) != ASSAY_OK) {
+        return true;
+    }
+    const enum assay_err err =
+        system_sandbox_run(argv, file, TIME_MAX_S, &result);
+    struct assay_bytes rows = assay_buffer_bytes(&result.output);
+
+    /* The table's heading has two lines. */
+    (void)assay_ascii_line(&rows);
+    (void)assay_ascii_line(&rows);
+    system_output_clear(&result);
+    store_captures_release(file);
+    return err != ASSAY_OK || rows.len > 0;
+}
+
 uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos)
 {
     const size_t *begins = system_array_items(&pdf->pages);

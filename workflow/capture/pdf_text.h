@@ -42,6 +42,10 @@ const char *capture_pdf_read_raw(struct capture_pdf *pdf,
 /* Only the text of a file that is in no ledger; empty if it can't be read. */
 void capture_pdf_read_unsaved(struct capture_pdf *pdf, struct assay_bytes file);
 
+/* False only if poppler has read the whole PDF, and has found no picture. */
+bool capture_pdf_may_have_picture(struct store_ledger *ledger,
+                                  const uint8_t sha256[ASSAY_HASH_SIZE]);
+
 /* The page, from 1, that has a position of the text; 0 if it is not known. */
 uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos);
 

@@ -23,8 +23,10 @@ const REASONS = [
   "part", "shared-part", "draft-part", "version",
   "left-out", "shared", "words", "other-desk", "draft", "discarded",
   "unread", "original", "other-check", "address", "cites", "final", "missing",
-  "damaged", "same-file", "fallen",
+  "damaged", "same-file", "same-material", "their-material", "fallen",
 ];
+
+const THEIRS = ["other-desk", "their-material"];
 
 // Notes have JSON for a text, and the others say nothing to a journalist.
 const UNLISTED = ["note", "draft", "publish", "schedule"];
@@ -46,13 +48,26 @@ export function wordsOf({ kind, body, claim }) {
   return excerpt(words ?? claim?.body?.text ?? "", NAME_MAX);
 }
 
+/** @param {number} size */
+const sizeOf = (size) =>
+  Math.ceil(size / 1000).toLocaleString(language, {
+    style: "unit",
+    unit: "kilobyte",
+  });
+
+/** @param {Json} entry A file without a title is known by these facts. */
+const fileWords = ({ kind, body, time }) =>
+  (kind === "capture" && body
+    ? [body.media_type, sizeOf(body.size), when(time)].join(" · ")
+    : "");
+
 /** @param {Json} entry */
 export const recordLine = (entry) => [
   h("b", "", kindWord(entry.kind)),
   " ",
   entry.kind === "verdict" && entry.body && [finding([entry]), " "],
-  said(wordsOf(entry)),
-  entry.reason === "other-desk" && [" · ", said(deskOf(entry))],
+  said(wordsOf(entry) || fileWords(entry)),
+  THEIRS.includes(entry.reason) && [" · ", said(deskOf(entry))],
 ];
 
 /** @type {(title: string, rows: unknown[], hint?: string) => unknown} */
@@ -111,6 +126,13 @@ export function effectView(effect, ...more) {
     ),
     group(t("effect.checks"), distinct(effect.checks).map(checkRow)),
     schedulesView(effect),
+    ...["erased", "withheld"].map((cause) =>
+      group(
+        t(`effect.lost.${cause}`),
+        linesOf(effect.lost_files ?? [], "cause", cause),
+        t(`effect.lost.${cause}.hint`),
+      ),
+    ),
     ...CHANGES.map((change) =>
       group(t(`effect.${change}`), linesOf(effect.records, "change", change)),
     ),
@@ -174,13 +196,6 @@ export const allTicked = (parts) =>
 export const warningView = ({ sort, kind, words, form }) =>
   h("p", "notice",
     t(`effect.warn.${sort}`, { words, form, thing: kindWord(kind) }));
-
-/** @param {number} size */
-const sizeOf = (size) =>
-  Math.ceil(size / 1000).toLocaleString(language, {
-    style: "unit",
-    unit: "kilobyte",
-  });
 
 /** @type {(effect: Json) => Json[]} */
 export const publishedFiles = ({ records }) =>

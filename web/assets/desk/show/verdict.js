@@ -49,7 +49,9 @@ export const placeName = (place) =>
 export const placeLink = (place, ownTitle) => [
   outsideLink(addressOf(place), titleOf(place, ownTitle)),
   positionOf(place).map((words) => ` · ${words}`),
-  place.show && [" · ", h("small", "", t(`showing.is.${place.show}`))],
+  place.show && [" · ", h("small", "", t(
+    place.is_withheld ? "showing.is.withheld" : `showing.is.${place.show}`,
+  ))],
 ];
 
 /** @type {(piece: import("../../verify/view/reasons.js").Piece) => unknown} */

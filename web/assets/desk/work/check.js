@@ -83,6 +83,11 @@ export async function loadCheck(
     // Without its own traces, which may lead in a circle.
     trace.basis = basis && { ...basis, traces: [] };
   }
+  for (const { place } of reached) {
+    if (place && chain.withheld_files?.includes(place.capture)) {
+      place.is_withheld = true;
+    }
+  }
   for (const source of sources) {
     if (source.doubt?.cause === "quote-gone") {
       source.newerCopy = await desk.record(source.doubt.by);

@@ -9,6 +9,7 @@ import { refresh } from "../page/stage.js";
 import { has, section, t, when } from "../page/words.js";
 import { admit } from "../people/admit.js";
 import { membersOf } from "../session.js";
+import { recordLine } from "../show/effect.js";
 import {
   authorOf, deskOf, excerpt, finding, quoted, ratedWords,
 } from "../show/finding.js";
@@ -234,6 +235,10 @@ const ROWS = {
   "quote-differs": (_, item) =>
     [headOf(item), h("p", "small", t("inbox.why.quote-differs"))],
   "still-public": stillPublicRow,
+  "withheld-file": (_, item) => [
+    headOf(item, item.subject && recordLine(item.subject)),
+    h("p", "small", t("inbox.why.withheld-file")),
+  ],
   lent: (session, item) => [
     headOf(item),
     h("p", "small", t(`inbox.lent.${item.cause}`)),

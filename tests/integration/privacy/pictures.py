@@ -1,0 +1,204 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A black-out loses no evidence, and names the files that it takes or can't search."""
+
+import base64
+import io
+import zipfile
+
+from PIL import Image
+from pictures_support import (NAME, QUOTE, in_chat, new_check, new_partner, picture, show,
+                              shown, withheld)
+
+from driver import check, found_in, main, new_desk, same, web
+from integration.publishing.rights import site_of
+
+
+def effect_of(desk, claim, *options):
+    return desk.json("blackout", claim, *options, "--dry-run")
+
+
+def lost(effect):
+    return {each["id"]: each["cause"] for each in effect["lost_files"]}
+
+
+def staying(effect, reason):
+    return {each["id"] for each in effect["stays"] if each["reason"] == reason}
+
+
+def pdf(desk, name, drawing):
+    drawing = f"BT /F 9 Tf 9 9 Td (The bridge stands.) Tj ET\n{drawing}\n"
+    objects = ["<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
+               "<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources"
+               "<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>",
+               f"<</Length {len(drawing)}>>stream\n{drawing}endstream"]
+    text, table = "%PDF-1.4\n", "xref\n0 5\n0000000000 65535 f \n"
+    for number, content in enumerate(objects, 1):
+        table += f"{len(text):010} 00000 n \n"
+        text += f"{number} 0 obj\n{content}\nendobj\n"
+    return desk.write(name, f"{text}{table}trailer\n<</Size 5/Root 1 0 R>>\n"
+                      f"startxref\n{len(text)}\n%%EOF\n")
+
+
+def pictures_stay_at_both_desks_and_later_ones_are_shown(folder, _):
+    desk = new_desk(folder)
+    claim, photo = new_check(desk, *in_chat(desk))
+    partner = new_partner(desk)
+    theirs = show(partner, claim, picture(partner, "blue"))
+    partner.add_verdict(claim, "false", "So does ours.")
+    same(lost(effect_of(desk, claim, *NAME)), {})
+    for words in "Zora Quill", "says":
+        current = desk.run("blackout", claim, "--words", words)
+        partner.run("import", desk.export())
+        same([shown(desk, current), shown(partner, current)], [{photo}, {photo, theirs}])
+    later = show(desk, current, picture(desk, "red"))
+    same([shown(desk, claim), withheld(desk), withheld(partner)], [{photo, later}, [], []])
+    newcomer = new_desk(folder, "newcomer").trust(desk.team)
+    newcomer.run("import", desk.export())
+    same(shown(newcomer, current), {photo, later})
+    same(found_in(site_of(partner), {"Quill"}), set())
+
+
+def pictures_stay_after_corrections(folder, _):
+    desk = new_desk(folder)
+    page = desk.run("capture", desk.write("post.html", f"<p>{QUOTE}"))
+    claim, photo = new_check(desk, "--capture", page, "--quote", QUOTE)
+    desk.run("retract", desk.run("claim", "correct", claim, "--speaker", "Ole"), "--reason", "No.")
+    better = desk.run("claim", "correct", claim, "--speaker", "Mia")
+    desk.run("claim", "correct", better, "--capture",
+             desk.run("capture", desk.write("post.txt", QUOTE)))
+    same(shown(desk, desk.run("blackout", claim, *NAME)), {photo})
+
+
+def an_erased_screenshot_withholds_pictures_and_says_so(folder, _):
+    desk = new_desk(folder)
+    screenshot = picture(desk, "white")
+    claim, photo = new_check(desk, "--capture", screenshot, "--show", "picture")
+    partner = new_partner(desk)
+    show(partner, claim, picture(partner, "white", "--title", "The same again", ending="jpg"))
+    partner.add_verdict(claim, "false", "We saw it, too.")
+    options = *NAME, "--file", screenshot
+    same(lost(effect_of(desk, claim, *options)), {screenshot: "erased", photo: "withheld"})
+    said = " ".join(desk.run("blackout", claim, *options, "--dry-run").split())
+    check("The bridge today" in said.partition("would no longer see")[2], said)
+    current = desk.run("blackout", claim, *options)
+    partner.run("import", desk.export())
+    same([shown(desk, current), shown(partner, current)], [set(), set()])
+    same([withheld(desk), withheld(partner)],
+         [[(current, "The bridge today")], [(current, "The same again")]])
+    # The sentence in the screenshot's place has this word, too.
+    current = desk.run("blackout", claim, "--words", "the")
+    same(shown(desk, current), set())
+    row, = desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]
+    desk.run("inbox", "--dismiss", row["row"])
+    same(withheld(desk), [])
+
+
+def an_erasure_without_a_copy_withholds_pictures(folder, _):
+    desk = new_desk(folder)
+    page = desk.run("capture", desk.write("post.txt", QUOTE))
+    claim, _ = new_check(desk, "--capture", page)
+    desk.run("erase", page, "--reason", "An order.")
+    same([shown(desk, claim), withheld(desk)], [set(), [(claim, "The bridge today")]])
+
+
+def a_picture_stays_if_only_its_title_has_the_words(folder, _):
+    desk = new_desk(folder)
+    exif = Image.Exif()
+    exif[0x010E] = "Wombat"
+    meme = picture(desk, "white", "--title", "From Zora Quill")
+    claim, photo = new_check(desk, "--capture", meme, "--show", "picture")
+    titled = show(desk, claim, picture(desk, "red", "--title", "By Zora Quill", ending="jpg",
+                                       exif=exif))
+    effect = effect_of(desk, claim, *NAME)
+    same([lost(effect), staying(effect, "unread")], [{}, {meme, photo, titled}])
+    same(len(shown(desk, desk.run("blackout", claim, *NAME))), 3)
+    same(found_in(site_of(desk), {"Wombat", "Quill"}), set())
+
+
+def files_that_may_have_the_name_in_a_picture_are_listed(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim(QUOTE)
+    png = io.BytesIO()
+    Image.new("RGB", (9, 9)).save(png, "png")
+    data = base64.b64encode(png.getvalue()).decode()
+    mail = ("From: a@a.example\nSubject: Bridge\nMIME-Version: 1.0\nContent-Type: multipart/mixed;"
+            " boundary=b\n\n--b\nContent-Type: text/plain\n\nThe bridge stands.\n{}--b--\n")
+    attached = f"--b\nContent-Type: image/png\nContent-Transfer-Encoding: base64\n\n{data}\n"
+    with zipfile.ZipFile(desk.folder / "report.docx", "w") as office:
+        office.writestr("word/document.xml", "<document><body><p><r><t>It stands.</t></r></p>"
+                        "</body></document>")
+        office.writestr("word/media/image1.png", png.getvalue())
+
+    def cite(*files):
+        captures = [desk.run("capture", file, "--url", "https://a.example/") for file in files]
+        for capture in captures:
+            if desk.state(capture)["is_waiting"]:  # A mail is private at first.
+                desk.run("publish", capture, "--yes")
+            desk.run("source", "add", claim, "--stance", "context", "--capture", capture)
+        return captures
+
+    cite(pdf(desk, "plain.pdf", ""), desk.write("plain.eml", mail.format("")),
+         desk.write("plain.html", "<p>The bridge stands.<img src='bridge.png'>"))
+    listed = cite(pdf(desk, "shot.pdf", "BI /W 1 /H 1 /BPC 8 /CS /G /F /AHx ID 00> EI"),
+                  desk.write("shot.eml", mail.format(attached)),
+                  desk.write("shot.html", f"<p>It stands.<img src='data:image/png;base64,{data}'>"),
+                  desk.folder / "report.docx")
+    same(staying(effect_of(desk, claim, *NAME), "unread"), set(listed))
+    options = *NAME, "--file", listed[0]
+    same(lost(effect_of(desk, claim, *options)), {listed[0]: "erased"})
+    desk.run("blackout", claim, *options)
+    same(found_in(desk.path / "captures", {"/AHx"}), set())
+
+
+def a_page_with_a_screenshot_is_listed_and_goes_with_it(folder, _):
+    """The name is white on white, so that it is only in the page's text."""
+    desk = new_desk(folder)
+    html = b"<p>The bridge fell.<p style='color: white; height: 3000px'>Zora Quill"
+    site = web.Web({"/": web.answer(html, Content_Type="text/html")})
+    page = desk.run("capture", site.url("/"), "--browser", "--allow-private", "--timeout=600")
+    claim = desk.run("claim", "add", "--text", "Ole saw it.", "--capture", page)
+    pictures = {each for each in desk.ids("captures")
+                if desk.json("show", each)["body"]["media_type"] == "image/png"}
+    same(staying(effect_of(desk, claim, "--words", "Ole"), "unread"), {page})
+    check(pictures <= set(lost(effect_of(desk, claim, *NAME))), "a picture is not named")
+    desk.run("blackout", claim, *NAME)
+    same([len(pictures), {desk.state(each)["body"] for each in pictures}], [2, {"erased"}])
+
+
+def other_checks_of_the_same_material_are_named(folder, _):
+    desk = new_desk(folder)
+    screenshot = picture(desk, "white")
+    claim, _ = new_check(desk, "--capture", screenshot)
+    new_check(desk, "--capture", picture(desk, "black"), text="It has only the same photo.")
+    twin = desk.run("claim", "add", "--text", "It hails.", "--capture",
+                    picture(desk, "white", "--title", "Again"))
+    twin = desk.run("claim", "correct", twin, "--text", "It hailed.")
+    citing = desk.add_claim("It snows.")
+    show(desk, citing, picture(desk, "white", "--title", "Once more"))
+    partner = new_partner(desk)
+    theirs = partner.run("claim", "add", "--text", "It rains.", "--capture", picture(partner, "white"))
+    desk.trust(partner.team).run("import", partner.export())
+    for options in NAME, (*NAME, "--file", screenshot):
+        effect = effect_of(desk, claim, *options)
+        same([staying(effect, "same-material"), staying(effect, "their-material")],
+             [{twin, citing}, {theirs}])
+    said = " ".join(desk.run("blackout", claim, *NAME, "--dry-run").split())
+    check("It hailed." in said.partition("show the same chat")[2], said)
+
+
+def another_check_of_a_chat_is_named(folder, _):
+    desk = new_desk(folder)
+    place = in_chat(desk)
+    claim = desk.run("claim", "add", "--text", QUOTE, *place)
+    other = desk.run("claim", "add", "--text", "Ana greets.", *place[:3], "Hi, chat")
+    desk.run("claim", "add", "--text", "Ana greets again.", *in_chat(desk, "group")[:3], "Hi, group")
+    effect = effect_of(desk, claim, *NAME)
+    same({each["id"] for each in effect["other_checks"]} | staying(effect, "same-material"), {other})
+
+
+main([pictures_stay_at_both_desks_and_later_ones_are_shown, pictures_stay_after_corrections,
+      an_erased_screenshot_withholds_pictures_and_says_so,
+      an_erasure_without_a_copy_withholds_pictures, a_picture_stays_if_only_its_title_has_the_words,
+      files_that_may_have_the_name_in_a_picture_are_listed,
+      a_page_with_a_screenshot_is_listed_and_goes_with_it,
+      other_checks_of_the_same_material_are_named, another_check_of_a_chat_is_named])

@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Lists the checks that show the same chat or screenshot, and that the
+ * black-out doesn't cover: the words were not found in the private original
+ * that they share, or they have saved the same bytes again.
+ */
+#include "parts.h"
+
+#include "store/desk/stage.h"
+#include "store/fact_check/wordings.h"
+#include "store/lists.h"
+#include "store/public/removal.h"
+#include "store/refs.h"
+#include "system/array.h"
+
+struct search {
+    struct blackout *blackout;
+    struct store_view *view;
+    struct store_lsn_set files;  /* It grows while it is read. */
+    struct store_lsn_set listed; /* Claims. */
+    struct store_lsn_set twins;  /* Captures that a list by hash had. */
+};
+
+/* A neighbour's drafts and originals are none of this desk's business. */
+static bool may_know(struct search *search, const struct store_row *row,
+                     struct store_stage *stage)
+{
+    return blackout_is_ok(search->blackout,
+                          store_stage_of(search->view, row, stage)) &&
+           stage->author != NULL &&
+           (!stage->waits ||
+            assay_id_equal(&stage->author->team, &search->blackout->by.team));
+}
+
+static void add_file(struct search *search, const struct store_row *row)
+{
+    struct store_stage stage;
+
+    if (!store_lsn_set_has(&search->files, row->lsn) &&
+        may_know(search, row, &stage)) {
+        blackout_is_ok(search->blackout,
+                       store_lsn_set_add(&search->files, row->lsn));
+    }
+}
+
+/* Adds a file's original and copies, and the captures of the same bytes. */
+static void add_related(struct search *search, const struct assay_record *file)
+{
+    struct blackout *blackout = search->blackout;
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
+    const struct assay_id *original =
+        assay_record_about(file, ASSAY_REL_EDITED_FROM);
+    struct assay_capture about;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (original != NULL &&
+        blackout_is_ok(blackout,
+                       store_view_by_id(search->view, original, &row))) {
+        add_file(search, &row);
+    }
+    while (blackout_is_ok(blackout,
+                          store_refs_next(search->view, &file->id,
+                                          ASSAY_KIND_CAPTURE, &lsn, &row))) {
+        add_file(search, &row);
+    }
+    const struct blackout_part *part = blackout_part_of(blackout, &file->id);
+    const bool has_words = part != NULL && part->file_has_words;
+
+    /* Unrelated files have equal copies, such as the note that one is private.
+     */
+    if (assay_capture_read(file->body, &about, NULL) != ASSAY_OK ||
+        (original != NULL && assay_capture_is_text(about.media_type) &&
+         !has_words)) {
+        return;
+    }
+    memcpy(query.id.hash, about.sha256, sizeof(about.sha256));
+    lsn = 0;
+    while (blackout_is_ok(blackout,
+                          store_list_next(search->view, &query, &lsn, &row)) &&
+           !store_lsn_set_has(&search->twins, lsn)) {
+        blackout_is_ok(blackout, store_lsn_set_add(&search->twins, lsn));
+        add_file(search, &row);
+    }
+}
+
+/* Finds the wording to work on, or else the one that readers have. */
+static bool find_wording(struct search *search, const struct assay_id *claim,
+                         struct store_row *row, struct store_stage *stage)
+{
+    static const enum store_scope scopes[] = {STORE_FOR_DESK, STORE_FOR_PUBLIC};
+    struct store_wordings wordings;
+
+    for (size_t i = 0; i < sizeof(scopes) / sizeof(scopes[0]); i++) {
+        if (blackout_is_ok(search->blackout,
+                           store_wordings_find(search->view, claim, scopes[i],
+                                               &wordings)) &&
+            blackout_is_ok(
+                search->blackout,
+                store_view_by_id(search->view, &wordings.current, row)) &&
+            may_know(search, row, stage)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void list_check(struct search *search, const struct store_row *user)
+{
+    struct blackout *blackout = search->blackout;
+    struct store_stage stage;
+    struct store_row row;
+    struct assay_id claim;
+
+    if (user->is_erased || !may_know(search, user, &stage) ||
+        (stage.is_dropped && stage.waits)) {
+        return;
+    }
+    const bool is_ours =
+        assay_id_equal(&stage.author->team, &blackout->by.team);
+
+    if (blackout_is_ok(blackout, store_removal_claim_of(
+                                     search->view, &user->record.id, &claim)) &&
+        blackout_part_of(blackout, &claim) == NULL &&
+        find_wording(search, &claim, &row, &stage) &&
+        !store_lsn_set_has(&search->listed, row.lsn)) {
+        const struct blackout_remainder check = {
+            row.record.id, is_ours ? "same-material" : "their-material",
+            assay_id_equal(&stage.author->team, &blackout->by.team)};
+
+        SYSTEM_ARRAY_ADD(&blackout->remainders, check);
+        blackout_is_ok(blackout, store_lsn_set_add(&search->listed, row.lsn));
+    }
+}
+
+static void list_checks(struct search *search, const struct assay_id *file)
+{
+    struct store_row row;
+
+    for (uint64_t kind = ASSAY_KIND_CLAIM; kind <= ASSAY_KIND_SOURCE; kind++) {
+        uint64_t lsn = 0;
+
+        while (blackout_is_ok(
+            search->blackout,
+            store_refs_next(search->view, file, kind, &lsn, &row))) {
+            list_check(search, &row);
+        }
+    }
+}
+
+void blackout_list_same_material(struct blackout *blackout,
+                                 struct store_view *view)
+{
+    struct search search = {.blackout = blackout, .view = view};
+    const uint64_t last_lsn = store_view_last_lsn(view);
+    struct store_row row;
+
+    blackout_is_ok(blackout, store_lsn_set_init(&search.files, last_lsn));
+    blackout_is_ok(blackout, store_lsn_set_init(&search.listed, last_lsn));
+    blackout_is_ok(blackout, store_lsn_set_init(&search.twins, last_lsn));
+    for (size_t i = 0; blackout->err == ASSAY_OK && i < blackout->part_count;
+         i++) {
+        const struct blackout_part *part = &blackout->parts[i];
+
+        /* A claim's screenshot may have words that no program finds. */
+        if (part->file_has_words || (part->is_checked && part->is_unread)) {
+            blackout_is_ok(blackout,
+                           store_lsn_set_add(&search.files, part->lsn));
+        }
+    }
+    for (size_t i = 0; i < search.files.count; i++) {
+        if (blackout_is_ok(blackout, store_view_by_lsn(
+                                         view, search.files.list[i], &row))) {
+            add_related(&search, &row.record);
+            if (!row.is_erased) {
+                list_checks(&search, &row.record.id);
+            }
+        }
+    }
+    store_lsn_set_clear(&search.files);
+    store_lsn_set_clear(&search.listed);
+    store_lsn_set_clear(&search.twins);
+}
