@@ -3,6 +3,7 @@
 
 #include "../terminal/progress.h"
 #include "formats/url/archives.h"
+#include "formats/url/senders.h"
 #include "protocol/rules/article.h"
 #include "store/acts/edit_import.h"
 #include "store/acts/wordings.h"
@@ -141,17 +142,20 @@ static void add_places(const struct signing *signing, struct assay_claim *claim)
     bool is_taken[ASSAY_LIST_MAX] = {false};
 
     for (size_t i = 0; old != NULL && i < old->place_count; i++) {
+        struct assay_place place = old->places[i];
+        char copy[ASSAY_URL_MAX + 1];
         const struct assay_bytes url =
-            workflow_check_address(view, &old->places[i]);
+            fmt_sender_drop(workflow_check_address(view, &place), copy, NULL);
         bool stays = url.len == 0;
 
         for (size_t k = 0; k < urls->count; k++) {
             if (assay_bytes_equal(url, urls->items[k])) {
                 stays = is_taken[k] = true;
+                place.url = place.url.len > 0 ? urls->items[k] : place.url;
             }
         }
         if (stays) {
-            claim->places[claim->place_count++] = old->places[i];
+            claim->places[claim->place_count++] = place;
         }
     }
     for (size_t k = 0; k < urls->count && claim->place_count < ASSAY_LIST_MAX;

@@ -120,7 +120,7 @@ static void restore(struct cli_batch_signer *writer,
                      store_stage_find(retraction->view, on, &claim, &stage)) &&
         !stage.is_dropped) {
         cli_builder_begin(&writer->builder, ASSAY_KIND_SOURCE);
-        source.place.url = fmt_url_without_user(source.place.url, url);
+        source.place.url = fmt_url_without_private(source.place.url, url);
         assay_source_write(&source, writer->builder.salt,
                            &writer->builder.writer);
         (void)cli_batch_about(writer, ASSAY_REL_ON, on);

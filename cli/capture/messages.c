@@ -6,6 +6,7 @@
 #include "protocol/check.h"
 #include "workflow/capture/fetch.h"
 #include "workflow/capture/proxy.h"
+#include "workflow/capture/sender.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -29,6 +30,7 @@ static const struct {
     [CAPTURE_BAD_URL] = {CLI_REFUSED, "$1" NO_WEB_PAGE},
     [CAPTURE_BAD_REDIRECT] = {CLI_REFUSED,
                               "a redirect can't be followed. $1" NO_WEB_PAGE},
+    [CAPTURE_SHORT_LINK] = {CLI_REFUSED, "--url " CAPTURE_SHORT_LINK_REFUSED},
     [CAPTURE_PASSWORD_IN_URL] =
         {CLI_REFUSED,
          "the page is at an address with a user name or password in it. Save "
@@ -138,6 +140,14 @@ static const char *const notes[CAPTURE_NOTE_COUNT] = {
         "Warning: the copy seems to be a page that asks for consent to "
         "cookies, and not the one that you meant. Save the page in your own "
         "browser, and give that file with --url.",
+    [CAPTURE_NOTE_SENDER] =
+        "This link " CAPTURE_SENDER_IN_LINK
+        ". That part of the address was left out, and so was any short link. "
+        "Cite the page by its own address.",
+    [CAPTURE_NOTE_SENDER_IN_PAGE] =
+        "Warning: the copy of $1 " CAPTURE_SENDER_IN_PAGE
+        ", and partners get all of it with a check. To keep that private, "
+        "erase the copy, and cite the page without one.",
     [CAPTURE_NOTE_UNCLEAR_ENCODING] =
         "The encoding of $1 is unclear, so quotes from it may not be found. "
         "Capture it with a media type that names the encoding, as in "

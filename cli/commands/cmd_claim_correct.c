@@ -6,6 +6,7 @@
 #include "../write/verdict_options.h"
 #include "formats/text/display.h"
 #include "formats/url/clean.h"
+#include "formats/url/senders.h"
 
 static const struct cli_option options[] = {
     {"text", "TEXT", "the better wording (- reads standard input)", false,
@@ -56,7 +57,10 @@ static enum cli_exit read_old(const struct cli_statement *statement,
     for (size_t i = 0; i < correction->claim.place_count; i++) {
         struct assay_place *place = &correction->claim.places[i];
 
-        place->url = fmt_url_without_user(place->url, correction->urls[i]);
+        if (fmt_sender_is_in_url(place->url)) {
+            cli_note("An address of the claim " FMT_SENDER_LEFT_OUT);
+        }
+        place->url = fmt_url_without_private(place->url, correction->urls[i]);
     }
     return err == ASSAY_OK ? CLI_DONE
                            : cli_report_err("reading the claim", err, NULL);

@@ -181,6 +181,8 @@ static const struct step steps[] = {
      "takedown {subject}", NULL},
     {WEB_INBOX_STILL_PUBLIC, SIGNS, "revived", "to withdraw this rating, too",
      "retract {subject} --reason TEXT", NULL},
+    {WEB_INBOX_SENDER, WHOLE_LEDGER, NULL, "to see the address", "chain {claim} --full", NULL},
+    {WEB_INBOX_SENDER, SIGNS, NULL, "to remove it", "blackout {claim} --words TEXT", NULL},
     {WEB_INBOX_QUOTE_DIFFERS, WHOLE_LEDGER, NULL, "to compare the quote with its page", "chain {claim} --full", NULL},
     {WEB_INBOX_WITHHELD_FILE, WHOLE_LEDGER, NULL, "to see which file it is", "show {subject}", NULL},
     {WEB_INBOX_LENT, SIGNS, NULL, "to rate it",

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "load.h"
 
+#include "../capture/messages.h"
 #include "../report.h"
 #include "../write/file_question.h"
 #include "../write/originals.h"
 #include "../write/place_checks.h"
 #include "../write/sign_post.h"
+#include "workflow/capture/sender.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -125,6 +127,10 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
     checking.posts.url = checking.capture.url;
     cli_thread_tell(&checking.posts.thread);
     cli_file_tell(&checking.posts.file);
+    if (capture_sender_is_in_file(load->context->ledger, &checking.capture)) {
+        cli_capture_note(CAPTURE_NOTE_SENDER_IN_PAGE,
+                         manifest->captures[index].url, 0);
+    }
     for (size_t i = 0; i < manifest->claim_count; i++) {
         const struct cli_manifest_claim *claim = &manifest->claims[i];
 

@@ -10,6 +10,13 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "protocol/kinds/verdict.h"
+#include "workflow/capture/sender.h"
+
+static enum cli_exit refuse_short_link(struct assay_bytes url)
+{
+    cli_report("%.*s " CAPTURE_SHORT_LINK_REFUSED, (int)url.len, url.data);
+    return CLI_REFUSED;
+}
 
 /* What an entry says about a place, with the id of its capture. */
 static enum cli_exit fill_place(const struct cli_load *load,
@@ -17,6 +24,9 @@ static enum cli_exit fill_place(const struct cli_load *load,
                                 const struct cli_manifest_place *from,
                                 struct assay_place *place_out)
 {
+    if (capture_is_short_link(load->context->ledger, from->body.url)) {
+        return refuse_short_link(from->body.url);
+    }
     *place_out = from->body;
     if (from->capture.key != NULL) {
         place_out->has_capture = true;
@@ -58,6 +68,9 @@ static enum cli_exit put_capture(struct cli_load *load,
     struct assay_id *id = &load->capture_ids[index];
     struct cli_builder builder;
 
+    if (capture_is_short_link(load->context->ledger, capture.url)) {
+        return refuse_short_link(capture.url);
+    }
     cli_builder_begin(&builder, ASSAY_KIND_CAPTURE);
     assay_capture_write(&capture, builder.salt, &builder.writer);
     const enum cli_exit code = cli_builder_end(&builder);

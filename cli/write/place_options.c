@@ -6,6 +6,7 @@
 #include "originals.h"
 #include "saved_copy.h"
 #include "store/desk/stage.h"
+#include "workflow/capture/sender.h"
 
 static struct cli_quoter quoter_of(const struct cli_statement *statement)
 {
@@ -150,6 +151,23 @@ static enum cli_exit place_texts(const struct cli_args *args,
     return exit_code;
 }
 
+/* A copy has the address of the page itself. */
+static enum cli_exit drop_short_link(struct store_ledger *ledger,
+                                     struct assay_place *place)
+{
+    if (!capture_is_short_link(ledger, place->url)) {
+        return CLI_DONE;
+    }
+    if (!place->has_capture) {
+        cli_report("--url " CAPTURE_SHORT_LINK_REFUSED);
+        return CLI_REFUSED;
+    }
+    cli_note("--url " CAPTURE_SENDER_IN_LINK
+             ", so the saved copy's address takes its place.");
+    place->url = ASSAY_BYTES_NONE;
+    return CLI_DONE;
+}
+
 static enum cli_exit check_options(const struct cli_args *args)
 {
     const bool has_capture =
@@ -230,6 +248,9 @@ enum cli_exit cli_statement_quote(struct cli_statement *statement,
                                        ASSAY_KIND_CAPTURE, &place.capture);
     }
     place.has_capture = statement->has_saved || capture != NULL;
+    if (exit_code == CLI_DONE) {
+        exit_code = drop_short_link(statement->context->ledger, &place);
+    }
     if (exit_code == CLI_DONE) {
         exit_code = place_texts(args, &place);
     }

@@ -27,7 +27,7 @@ struct fmt_check_source {
     struct assay_bytes note;
     enum assay_stance stance;
     bool is_cited;
-    struct assay_bytes url_with_user; /* If the file gave it with one. */
+    struct assay_bytes url_as_given; /* If it had a user or a sender. */
 };
 
 /* Borrows all its texts and lists. */
@@ -39,6 +39,7 @@ struct fmt_check {
     struct fmt_check_texts appearances;
     struct fmt_check_source *sources;
     size_t source_count;
+    struct assay_bytes url_as_given; /* The same for the check's own address. */
 };
 
 /* Copies the rating and the single texts that have a column, from a body to the

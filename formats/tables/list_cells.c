@@ -135,8 +135,8 @@ static void add_source(struct sources *sources, struct fmt_check_source source)
             return;
         }
     }
-    if (fmt_url_has_user(source.url)) {
-        source.url_with_user =
+    if (fmt_url_has_private(source.url)) {
+        source.url_as_given =
             assay_bytes_of(fmt_table_keep(sources->table, source.url));
     }
     source.url =

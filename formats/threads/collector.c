@@ -4,6 +4,7 @@
 #include "../text/characters.h"
 #include "../text/display.h"
 #include "../url/clean.h"
+#include "../url/senders.h"
 #include "protocol/date.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -131,9 +132,11 @@ static struct assay_bytes clean_url(struct fmt_collector *collector,
                                     const char *url)
 {
     struct assay_buffer encoded = {0};
+    char copy[ASSAY_URL_MAX + 1];
 
     if (url == NULL ||
-        fmt_url_encode(assay_bytes_of(url), true, &encoded) != ASSAY_OK ||
+        fmt_url_encode(fmt_sender_drop(assay_bytes_of(url), copy, NULL), true,
+                       &encoded) != ASSAY_OK ||
         !assay_text_is_url(assay_buffer_bytes(&encoded))) {
         encoded.len = 0;
     }

@@ -5,6 +5,7 @@
 
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "senders.h"
 #include "split.h"
 
 #include <idn2.h>
@@ -265,11 +266,15 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
         return fmt_remark_set(remark, "has no valid host name or port. Copy "
                                       "the address from the browser.");
     }
-    if (url.had_user) {
+    memcpy(url_out, url.text, url.len + 1);
+    if (fmt_sender_drop(assay_bytes_of(url_out), url_out, NULL).len < url.len) {
+        (void)fmt_remark_set(remark, FMT_SENDER_LEFT_OUT "%s",
+                             url.had_user ? " So was a user name or password."
+                                          : "");
+    } else if (url.had_user) {
         (void)fmt_remark_set(
             remark, "has a user name or password, which was left out.");
     }
-    memcpy(url_out, url.text, url.len + 1);
     return true;
 }
 
@@ -294,12 +299,18 @@ bool fmt_url_has_user(struct assay_bytes text)
     return encoded(text).had_user;
 }
 
-struct assay_bytes fmt_url_without_user(struct assay_bytes url,
-                                        char copy[ASSAY_URL_MAX + 1])
+bool fmt_url_has_private(struct assay_bytes text)
+{
+    return fmt_url_has_user(text) || fmt_sender_is_in_url(text);
+}
+
+struct assay_bytes fmt_url_without_private(struct assay_bytes url,
+                                           char copy[ASSAY_URL_MAX + 1])
 {
     const struct url bare = encoded(url);
 
-    return bare.had_user
-               ? assay_bytes_of(memcpy(copy, bare.text, sizeof(bare.text)))
-               : url;
+    if (bare.had_user) {
+        url = assay_bytes_of(memcpy(copy, bare.text, sizeof(bare.text)));
+    }
+    return fmt_sender_drop(url, copy, NULL);
 }

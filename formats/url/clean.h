@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * clean.h - makes web addresses fit for a record. A user name and password are
- * always left out. tests/vectors/urls.json has the examples, also for the desk
- * app's core/address.js.
+ * always left out, and so is the sender (senders.h), except by fmt_url_encode.
+ * tests/vectors/urls.json has the examples, also for the desk app's
+ * core/address.js.
  */
 #ifndef ASSAY_FORMATS_URL_CLEAN_H
 #define ASSAY_FORMATS_URL_CLEAN_H
@@ -11,8 +12,8 @@
 #include "protocol/buffer.h"
 #include "protocol/limits.h"
 
-/* For an address as people copy it. What is valid already stays the same to the
- * byte. Uses text up. remark says why it returns false, or what was left
+/* For an address as people copy it. Anything else that is valid stays the same
+ * to the byte. Uses text up. remark says why it returns false, or what was left
  * out. */
 bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
                    struct fmt_remark *remark);
@@ -25,9 +26,12 @@ ASSAY_MUST_CHECK enum assay_err fmt_url_encode(struct assay_bytes text,
 
 bool fmt_url_has_user(struct assay_bytes text);
 
+/* A user or a sender. */
+bool fmt_url_has_private(struct assay_bytes text);
+
 /* For an address that a new record takes from an older one. Returns url, or
  * else what it has written to copy. */
-struct assay_bytes fmt_url_without_user(struct assay_bytes url,
-                                        char copy[ASSAY_URL_MAX + 1]);
+struct assay_bytes fmt_url_without_private(struct assay_bytes url,
+                                           char copy[ASSAY_URL_MAX + 1]);
 
 #endif

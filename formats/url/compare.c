@@ -3,6 +3,7 @@
 
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
+#include "senders.h"
 
 #include <sodium.h>
 #include <strings.h>
@@ -131,13 +132,21 @@ struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope)
     return key;
 }
 
+struct assay_id fmt_url_clean_key(struct assay_bytes text,
+                                  enum fmt_url_scope scope)
+{
+    char copy[ASSAY_URL_MAX + 1];
+
+    return fmt_url_key(fmt_sender_drop(text, copy, NULL), scope);
+}
+
 bool fmt_url_is_same(struct assay_bytes a, struct assay_bytes b)
 {
     if (assay_bytes_equal(a, b)) {
         return true;
     }
-    const struct assay_id keys[] = {fmt_url_key(a, FMT_URL_CITATION),
-                                    fmt_url_key(b, FMT_URL_CITATION)};
+    const struct assay_id keys[] = {fmt_url_clean_key(a, FMT_URL_CITATION),
+                                    fmt_url_clean_key(b, FMT_URL_CITATION)};
     return assay_id_equal(&keys[0], &keys[1]);
 }
 

@@ -22,7 +22,11 @@ enum fmt_url_scope {
 
 struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope);
 
-/* Whether two addresses are the same citation. */
+/* The key of an address without its sender (senders.h). */
+struct assay_id fmt_url_clean_key(struct assay_bytes text,
+                                  enum fmt_url_scope scope);
+
+/* Whether two addresses are the same citation, whoever has shared them. */
 bool fmt_url_is_same(struct assay_bytes a, struct assay_bytes b);
 
 /* Each is an address or the name of a site. */

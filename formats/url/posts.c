@@ -460,7 +460,7 @@ static struct assay_id key_of(struct assay_bytes text, bool is_of_thread)
     if (last.len > 0) {
         (void)take(&last, &text);
     }
-    return fmt_url_key(text, FMT_URL_PAGE);
+    return fmt_url_clean_key(text, FMT_URL_PAGE);
 }
 
 struct assay_id fmt_url_post_key(struct assay_bytes text)

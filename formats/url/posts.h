@@ -11,8 +11,9 @@
 #include "protocol/bytes.h"
 #include "protocol/id.h"
 
-/* As fmt_url_key for a page, but also the same for a site's other addresses of
- * a post, for a link through a redirector, and for an article's AMP form. */
+/* As fmt_url_clean_key for a page, but also the same for a site's other
+ * addresses of a post, for a link through a redirector, and for an article's
+ * AMP form. */
 struct assay_id fmt_url_post_key(struct assay_bytes text);
 
 /* That key for the thread in which a post stands; false unless the post's

@@ -6,6 +6,7 @@
 #include "warc_read.h"
 
 #include "../url/clean.h"
+#include "../url/senders.h"
 #include "../url/split.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
@@ -29,14 +30,16 @@ static struct assay_bytes without_urn(struct assay_bytes url)
 }
 
 /* The same for all spellings of an address: capitals in its host, an empty
- * path, a fragment. False if no record could hold the address. */
+ * path, a fragment, a sender. False if no record could hold the address. */
 static bool make_key(struct assay_bytes text,
                      uint8_t key_out[FMT_CATALOG_KEY_SIZE])
 {
     struct assay_buffer buffer = {0};
     struct assay_hasher hasher;
     uint8_t hash[ASSAY_HASH_SIZE];
-    bool is_url = fmt_url_encode(text, false, &buffer) == ASSAY_OK &&
+    char copy[ASSAY_URL_MAX + 1];
+    bool is_url = fmt_url_encode(fmt_sender_drop(text, copy, NULL), false,
+                                 &buffer) == ASSAY_OK &&
                   assay_text_is_url(assay_buffer_bytes(&buffer));
 
     if (is_url) {
@@ -362,7 +365,7 @@ enum assay_err fmt_catalog_load(const struct fmt_entry *entry,
                 ->server[strspn(exchange->server, "0123456789abcdefABCDEF.:")] =
                 '\0';
         }
-        err = fmt_url_encode(without_urn(record.url), false, &exchange->url);
+        err = fmt_exchange_set_url(exchange, without_urn(record.url), false);
     }
     if (err == ASSAY_OK && entry->is_revisit) {
         err = load_record(entry->original, &bytes, &record);

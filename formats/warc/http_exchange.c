@@ -2,6 +2,8 @@
 #include "http_exchange.h"
 
 #include "../text/characters.h"
+#include "../url/clean.h"
+#include "../url/senders.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
 
@@ -11,19 +13,46 @@
 /* Sums of such numbers still fit into 64 bits. */
 #define DIGITS_MAX 18
 
+#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
+#define IPV4_DOTS 3
+#define IPV6_COLONS 7
+
 /* Fields that are not kept. The transfer coding is taken off the body. */
 static const char *const dropped[] = {
     "authorization", "cookie",      "cookie2",           "proxy-authorization",
     "set-cookie",    "set-cookie2", "transfer-encoding",
 };
 
+/* Fields that stay whatever numbers they have, as in "Chrome/120.0.0.0". */
+static const char *const needed[] = {
+    "content-type", "etag", "host", "location", "server", "user-agent",
+};
+
 void fmt_exchange_clear(struct fmt_exchange *exchange)
 {
     assay_buffer_clear(&exchange->url);
+    assay_buffer_clear(&exchange->sender);
     assay_buffer_clear(&exchange->request);
     assay_buffer_clear(&exchange->head);
     assay_buffer_clear(&exchange->body);
     memset(exchange, 0, sizeof(*exchange));
+}
+
+enum assay_err fmt_exchange_set_url(struct fmt_exchange *exchange,
+                                    struct assay_bytes text,
+                                    bool keeps_fragment)
+{
+    struct assay_buffer *url = &exchange->url;
+    const enum assay_err err = fmt_url_encode(text, keeps_fragment, url);
+
+    exchange->sender.len = 0;
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    url->len = fmt_sender_drop(assay_buffer_bytes(url), (char *)url->data,
+                               &exchange->sender)
+                   .len;
+    return assay_buffer_err(&exchange->sender);
 }
 
 /* The line at *pos with its end; moves *pos behind it. */
@@ -176,34 +205,72 @@ struct assay_bytes fmt_http_field(struct assay_bytes head, const char *name)
     return ASSAY_BYTES_NONE;
 }
 
-static bool is_dropped(struct assay_bytes line)
+static bool is_among(struct assay_bytes field, const char *const *names,
+                     size_t count)
 {
-    for (size_t index = 0; index < sizeof(dropped) / sizeof(dropped[0]);
-         index++) {
-        if (is_field(line, dropped[index])) {
+    for (size_t index = 0; index < count; index++) {
+        if (is_field(field, names[index])) {
             return true;
         }
     }
     return false;
 }
 
+/* Goes by the look of it: three dots between digits, seven colons, or two
+ * colons in a row. The host of a link is a server's, and doesn't count. */
+static bool has_ip_address(struct assay_bytes value)
+{
+    size_t dots = 0;
+    size_t colons = 0;
+
+    for (size_t pos = 0; pos < value.len; pos++) {
+        const int byte = value.data[pos];
+        const int next = assay_ascii_at(value, pos + 1);
+
+        if (assay_ascii_has(value, pos, "://")) {
+            pos = assay_ascii_until(value, pos + strlen("://"), "/?;, \r\n");
+            dots = colons = 0;
+        } else if (byte == '.' && isdigit(next)) {
+            dots++;
+        } else if (byte == ':') {
+            colons += next == ':' ? IPV6_COLONS : 1;
+        } else if (!isxdigit(byte)) {
+            dots = colons = 0;
+        }
+        if (dots >= IPV4_DOTS || colons >= IPV6_COLONS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A line that begins with a blank goes on with the field before. */
+static struct assay_bytes next_field(struct assay_bytes head, size_t *pos)
+{
+    const size_t begin = *pos;
+
+    do {
+        (void)next_line(head, pos);
+    } while (assay_ascii_at(head, *pos) == ' ' ||
+             assay_ascii_at(head, *pos) == '\t');
+    return assay_ascii_slice(head, begin, *pos);
+}
+
 void fmt_http_clean(struct assay_buffer *head)
 {
-    struct assay_bytes lines = assay_buffer_bytes(head);
+    const struct assay_bytes lines = assay_buffer_bytes(head);
     size_t pos = 0;
     size_t kept = 0;
-    bool is_out = false;
 
     while (pos < lines.len) {
-        struct assay_bytes line = next_line(lines, &pos);
+        const bool is_first = pos == 0;
+        const struct assay_bytes field = next_field(lines, &pos);
 
-        /* A line that begins with a blank goes on with the field before. */
-        if (line.data[0] != ' ' && line.data[0] != '\t') {
-            is_out = is_dropped(line);
-        }
-        if (!is_out) {
-            memmove(head->data + kept, line.data, line.len);
-            kept += line.len;
+        if (!is_among(field, dropped, COUNT(dropped)) &&
+            (is_first || is_among(field, needed, COUNT(needed)) ||
+             !has_ip_address(field))) {
+            memmove(head->data + kept, field.data, field.len);
+            kept += field.len;
         }
     }
     head->len = kept;

@@ -16,8 +16,9 @@
 
 /* Zeros are an empty one. End it with fmt_exchange_clear. */
 struct fmt_exchange {
-    struct assay_buffer url;          /* From fmt_url_encode. */
-    uint64_t time_s;                  /* When the answer came; Unix time. */
+    struct assay_buffer url;    /* From fmt_exchange_set_url. */
+    struct assay_buffer sender; /* The values left out of it; a line each. */
+    uint64_t time_s;            /* When the answer came; Unix time. */
     char server[FMT_HTTP_SERVER_MAX]; /* Its address; "" where not known. */
     struct assay_buffer request;      /* Its head; empty where not known. */
     struct assay_buffer head;         /* The answer's, up to the empty line. */
@@ -25,6 +26,12 @@ struct fmt_exchange {
 };
 
 void fmt_exchange_clear(struct fmt_exchange *exchange);
+
+/* As fmt_url_encode, but also leaves out the sender (../url/senders.h). */
+ASSAY_MUST_CHECK
+enum assay_err fmt_exchange_set_url(struct fmt_exchange *exchange,
+                                    struct assay_bytes text,
+                                    bool keeps_fragment);
 
 /* Reads a decimal number of at most 18 digits. */
 bool fmt_http_number(struct assay_bytes value, uint64_t *number_out);
@@ -57,7 +64,8 @@ unsigned fmt_http_status(struct assay_bytes head);
 struct assay_bytes fmt_http_field(struct assay_bytes head, const char *name);
 
 /* Takes out of a head what could open somebody's account, cookies and
- * authorization, and the transfer coding, which the body no longer has. */
+ * authorization; the fields with an IP address, since servers echo that of
+ * their visitor; and the transfer coding, which the body no longer has. */
 void fmt_http_clean(struct assay_buffer *head);
 
 #endif

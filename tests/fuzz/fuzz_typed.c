@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len);
 
 static bool is_url_without_user(struct assay_bytes text)
 {
-    return assay_text_is_url(text) && !fmt_url_has_user(text);
+    return assay_text_is_url(text) && !fmt_url_has_private(text);
 }
 
 static void check_form(const char *text, enum fmt_option_form form,

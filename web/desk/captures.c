@@ -16,6 +16,7 @@
 #include "workflow/capture/chromium.h"
 #include "workflow/capture/hollow_page.h"
 #include "workflow/capture/saved_thread.h"
+#include "workflow/capture/sender.h"
 
 #include <inttypes.h>
 #include <sodium.h>
@@ -80,6 +81,16 @@ static bool has_said(const struct web_desk_call *call, const char *words)
     return said != NULL && strstr(said, words) != NULL;
 }
 
+static const char *sender_in(struct assay_bytes notes)
+{
+    if (assay_ascii_find(notes, 0, CAPTURE_SENDER_IN_PAGE) < notes.len) {
+        return "page";
+    }
+    return assay_ascii_find(notes, 0, CAPTURE_SENDER_IN_LINK) < notes.len
+               ? "link"
+               : NULL;
+}
+
 /* Runs `assay capture` with up to three more words. A command that fails may
  * have stored files, too. */
 static enum assay_err run_capture(struct web_desk_call *call,
@@ -89,15 +100,19 @@ static enum assay_err run_capture(struct web_desk_call *call,
         web_quota_option(web_quota_room(call));
     const char *const words[] = {"capture", "--unsigned", limit.text, more[0],
                                  more[1],   more[2],      NULL};
-    struct assay_buffer printed = {0};
+    struct system_output printed = {0};
     const enum assay_err err =
         web_run_assay_noting(call, words, input, &printed);
+    const char *sender = sender_in(assay_buffer_bytes(&printed.errors));
 
-    assay_buffer_add_byte(&printed, 0);
-    if (!printed.has_failed) {
-        charge_saved(call, (const char *)printed.data);
+    assay_buffer_add_byte(&printed.output, 0);
+    if (!printed.output.has_failed) {
+        charge_saved(call, (const char *)printed.output.data);
     }
-    assay_buffer_clear(&printed);
+    system_output_clear(&printed);
+    if (sender != NULL) {
+        fmt_doc_put_word(&call->doc, call->out, "sender", sender);
+    }
     if (has_said(call, "than --max-bytes allows") ||
         has_said(call, assay_err_phrase(ASSAY_E_FULL))) {
         return web_desk_refuse(call, WEB_NO_ROOM_FOR_FILE,

@@ -57,6 +57,10 @@ enum assay_err web_inbox_add_withheld(struct web_desk_call *call,
 enum assay_err web_inbox_add_lent(struct web_desk_call *call,
                                   struct web_inbox *inbox);
 
+/* Addresses that identify who has shared them: inbox_senders.c. */
+enum assay_err web_inbox_add_senders(struct web_desk_call *call,
+                                     struct web_inbox *inbox);
+
 /* Quotes that lack their page's markup: inbox_quotes.c. */
 enum assay_err web_inbox_add_quotes(struct web_desk_call *call,
                                     struct web_inbox *inbox);

@@ -89,8 +89,8 @@ static void add_mentions(struct search *search, const struct assay_id *team,
     for (size_t i = 0; i < search->sites.len / sizeof(*sites); i++) {
         if ((team == NULL || assay_id_equal(team, &sites[i].team)) &&
             fmt_url_nearness_to(url, sites[i].url) == FMT_URL_INSIDE) {
-            const struct mention mention = {fmt_url_key(url, FMT_URL_PAGE),
-                                            sites[i].team, lsn};
+            const struct mention mention = {
+                fmt_url_clean_key(url, FMT_URL_PAGE), sites[i].team, lsn};
 
             SYSTEM_ARRAY_ADD(&search->mentions, mention);
         }

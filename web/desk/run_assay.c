@@ -62,7 +62,8 @@ static enum assay_err answer(struct web_desk_call *call,
 static enum assay_err run_and_answer(struct web_desk_call *call,
                                      const char *const *words,
                                      const struct web_child_files *files,
-                                     int exit_max, struct assay_buffer *printed)
+                                     int exit_max,
+                                     struct system_output *output_out)
 {
     char team[ASSAY_ID_TEXT_MAX];
     const char *argv[ARGUMENTS_MAX] = {"assay", "--ledger",
@@ -81,10 +82,11 @@ static enum assay_err run_and_answer(struct web_desk_call *call,
     if (err == ASSAY_OK) {
         err = answer(call, &result, exit_max);
     }
-    if (printed != NULL) {
-        assay_buffer_add(printed, assay_buffer_bytes(&result.output));
+    if (output_out != NULL) {
+        *output_out = result;
+    } else {
+        system_output_clear(&result);
     }
-    system_output_clear(&result);
     return err;
 }
 
@@ -105,8 +107,8 @@ enum assay_err web_run_assay(struct web_desk_call *call,
 
 enum assay_err web_run_assay_noting(struct web_desk_call *call,
                                     const char *const *words, int input,
-                                    struct assay_buffer *printed)
+                                    struct system_output *output_out)
 {
     return run_and_answer(call, words, &(struct web_child_files){input, -1, -1},
-                          0, printed);
+                          0, output_out);
 }

@@ -9,6 +9,7 @@
 #define ASSAY_WEB_DESK_RUN_ASSAY_H
 
 #include "call.h"
+#include "system/process.h"
 
 /*
  * Runs the command with at most eight words, which end with NULL. Puts what it
@@ -31,10 +32,10 @@ enum assay_err web_run_assay_with(struct web_desk_call *call,
                                   const struct web_child_files *files,
                                   int exit_max);
 
-/* The same for a command that must exit with 0. Even if it fails,
- * what it has printed is added to a buffer. */
+/* The same for a command that must exit with 0. Even if it fails, output_out
+ * gets what it has printed; the caller clears it. */
 enum assay_err web_run_assay_noting(struct web_desk_call *call,
                                     const char *const *words, int input,
-                                    struct assay_buffer *printed);
+                                    struct system_output *output_out);
 
 #endif

@@ -108,8 +108,8 @@ static void take_page(struct capture_tab *tab, struct capture_shot *shot)
     if (fmt_url_has_user(assay_bytes_of(tab->page.url))) {
         capture_tab_fail(tab, CAPTURE_PASSWORD_IN_URL, "");
     }
-    if (fmt_url_encode(assay_bytes_of(tab->page.url), true, &shot->page.url) !=
-            ASSAY_OK ||
+    if (fmt_exchange_set_url(&shot->page, assay_bytes_of(tab->page.url),
+                             true) != ASSAY_OK ||
         !assay_text_is_url(assay_buffer_bytes(&shot->page.url))) {
         capture_tab_fail(
             tab, CAPTURE_BROWSER_FAILED,

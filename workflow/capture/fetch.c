@@ -218,7 +218,7 @@ static enum capture_reason begin_exchange(struct capture_job *job,
     }
     struct fmt_exchange *exchange = &visit->exchanges[visit->count++];
     enum assay_err err =
-        fmt_url_encode(assay_bytes_of(url), false, &exchange->url);
+        fmt_exchange_set_url(exchange, assay_bytes_of(url), false);
 
     if (fmt_url_has_user(assay_bytes_of(url))) {
         return CAPTURE_PASSWORD_IN_URL;
@@ -258,8 +258,16 @@ static const char *next_url(const struct client *client,
     return url;
 }
 
+/* By a short link's cookies, the page could still know who has shared it. */
+static enum assay_err forget_cookies(struct client *client)
+{
+    system_http_close(client->http);
+    client->http = NULL;
+    return system_http_open(&client->http);
+}
+
 /* Goes from answer to answer. */
-static enum capture_reason follow(const struct client *client,
+static enum capture_reason follow(struct client *client,
                                   struct capture_job *job, const char *url,
                                   struct capture_visit *visit)
 {
@@ -277,6 +285,12 @@ static enum capture_reason follow(const struct client *client,
             return reason;
         }
         const char *asked = (const char *)exchange->url.data;
+        const enum assay_err err =
+            exchange->sender.len > 0 ? forget_cookies(client) : ASSAY_OK;
+
+        if (err != ASSAY_OK) {
+            return capture_fail_err(job, asked, err);
+        }
         if (terms->may_ask != NULL && !terms->may_ask(terms->context, asked)) {
             return capture_fail(job, CAPTURE_NOT_TAKEN, asked, "");
         }

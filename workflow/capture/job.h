@@ -19,6 +19,7 @@ enum capture_reason {
     CAPTURE_BAD_URL,
     CAPTURE_BAD_REDIRECT,
     CAPTURE_PASSWORD_IN_URL,
+    CAPTURE_SHORT_LINK,
     CAPTURE_PRIVATE_ADDRESS, /* The IP address. */
     CAPTURE_TOO_MANY_REDIRECTS,
     CAPTURE_TIMED_OUT,      /* Seconds. */
@@ -62,6 +63,8 @@ enum capture_note {
     CAPTURE_NOTE_EMPTY_IN_BROWSER,
     CAPTURE_NOTE_ONLY_FORWARDS,
     CAPTURE_NOTE_CONSENT,
+    CAPTURE_NOTE_SENDER,
+    CAPTURE_NOTE_SENDER_IN_PAGE,   /* An address, or the name of a file. */
     CAPTURE_NOTE_UNCLEAR_ENCODING, /* The name of a file, or an address. */
     CAPTURE_NOTE_MISLABELLED, /* The name of a file, as for the next three. */
     CAPTURE_NOTE_MEDIA_CUT,

@@ -4,6 +4,7 @@
 #include "browser.h"
 #include "chromium.h"
 #include "live_thread.h"
+#include "sender.h"
 
 static unsigned status_of(const struct fmt_exchange *answer)
 {
@@ -104,6 +105,12 @@ static enum capture_reason save_shown(struct capture_job *job,
         job->note(job->context, CAPTURE_NOTE_NOT_HTML, "", 0);
         return save_fetched(job, live);
     }
+    /* The browser would follow a short link to its sender. */
+    for (size_t i = 0; i < live->visit.count; i++) {
+        const struct fmt_exchange *step = &live->visit.exchanges[i];
+
+        url = step->sender.len > 0 ? (const char *)step->url.data : url;
+    }
     enum capture_reason reason =
         capture_browser_shoot(job, program, url, live->began_ms, &shot);
     if (reason == CAPTURE_OK) {
@@ -122,6 +129,18 @@ static enum capture_reason save_shown(struct capture_job *job,
     return reason;
 }
 
+/* People cite a page without a copy if it can't be saved. */
+static void note_short_links(const struct capture_job *job,
+                             const struct capture_visit *visit)
+{
+    const struct fmt_exchange none = {.time_s = 0};
+
+    (void)capture_sender_leave_out(
+        job, &(struct capture_web_page){.document = &none,
+                                        .answers = visit->exchanges,
+                                        .answer_count = visit->count});
+}
+
 enum capture_reason capture_live_page(struct capture_job *job, const char *url)
 {
     struct capture_live_thread live = {.wants_only_posts = true};
@@ -135,6 +154,9 @@ enum capture_reason capture_live_page(struct capture_job *job, const char *url)
     if (reason == CAPTURE_OK) {
         reason = job->uses_browser ? save_shown(job, &live, program, url)
                                    : save_fetched(job, &live);
+    }
+    if (reason != CAPTURE_OK && reason != CAPTURE_NOT_TAKEN) {
+        note_short_links(job, &live.visit);
     }
     capture_live_thread_clear(&live);
     return reason;

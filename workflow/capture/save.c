@@ -7,6 +7,7 @@
 #include "formats/warc/warc_write.h"
 #include "hollow_page.h"
 #include "page_title.h"
+#include "sender.h"
 #include "store/captures/capture_stage.h"
 
 /* A body of a capture that has a media type alone. */
@@ -238,8 +239,9 @@ static bool keep_asked_address(struct saving *saving)
     return true;
 }
 
-enum capture_reason capture_save_page(struct capture_job *job,
-                                      const struct capture_web_page *page)
+static enum capture_reason save_page(struct capture_job *job,
+                                     const struct capture_web_page *page,
+                                     bool may_have_sender)
 {
     const char *url = (const char *)page->document->url.data;
     struct saving saving = {
@@ -265,6 +267,10 @@ enum capture_reason capture_save_page(struct capture_job *job,
     if (err == ASSAY_OK) {
         err = add_title(&saving);
     }
+    for (size_t part = 0; may_have_sender && part < CAPTURE_PART_COUNT;
+         part++) {
+        saving.saved.parts[part].title = job->said.title;
+    }
     if (err == ASSAY_OK && !page->is_one_of_many) {
         saving.saved.asks_for_consent = keep_asked_address(&saving);
     }
@@ -288,14 +294,30 @@ enum capture_reason capture_save_page(struct capture_job *job,
     return capture_deliver(job, &saving.saved);
 }
 
+enum capture_reason capture_save_page(struct capture_job *job,
+                                      const struct capture_web_page *page)
+{
+    struct capture_web_page kept = *page;
+    const bool may_have_sender = capture_sender_leave_out(job, &kept);
+
+    return save_page(job, &kept, may_have_sender);
+}
+
 enum capture_reason capture_save_file(struct capture_job *job, const char *name,
                                       int fd)
 {
     struct capture_saved saved = {.has = {true}, .parts = {job->said}};
 
+    if (capture_is_short_link(job->ledger, job->said.url)) {
+        return CAPTURE_SHORT_LINK;
+    }
     store_ledger_watch(job->ledger, job->watch);
     const enum capture_reason reason =
         capture_store_file(job, name, fd, &saved.parts[CAPTURE_DOCUMENT]);
     store_ledger_watch(job->ledger, NULL);
+    if (reason == CAPTURE_OK &&
+        capture_sender_is_in_file(job->ledger, saved.parts)) {
+        job->note(job->context, CAPTURE_NOTE_SENDER_IN_PAGE, name, 0);
+    }
     return reason == CAPTURE_OK ? capture_deliver(job, &saved) : reason;
 }

@@ -19,6 +19,8 @@
 #include "formats/text/characters.h"
 #include "formats/url/archives.h"
 #include "formats/url/clean.h"
+#include "formats/url/senders.h"
+#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "protocol/utf8.h"
@@ -193,7 +195,8 @@ static struct assay_bytes url_of(const struct reader *reader,
     struct fmt_check_texts found;
     struct fmt_remark reason;
 
-    if (text.len == 0 || (assay_text_is_url(text) && !fmt_url_has_user(text))) {
+    if (text.len == 0 ||
+        (assay_text_is_url(text) && !fmt_url_has_private(text))) {
         return text;
     }
     if (assay_ascii_has(text, 0, "=hyperlink(") &&
@@ -397,6 +400,25 @@ static void read_lists(const struct reader *reader, struct fmt_check *check)
     }
 }
 
+static void note_private_parts(const struct reader *reader,
+                               struct fmt_check *check)
+{
+    const struct assay_bytes url = text_of(reader, FMT_FIELD_URL);
+    bool has_sender = fmt_sender_is_in_url(url);
+    struct assay_bytes places = text_of(reader, FMT_FIELD_APPEARANCES);
+
+    check->url_as_given = fmt_url_has_private(url) ? url : ASSAY_BYTES_NONE;
+    while (places.len > 0) {
+        has_sender |= fmt_sender_is_in_url(fmt_url_cut(&places, " \n"));
+    }
+    for (size_t i = 0; i < check->source_count; i++) {
+        has_sender |= fmt_sender_is_in_url(check->sources[i].url_as_given);
+    }
+    if (has_sender) {
+        import_entry_note(reader->entry, "An address " FMT_SENDER_LEFT_OUT);
+    }
+}
+
 /* Of several files, only some may have the column. */
 static bool is_speaker_given(const struct import_job *job,
                              const struct import_cell_rules *rules,
@@ -477,6 +499,7 @@ void import_cells_read(struct import_job *job,
         entry->body = unless_filler(entry->body);
     }
     read_lists(&reader, &entry->check);
+    note_private_parts(&reader, &entry->check);
 }
 
 void import_cells_fill_from_page(struct import_job *job,

@@ -36,7 +36,7 @@ static struct assay_bytes keep(struct import_job *job, struct assay_bytes text)
 {
     char url[ASSAY_URL_MAX + 1];
 
-    text = assay_text_is_url(text) ? fmt_url_without_user(text, url) : text;
+    text = assay_text_is_url(text) ? fmt_url_without_private(text, url) : text;
     return import_job_keep(job, text);
 }
 

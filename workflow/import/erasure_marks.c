@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "erasure_marks.h"
 
+#include "formats/url/senders.h"
 #include "identity.h"
 #include "protocol/hash.h"
 #include "protocol/kinds/erased_article.h"
@@ -198,14 +199,21 @@ static void add_source(struct keys *keys, const struct assay_record *record)
     }
     const struct assay_bytes url =
         workflow_check_address(keys->view, &source.place);
+    char copy[ASSAY_URL_MAX + 1];
+    const struct assay_bytes clean = fmt_sender_drop(url, copy, NULL);
 
     is_ok(keys,
           store_wordings_list(keys->view, claim, STORE_EVER_PUBLIC, &wordings));
     for (size_t i = 0; url.len > 0 && i < wordings.count; i++) {
-        const struct assay_id key = import_identity_of_source(
-            &wordings.entries[i].id, url, IMPORT_FORM_CURRENT);
+        const struct assay_id *id = &wordings.entries[i].id;
+        struct assay_id key =
+            import_identity_of_source(id, url, IMPORT_FORM_CURRENT);
 
         SYSTEM_ARRAY_ADD(&keys->all, key);
+        if (clean.len < url.len) {
+            key = import_identity_of_source(id, clean, IMPORT_FORM_CURRENT);
+            SYSTEM_ARRAY_ADD(&keys->all, key);
+        }
     }
     store_lineage_clear(&wordings);
 }

@@ -8,6 +8,7 @@
  */
 #include "identity.h"
 
+#include "formats/url/senders.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/references.h"
@@ -243,8 +244,13 @@ void import_identity_change_form(struct import_job *job,
 void import_identity_keys(struct import_job *job, const struct fmt_check *check,
                           struct assay_id keys_out[IMPORT_KEY_COUNT])
 {
+    struct fmt_check clean = *check;
+    char url[ASSAY_URL_MAX + 1];
+
+    clean.texts[FMT_CHECK_URL] =
+        fmt_sender_drop(check->texts[FMT_CHECK_URL], url, NULL);
     keys_out[IMPORT_KEY_WORDING] = text_key(job, check->texts[FMT_CHECK_CLAIM]);
-    import_identity_change_form(job, check, IMPORT_FORM_CURRENT, keys_out);
+    import_identity_change_form(job, &clean, IMPORT_FORM_CURRENT, keys_out);
 }
 
 struct assay_id import_identity_of_claim(const struct fmt_check *check)
@@ -260,7 +266,10 @@ struct assay_id import_identity_of_claim(const struct fmt_check *check)
     }
     add_byte(&hasher, 0);
     for (size_t i = 0; i < check->appearances.count; i++) {
-        add_text(&hasher, check->appearances.items[i]);
+        char url[ASSAY_URL_MAX + 1];
+
+        add_text(&hasher,
+                 fmt_sender_drop(check->appearances.items[i], url, NULL));
     }
     return end(&hasher);
 }

@@ -36,16 +36,18 @@ enum import_likeness import_identity_likeness(struct import_job *job,
                                               struct assay_bytes a,
                                               struct assay_bytes b);
 
+/* Of the address without its sender. */
 void import_identity_keys(struct import_job *job, const struct fmt_check *check,
                           struct assay_id keys_out[IMPORT_KEY_COUNT]);
 
-/* Turns the keys of a check into those of another form. */
+/* Turns the keys of a check into those of another form, and of the address as
+ * it stands. */
 void import_identity_change_form(struct import_job *job,
                                  const struct fmt_check *check,
                                  enum import_key_form form,
                                  struct assay_id keys[IMPORT_KEY_COUNT]);
 
-/* The key of all that a claim's record says, to the byte. */
+/* The key of all that a claim's record says, to the byte but for senders. */
 struct assay_id import_identity_of_claim(const struct fmt_check *check);
 
 /* A hash of the words that a row would have signed, and of the version it

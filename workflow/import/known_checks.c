@@ -2,7 +2,6 @@
 #include "known_checks.h"
 
 #include "../signed_article.h"
-#include "formats/url/clean.h"
 #include "identity.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
@@ -606,18 +605,16 @@ bool import_known_came_alike(struct import_job *job,
 
 void import_known_find_mark(struct import_job *job, struct import_entry *entry)
 {
-    const struct assay_bytes cell =
-        assay_bytes_of(fmt_table_cell(&job->table, entry->row, FMT_FIELD_URL));
     struct fmt_check check = entry->check;
 
-    /* An old mark was made with the password that the cell may have. */
-    check.texts[FMT_CHECK_URL] = cell;
+    /* An old mark was made with the cell's password or sender. */
+    check.texts[FMT_CHECK_URL] = check.url_as_given;
     entry->row_key = entry->keys[IMPORT_KEY_CHECK];
     entry->has_mark =
         has_found(job, store_import_find_mark(job->room.view, &entry->row_key,
                                               &entry->mark)) ||
         find_mark(job, &entry->check, &entry->mark) ||
-        (fmt_url_has_user(cell) && find_mark(job, &check, &entry->mark));
+        (check.url_as_given.len > 0 && find_mark(job, &check, &entry->mark));
 }
 
 bool import_known_is_erased(struct import_job *job,

@@ -54,11 +54,13 @@ static enum import_source_state source_on(struct import_job *job,
     struct store_row row;
     uint64_t cursor = 0;
 
-    for (unsigned form = 0; form < IMPORT_FORM_COUNT; form++) {
-        const bool had_user =
-            form != IMPORT_FORM_CURRENT && given->url_with_user.len > 0;
+    /* An old mark was made with the cell's password or sender. */
+    const struct assay_bytes urls[] = {given->url, given->url_as_given};
+    const unsigned url_count = given->url_as_given.len > 0 ? 2 : 1;
+
+    for (unsigned i = 0; i < IMPORT_FORM_COUNT * url_count; i++) {
         const struct assay_id key = import_identity_of_source(
-            claim, had_user ? given->url_with_user : given->url, form);
+            claim, urls[i / IMPORT_FORM_COUNT], i % IMPORT_FORM_COUNT);
 
         if (import_job_has_found(job,
                                  store_import_find_mark(view, &key, &mark)) &&

@@ -122,7 +122,7 @@ static struct assay_id page_of(const struct fmt_check *check)
 {
     struct assay_bytes rest = check->texts[FMT_CHECK_URL];
 
-    return fmt_url_key(fmt_url_cut(&rest, "#"), FMT_URL_CITATION);
+    return fmt_url_clean_key(fmt_url_cut(&rest, "#"), FMT_URL_CITATION);
 }
 
 static void note_words(struct import_job *job, struct import_known *known)
@@ -250,8 +250,9 @@ static unsigned removal_like(struct import_job *job,
                                                               : IMPORT_ALIKE;
 }
 
-static unsigned removal_by(struct import_job *job,
-                           const struct fmt_check *check, enum import_mark sort)
+static unsigned removal_by_key(struct import_job *job,
+                               const struct fmt_check *check,
+                               enum import_mark sort)
 {
     struct assay_id key;
 
@@ -273,6 +274,19 @@ static unsigned removal_by(struct import_job *job,
         return 0;
     }
     return removal_of_erased(job, &mark.record);
+}
+
+/* An older version has signed the address with its sender. */
+static unsigned removal_by(struct import_job *job,
+                           const struct fmt_check *check, enum import_mark sort)
+{
+    const unsigned removal = removal_by_key(job, check, sort);
+    struct fmt_check given = *check;
+
+    given.texts[FMT_CHECK_URL] = check->url_as_given;
+    return removal == 0 && check->url_as_given.len > 0
+               ? removal_by_key(job, &given, sort)
+               : removal;
 }
 
 /* Whether the row's address is that of a removed check with a fragment added.

@@ -38,6 +38,7 @@ test("addresses are the same page", async () => {
     ["#post-12", "#post-13", "#4711", "#top", "#2", ""].map(found),
     [[posts[2]], [], [], posts, posts, posts],
   );
+  for (const [a, b] of urls.shared) assert.equal(pageKey(a), pageKey(b), a);
   for (const [a, page] of urls.compared) {
     for (const [b, other] of urls.compared) {
       assert.equal(pageKey(a) === pageKey(b), page === other, `${a} and ${b}`);

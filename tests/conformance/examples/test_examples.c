@@ -81,6 +81,24 @@ static void addresses_are_the_same_page_or_citation(void **state)
     expect_keys(FMT_URL_CITATION, 2);
 }
 
+/* Marks and erasures store fmt_url_key, so a sender still counts there. */
+static void a_sender_makes_no_other_citation(void **state)
+{
+    json_t *rows = load("urls.json", "shared");
+
+    (void)state;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const struct assay_bytes shared = assay_bytes_of(cell(rows, i, 0));
+        const struct assay_bytes clean = assay_bytes_of(cell(rows, i, 1));
+        const struct assay_id keys[] = {fmt_url_key(shared, FMT_URL_CITATION),
+                                        fmt_url_key(clean, FMT_URL_CITATION)};
+
+        assert_true(fmt_url_is_same(shared, clean));
+        assert_false(assay_id_equal(&keys[0], &keys[1]));
+    }
+    json_decref(rows);
+}
+
 static void an_address_from_a_web_archive_loses_its_password(void **state)
 {
     struct assay_buffer url = {0};
@@ -319,6 +337,7 @@ int main(void)
         cmocka_unit_test(other_forms_of_a_name_are_found),
         cmocka_unit_test(addresses_are_cleaned_or_refused_with_a_reason),
         cmocka_unit_test(addresses_are_the_same_page_or_citation),
+        cmocka_unit_test(a_sender_makes_no_other_citation),
         cmocka_unit_test(an_address_from_a_web_archive_loses_its_password),
         cmocka_unit_test(ratings_have_their_numbers_and_sides),
     };

@@ -68,6 +68,8 @@ static void what_opens_an_account_is_taken_out(void **state)
                                "Authorization: Basic e\r\n"
                                "Proxy-Authorization: f\r\n"
                                "Transfer-Encoding: chunked\r\n"
+                               "X-Client-IP: 203.0.113.9\r\n"
+                               "Forwarded: for=\"[2001:db8:0:0:0:0:0:9]\"\r\n"
                                "Cookies: yes\r\n\r\n";
     struct assay_buffer buffer = {0};
     (void)state;

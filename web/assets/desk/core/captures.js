@@ -9,8 +9,9 @@ import { formatId } from "../../verify/id.js";
 import { DERIVED, KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { asMap } from "../../verify/shapes.js";
+import { shortLinks } from "./address.js";
 import { heldFor, naming } from "./drafts.js";
-import { expect, ignoring, need } from "./error.js";
+import { DeskError, expect, ignoring, need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { holds } from "./holding.js";
 import * as input from "./input.js";
@@ -109,22 +110,35 @@ const signPage = (member, wish, parts, role = {}) =>
 /**
  * Gives the lines of `assay capture`. Without a hash, the file is an archive.
  * @type {(member: Member, file: Blob, options: FileOptions, sha256?: string) =>
- *   Promise<{lines: string[], sameBytes: string[]}>}
+ *   Promise<{lines: string[], sameBytes: string[], sender?: string}>}
  */
 const upload = (member, file, { onProgress, signal }, sha256) =>
   inUploadTurn(member, async () => {
     const max = sha256 ? FILE_MAX : ARCHIVE_MAX;
     await send(member, file, max, onProgress, signal);
     const body = { size: file.size, is_archive: !sha256, sha256 };
-    const { output, same_bytes: sameBytes = [] } =
+    const { output, sender, same_bytes: sameBytes = [] } =
       await member.call("save", body);
-    return { lines: output.trim().split("\n"), sameBytes };
+    return { lines: output.trim().split("\n"), sameBytes, sender };
   });
 
 /** @type {(file: Blob, name: string) => Promise<boolean>} */
 export const isWebArchive = async (file, name) =>
   /\.(wacz(\.zip)?|warc(\.gz)?)$/i.test(name) ||
   toBinary(new Uint8Array(await file.slice(0, 7).arrayBuffer())) === "WARC/1.";
+
+const warned = new Set();
+
+/**
+ * Refuses a page once, before it is signed, if it may name who has shared it.
+ * @type {(sender: string | undefined, what: string) => void}
+ */
+function warnOfSender(sender, what) {
+  if (sender !== "page" || warned.has(what)) return;
+  warned.add(what);
+  const message = "The page may identify the person who shared the link.";
+  throw new DeskError("sender-in-page", message, "url");
+}
 
 /**
  * @param {Member} member
@@ -136,8 +150,14 @@ export async function captureUrl(member, typed, options = {}) {
   const browser = Boolean(options.browser);
   const title = input.name("title", options.title);
   const url = input.required("url", input.url("url", typed));
-  const { output } = await member.call("fetch", { url, browser });
+  const { output, sender } =
+    await member.call("fetch", { url, browser }).catch((error) => {
+      if (error.sender) shortLinks.add(url);
+      throw error;
+    });
   const [page, ...parts] = readPage(output);
+  if (sender && page[1] !== url) shortLinks.add(url);
+  warnOfSender(sender, url);
   const titled = title ? { ...page, 7: title, 10: undefined } : page;
   return signPage(member, [url, browser, title], [titled, ...parts]);
 }
@@ -194,14 +214,16 @@ async function storeFile(member, file, options) {
  *   drafts in any desk.
  */
 export async function captureFile(member, file, options = {}) {
-  const url = input.url("url", options.url);
+  const url = input.link("url", options.url);
   const role = options.waits ? { waits: true } : {};
   if (!(await isWebArchive(file, options.name ?? file.name ?? ""))) {
     const body = { 1: url, ...(await storeFile(member, file, options)).fields };
     return [await signPage(member, body, [body], role)];
   }
   const ids = [];
-  for (const line of (await upload(member, file, options)).lines) {
+  const { lines, sender } = await upload(member, file, options);
+  warnOfSender(sender, `${file.name} ${file.size}`);
+  for (const line of lines) {
     const sign = () => signPage(member, line, readPage(line), role);
     ids.push(line.startsWith("capture1") ? line : await sign());
   }
@@ -303,7 +325,7 @@ function originFields({ url, title, derived, post }) {
   const number = derived ? DERIVED.indexOf(derived) + 1 : undefined;
   need(number !== 0, "invalid", "derived is \"converted\" or \"still\".");
   return {
-    1: input.url("from", url),
+    1: input.link("from", url),
     7: input.name("from", title),
     11: number,
     12: originField(withoutSender(post?.origin)),

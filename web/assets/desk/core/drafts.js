@@ -88,7 +88,7 @@ export const detailFields = ({ page, moment_s: moment, show, interview }) => ({
 /** @type {(place: Place) => Fields} */
 export function placeFields({ url, capture, root, ...place }) {
   const { rule = READING_RULE } = place;
-  const address = input.url("url", url);
+  const address = input.link("url", url);
   const quote = {
     3: input.verbatim("quote", place.exact),
     4: input.verbatim("quote", place.prefix),

@@ -7,7 +7,7 @@ import { toUtf8 } from "../../verify/bytes.js";
 import * as strict from "../../verify/fields.js";
 import { parseId } from "../../verify/id.js";
 import { unlessRefused } from "../../verify/refusal.js";
-import { cleanAddress } from "./address.js";
+import { cleanAddress, shortLinks } from "./address.js";
 import { DeskError } from "./error.js";
 
 /** @typedef {string | null | undefined} Typed */
@@ -66,6 +66,17 @@ export function url(field, typed) {
   if (!typed?.trim()) return undefined;
   const address = verbatim(field, cleanAddress(typed), URL_MAX);
   return checked(strict.url)(field, required(field, address));
+}
+
+/**
+ * The address of evidence that no saved page gives.
+ * @type {Convert}
+ */
+export function link(field, typed) {
+  const address = url(field, typed);
+  if (!shortLinks.has(address)) return address;
+  const message = "This short link leads to the person who shared it.";
+  throw new DeskError("short-link", message, field);
 }
 
 /**

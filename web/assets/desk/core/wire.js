@@ -26,7 +26,11 @@ async function refusalOf(response) {
       .trim(),
     problem?.field ? String(problem.field) : undefined,
   );
-  return Object.assign(error, problem?.room && { room: String(problem.room) });
+  return Object.assign(
+    error,
+    problem?.room && { room: String(problem.room) },
+    problem?.sender && { sender: String(problem.sender) },
+  );
 }
 
 export class Wire {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Forms that keep what was typed until it is sent, and say what went wrong.
-import { cleanAddress } from "../core/address.js";
+import { cleanAddress, isShared } from "../core/address.js";
 import { fill, h } from "./dom.js";
 import { dropUnsent, keepUnsent, unsent } from "./local.js";
 import { showTrouble } from "./stage.js";
@@ -135,14 +135,26 @@ export function form({ send, values, keep }, ...content) {
   const status = h("p", { class: "busy", role: "status" });
   const options = { novalidate: true, autocomplete: "off", submit, input };
   const element = h("form", options, content, status);
+  const senderNote = h("p", { class: "small", role: "status" });
 
   function clearError() {
     element.querySelector(".error")?.remove();
     controlsOf(element).forEach((control) => (control.ariaInvalid = null));
   }
 
+  function noteSender() {
+    const control = controlsOf(element).find(({ name, value }) =>
+      ["url", "from"].includes(name) && isShared(value));
+    if (!control) senderNote.remove();
+    else if (!senderNote.parentNode) {
+      fill(senderNote, t("sender.left-out"));
+      control.closest(".field")?.append(senderNote);
+    }
+  }
+
   function input() {
     clearError();
+    noteSender();
     if (keep && !keepUnsent(keep, valuesOf(element))) {
       showTrouble(problem("no-storage"));
     }
@@ -165,6 +177,8 @@ export function form({ send, values, keep }, ...content) {
   }
 
   setValues(element, { ...values, ...(keep && unsent(keep)) });
+  noteSender();
+  element.addEventListener("reset", () => senderNote.remove());
   return element;
 }
 

@@ -2,12 +2,14 @@
 //
 // Saving pages and files, and showing them. A saved page never runs here: only
 // its text and its picture are shown.
+import { isShared } from "../core/address.js";
 import { BAR } from "../core/blackout.js";
 import { isWebArchive } from "../core/captures.js";
 import { ignoring } from "../core/error.js";
 import { button, download, folded, quietButton } from "../page/controls.js";
 import { tell } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
+import { announce } from "../page/stage.js";
 import { explain, say, t } from "../page/words.js";
 import { quotePicker } from "./picker.js";
 import { PICTURE, isRecording, player } from "./showing.js";
@@ -27,7 +29,11 @@ import { readSaved, threadNotes } from "./thread.js";
  */
 export async function save(desk, { url, file, reuse, ...how }, progress) {
   progress(t("saved.busy"));
-  if (!file) return { pages: [await desk.captureUrl(url ?? "", how)] };
+  if (!file) {
+    const page = await desk.captureUrl(url ?? "", how);
+    if (isShared(url)) announce(t("sender.left-out"));
+    return { pages: [page] };
+  }
   /** @type {(done: number, total: number) => void} */
   const onProgress = (done, total) =>
     progress(t("saved.progress", { percent: Math.floor(100 * done / total) }));

@@ -232,6 +232,7 @@ const ROWS = {
     [colleagueRow(session, item), setAsideView(item)],
   upgraded: (_, item) =>
     [headOf(item), h("p", "small", t(`unsettled.${item.cause}`))],
+  sender: (_, item) => [headOf(item), h("p", "small", t("inbox.why.sender"))],
   "quote-differs": (_, item) =>
     [headOf(item), h("p", "small", t("inbox.why.quote-differs"))],
   "still-public": stillPublicRow,

@@ -3,12 +3,13 @@
 // The box that takes in an address, a post, a text or a file.
 //
 // An address inside a text is never taken for the place that the text is from.
+import { isShared } from "../core/address.js";
 import { hotkey, input, submit, textarea } from "../page/controls.js";
 import { h, isAddress } from "../page/dom.js";
 import { acceptFiles, form } from "../page/form.js";
 import { keepUnsent } from "../page/local.js";
 import { go } from "../page/stage.js";
-import { problem } from "../page/words.js";
+import { problem, t } from "../page/words.js";
 import { abilities } from "../session.js";
 import { firstChoices } from "../show/copy.js";
 import { save } from "../show/saved.js";
@@ -57,6 +58,7 @@ export function intake(desk) {
       unsaved.hidden = Boolean(file) || error.code !== "capture-failed";
       browser.hidden =
         unsaved.hidden || Boolean(values.browser) || !abilities.canBrowse;
+      unsaved.hidden ||= Boolean(error.sender);
       box.file.value = "";
       throw error;
     }
@@ -73,7 +75,7 @@ export function intake(desk) {
     const taken =
       { pages, url, originals, archive, isFetched: !file, name: file?.name };
     if (!keepUnsent(`taken/${id}`, taken)) throw problem("no-storage");
-    go(`quote=${id}`);
+    go(`quote=${id}`, isShared(url) ? t("sender.left-out") : "");
   }
 
   const change = () => box.file.value && box.requestSubmit();

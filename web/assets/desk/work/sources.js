@@ -2,6 +2,7 @@
 //
 // Adding sources to a claim.
 import { STANCES } from "../../verify/kinds.js";
+import { cleanAddress } from "../core/address.js";
 import { isWebArchive } from "../core/captures.js";
 import {
   choice, folded, hotkey, input, quietButton, submit, textarea, worded,
@@ -69,7 +70,9 @@ export function sourceForm(desk, live) {
     const { url, file, stance, note } = values;
     if (!url && !file) throw problem("url", "url");
     if (!stance) throw problem("stance");
-    if (!file && live.data.sources.some(({ place }) => place.url === url)) {
+    const isSame = (/** @type {Json} */ { place }) =>
+      place.url && cleanAddress(place.url) === cleanAddress(url);
+    if (!file && live.data.sources.some(isSame)) {
       warnOnce("source-again", "url", `${id} ${url}`);
     }
     try {

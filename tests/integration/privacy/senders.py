@@ -1,0 +1,124 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A shared link doesn't publish who has shared it."""
+
+import gzip
+
+from driver import check, main, new_desk, same
+from driver.ledger import found_in
+from driver.web import Web, answer, redirect
+
+CODES = "u_code=SENDERCODE&user_id=6800000000000000042"
+SHORT = "/ZMshortlink/"
+SECRETS = ["SENDERCODE", "6800000000000000042", SHORT, "203.0.113.9", "2001:db8"]
+PAGE = b"<title>A video</title><p>The pier closes on Friday.</p><p>" + b"Other words. " * 60
+TOLD, WARNED = "person who shared", "may identify the person"
+
+
+def site(page=None):
+    return Web({SHORT: redirect("/hop"),
+                "/hop": answer(CODES.encode(), "301 Moved", Location=f"/video?a=1&{CODES}",
+                               Set_Cookie="by=SENDERCODE; Path=/"),
+                "/plain": redirect("/video?user_id=7"),
+                "/video": page or answer(PAGE, Content_Type="text/html", X_Client_IP="203.0.113.9",
+                                         X_Debug="edge=4,\r\n peer=[2001:db8::9]:443",
+                                         Server="openresty/1.21.4.1")})
+
+
+def save(desk, url, *options, **more):
+    return desk.run("capture", url, "--allow-private", *options, **more)
+
+
+def address_of(desk, claim):
+    [place] = desk.json("chain", claim)["claim"]["places"]
+    return place["url"] or place["archived"]["url"]
+
+
+def a_typed_address_loses_its_sender(folder, _):
+    desk, clean = new_desk(folder), "https://a.example/v?a=1"
+    claim = desk.run("claim", "add", "--text", "So.", "--url", f"{clean}&{CODES}")
+    check(TOLD in desk.said, desk.said)
+    same(address_of(desk, claim), clean)
+    check(claim in desk.run("--json", "search", f"{clean}&u_code=OTHER&user_id=1"), "not found")
+    ids = desk.load(claims=[{"key": "c", "text": "And so.", "places": [{"url": f"{clean}&{CODES}"}]}])
+    check(TOLD in desk.said, desk.said)
+    same(address_of(desk, ids["c"]), clean)
+    same(found_in(desk.export(), SECRETS), set())
+
+
+def a_short_link_is_not_published(folder, _):
+    desk, web = new_desk(folder), site()
+    cite = ["claim", "add", "--text", "So.", "--url", web.url(SHORT)]
+    claim = desk.run(*cite, "--save", "--allow-private", "--quote", "The pier closes on Friday.")
+    check(TOLD in desk.said and WARNED not in desk.said, desk.said)
+    same(address_of(desk, claim), web.url("/video?a=1"))
+    check(not any("SENDERCODE" in request for request in web.requests), web.requests)
+    desk.refuses("short link", *cite, code=3)
+    desk.refuses("short link", "capture", desk.write("page.html", PAGE), "--url", web.url(SHORT), code=3)
+    desk.load(code=3, claims=[{"key": "c", "text": "And so.", "places": [{"url": web.url(SHORT)}]}])
+    claim = desk.run(*cite, "--capture", save(desk, web.url(SHORT)))
+    same(address_of(desk, claim), web.url("/video?a=1"))
+    kept = ["WARC/1.1", "openresty/1.21.4.1", "Host: 127.0.0.1"]
+    same(found_in(desk.export(), SECRETS + kept), set(kept))
+
+
+def a_short_link_is_known_though_its_page_is_refused(folder, _):
+    desk, web = new_desk(folder), site(answer(status="403 Forbidden"))
+    check(desk.attempt("capture", web.url(SHORT), "--allow-private").returncode != 0, desk.said)
+    desk.refuses("short link", "claim", "add", "--text", "So.", "--url", web.url(SHORT), code=3)
+
+
+def other_redirects_are_kept(folder, _):
+    desk, web = new_desk(folder), site()
+    claim = desk.run("claim", "add", "--text", "So.", "--url", web.url("/plain"), "--save", "--allow-private")
+    check(TOLD not in desk.said, desk.said)
+    same(address_of(desk, claim), web.url("/plain"))
+    same(len(found_in(desk.export(), ["GET /plain", "GET /video?user_id=7"])), 2)
+
+
+def a_page_with_its_sender_is_warned_of(folder, _):
+    page = b"<title>From SENDERCODE</title>" + PAGE
+    desk, web = new_desk(folder), site(answer(gzip.compress(page), Content_Type="text/html",
+                                              Content_Encoding="gzip"))
+    capture = save(desk, web.url(SHORT))
+    check(WARNED in desk.said, desk.said)
+    same(desk.ids("captures"), [capture])
+    check("SENDERCODE" not in desk.run("show", capture), "the record has the title")
+    file = desk.write("page.html", f"<!-- saved from https://a.example/v?{CODES} -->".encode() + PAGE)
+    desk.run("capture", file, "--url", "https://a.example/v")
+    check(WARNED in desk.said, desk.said)
+
+
+def a_browser_is_not_led_to_the_sender(folder, _):
+    desk, web = new_desk(folder), site()
+    browser = ["--browser", "--timeout", "600"]
+    save(desk, web.url(SHORT), *browser)
+    check(TOLD in desk.said and WARNED not in desk.said, desk.said)
+    same(found_in(desk.export(), SECRETS), set())
+    web.answers["/script"] = answer(f"<script>location = '/video?{CODES}'</script>".encode(),
+                                    Content_Type="text/html")
+    capture = save(desk, web.url("/script"), *browser)
+    check(WARNED in desk.said and "SENDERCODE" not in desk.run("show", capture), desk.said)
+    same(found_in(desk.export(), ["/script"]), set())
+
+
+def a_web_archive_loses_its_sender(folder, _):
+    def record(url, message):
+        return (f"WARC/1.1\r\nWARC-Type: response\r\nWARC-Target-URI: {url}\r\n"
+                "WARC-Date: 2024-05-06T07:08:09Z\r\nContent-Type: application/http;msgtype=response\r\n"
+                f"Content-Length: {len(message)}\r\n\r\n{message}\r\n\r\n")
+
+    short, long = f"https://s.example{SHORT}", f"https://a.example/v?{CODES}"
+    desk = new_desk(folder)
+    file = desk.write("crawl.warc", record(short, f"HTTP/1.1 301 Moved\r\nLocation: {long}\r\n\r\n") +
+                      record(long, "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n"
+                                   f"X-Real-IP: 203.0.113.9\r\n\r\n{PAGE.decode()}"))
+    capture = desk.run("capture", "--warc", file, "--url", short)
+    check(WARNED in desk.said, desk.said)
+    same(desk.run("capture", "--warc", file, "--url", long), capture)
+    same(found_in(desk.export(), SECRETS), set())
+
+
+main([a_typed_address_loses_its_sender, a_short_link_is_not_published,
+      a_short_link_is_known_though_its_page_is_refused, other_redirects_are_kept,
+      a_page_with_its_sender_is_warned_of, a_browser_is_not_led_to_the_sender,
+      a_web_archive_loses_its_sender])
