@@ -12,6 +12,9 @@
 #include "protocol/utf8.h"
 #include "system/array.h"
 
+/* Bytes of a name. Scripts and encoded pictures have shorter ones by chance. */
+#define IN_SOURCE_MIN 8
+
 static void add_doubt(struct fmt_doc *doc, json_t *list, const char *sort,
                       struct blackout_form form, struct assay_bytes words)
 {
@@ -113,6 +116,20 @@ bool blackout_search(struct blackout *blackout, uint64_t kind,
     assay_buffer_clear(&ranges);
     assay_buffer_clear(&rest);
     return has_any;
+}
+
+bool blackout_search_source(struct blackout *blackout, struct assay_bytes bytes)
+{
+    if (blackout_search(blackout, 0, bytes)) {
+        return true;
+    }
+    for (size_t i = 0; i < blackout->words_count; i++) {
+        if (blackout->words[i].typed.len >= IN_SOURCE_MIN) {
+            find_forms(blackout, &blackout->words[i], ASSAY_KIND_CAPTURE,
+                       bytes);
+        }
+    }
+    return false;
 }
 
 enum assay_err blackout_doubts(const struct blackout *blackout, json_t *list)

@@ -247,7 +247,7 @@ void blackout_read_file(struct blackout *blackout,
         (file.page.markup.changes.len > 0 &&
          blackout_search(blackout, 0, file.page.page.text)) ||
         blackout_search(blackout, 0, assay_buffer_bytes(&file.drawn_text)) ||
-        blackout_search(blackout, 0, file.page.page.bytes) ||
+        blackout_search_source(blackout, file.page.page.bytes) ||
         picture_has_words(blackout, &body);
     part->is_unread = file.text.len == 0;
     part->has_picture =

@@ -97,6 +97,10 @@ struct assay_bytes blackout_text(struct blackout *blackout,
 bool blackout_search(struct blackout *blackout, uint64_t kind,
                      struct assay_bytes text);
 
+/* The same for the source of a page. Its links may have other forms. */
+bool blackout_search_source(struct blackout *blackout,
+                            struct assay_bytes bytes);
+
 /* gather.c */
 
 /* Adds the check that was named. */

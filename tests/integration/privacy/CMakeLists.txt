@@ -13,3 +13,4 @@ assay_script_test(NAME privacy_senders_screens LABELS extra TIMEOUT 600
 assay_label(asan privacy_senders)
 assay_released_test(NAME privacy_senders_released SINCE 3eb75266
   COMMAND "${ASSAY_PYTHON3}" senders_released.py)
+assay_script_test(NAME privacy_story COMMAND "${ASSAY_PYTHON3}" story.py)
