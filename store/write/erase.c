@@ -193,6 +193,27 @@ static enum assay_err erase_note(struct store_batch *batch,
     return err == ASSAY_OK ? store_erase_row(batch, note, erasure) : err;
 }
 
+/* An operator's order also takes over a note that a retraction or another node
+ * has erased, so that no copy of it stays aside. */
+static enum assay_err reaches(struct store_batch *batch,
+                              const struct store_row *note,
+                              const struct store_erasure *erasure,
+                              bool *is_reached_out)
+{
+    struct assay_id eraser;
+    bool has_eraser = false;
+    enum assay_err err = ASSAY_OK;
+
+    if (!erasure->has_by) {
+        err = store_erase_aside_confirm(batch, &note->record.id);
+    }
+    if (err == ASSAY_OK && !erasure->has_by) {
+        err = store_erase_find_by(batch, note, &has_eraser, &eraser);
+    }
+    *is_reached_out = !note->is_erased || has_eraser;
+    return err;
+}
+
 /* Erases the notes or drafts that name a record. A retraction reaches only
  * those of its own team. */
 static enum assay_err erase_naming(struct store_batch *batch,
@@ -204,6 +225,7 @@ static enum assay_err erase_naming(struct store_batch *batch,
     struct assay_id teams[2];
     struct store_row note;
     uint64_t cursor = 0;
+    bool is_reached = false;
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
@@ -216,10 +238,10 @@ static enum assay_err erase_naming(struct store_batch *batch,
             err = store_batch_team(batch, assay_record_log(&note.record),
                                    &teams[1]);
         }
-        if (err == ASSAY_OK && !erasure->has_by) {
-            err = store_erase_aside_confirm(batch, &note.record.id);
+        if (err == ASSAY_OK) {
+            err = reaches(batch, &note, erasure, &is_reached);
         }
-        if (err == ASSAY_OK && !note.is_erased &&
+        if (err == ASSAY_OK && is_reached &&
             assay_record_is_on(&note.record, id) &&
             !is_written_after(batch, &note, erasure) &&
             (!erasure->has_by || assay_id_equal(&teams[0], &teams[1]))) {
