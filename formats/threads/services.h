@@ -50,7 +50,7 @@ struct fmt_service {
 };
 
 extern const struct fmt_service fmt_bluesky, fmt_discourse, fmt_hacker_news,
-    fmt_mastodon, fmt_reddit, fmt_telegram, fmt_whatsapp;
+    fmt_mastodon, fmt_reddit, fmt_telegram, fmt_whatsapp, fmt_whatsapp_web;
 extern const struct fmt_service fmt_copied_chat, fmt_discord, fmt_messenger,
     fmt_other_chat, fmt_transcript;
 

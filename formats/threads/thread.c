@@ -27,8 +27,9 @@
  *   WhatsApp;
  * - that it is a translation: Discourse's JSON, and an address of Reddit or
  *   Discourse with ?tl=;
- * - that it was forwarded: only Telegram. The user's screen names both sender
- *   and origin, and the sender doesn't become the claim's speaker;
+ * - that it was forwarded: Telegram, and WhatsApp's chat.md. The user's screen
+ *   names the sender, and the origin if it is known. The sender doesn't become
+ *   the claim's speaker;
  * - how many attachments were left out: all. A gallery on a saved page of
  *   Reddit counts as one.
  */
@@ -51,19 +52,14 @@
 
 #define PAGE_HEAD_LEN 4096
 
-static const struct fmt_service *const services[] = {&fmt_bluesky,
-                                                     &fmt_discourse,
-                                                     &fmt_reddit,
-                                                     &fmt_mastodon,
-                                                     &fmt_hacker_news,
-                                                     &fmt_telegram,
-                                                     &fmt_messenger,
-                                                     &fmt_discord,
-                                                     &fmt_other_chat,
-                                                     &fmt_whatsapp,
-                                                     &fmt_copied_chat,
-                                                     &fmt_transcript,
-                                                     NULL};
+static const struct fmt_service *const services[] = {
+    &fmt_bluesky,     &fmt_discourse,
+    &fmt_reddit,      &fmt_mastodon,
+    &fmt_hacker_news, &fmt_telegram,
+    &fmt_messenger,   &fmt_discord,
+    &fmt_other_chat,  &fmt_whatsapp_web,
+    &fmt_whatsapp,    &fmt_copied_chat,
+    &fmt_transcript,  NULL};
 
 /* The trees are NULL unless the text is of that kind. */
 struct document {
