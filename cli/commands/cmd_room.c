@@ -98,7 +98,14 @@ static enum cli_exit check_release(struct cli_context *context,
     return code;
 }
 
-static void warn_of_position(struct cli_context *context,
+static void warn_of(const char *detail)
+{
+    cli_note("Warning: the file has %s, and readers can download it. To stop "
+             "that, run this command again with --undo.",
+             detail);
+}
+
+static void warn_of_metadata(struct cli_context *context,
                              const struct assay_id *id)
 {
     struct store_view *view = NULL;
@@ -108,12 +115,13 @@ static void warn_of_position(struct cli_context *context,
     if (store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
         store_view_by_id(view, id, &row) == ASSAY_OK &&
         row.record.body.data != NULL &&
-        assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK &&
-        cli_media_has_position(context->ledger, &capture)) {
-        cli_note(
-            "Warning: the file has the GPS position where it was made, and "
-            "readers can download it. To stop that, run this command again "
-            "with --undo.");
+        assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
+        if (cli_media_has_position(context->ledger, &capture)) {
+            warn_of("the GPS position where it was made");
+        }
+        if (cli_media_has_owner(context->ledger, &capture)) {
+            warn_of("its owner's name in its metadata");
+        }
     }
     store_view_end(view);
 }
@@ -143,7 +151,7 @@ static enum cli_exit run_release(struct cli_context *context,
                  undoes ? "only the quoted passages" : "the whole saved page");
     }
     if (code == CLI_DONE && !undoes) {
-        warn_of_position(context, &capture);
+        warn_of_metadata(context, &capture);
     }
     return code;
 }

@@ -197,6 +197,17 @@ static void warn_of_position(const struct cli_place_file *file)
     }
 }
 
+static void warn_of_owner(const struct cli_place_file *file)
+{
+    cli_note("Warning: the captured picture has its owner's name in its "
+             "metadata, and partners %s A picture that you add in the desk app "
+             "goes out without metadata.%s",
+             file->is_public ? "can already get it." : "get it with the check.",
+             file->is_public
+                 ? " To take this one back: assay retract CAPTURE --erase"
+                 : "");
+}
+
 /* For a place that names the file itself. */
 static void warn_of_whole_video(const struct cli_place_file *file,
                                 const struct assay_place *place)
@@ -383,6 +394,12 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
         (file->is_public || place->show == ASSAY_SHOW_NOTHING)) {
         warn_of_position(file);
     }
+    const bool is_named = code == CLI_DONE && (copy == NULL || !copy->is_found);
+
+    if ((file->is_public || is_named) &&
+        cli_media_has_owner(file->ledger, &file->capture)) {
+        warn_of_owner(file);
+    }
     return code;
 }
 
@@ -393,4 +410,19 @@ bool cli_media_has_position(struct store_ledger *ledger,
     struct trouble trouble = {.err = ASSAY_OK};
 
     return examine(&file, &trouble).has_position;
+}
+
+bool cli_media_has_owner(struct store_ledger *ledger,
+                         const struct assay_capture *capture)
+{
+    struct assay_bytes picture = ASSAY_BYTES_NONE;
+
+    if (!assay_ascii_has(capture->media_type, 0, "image/") ||
+        store_captures_read(ledger, capture->sha256, &picture) != ASSAY_OK) {
+        return false;
+    }
+    const bool has_owner = fmt_container_has_owner(picture);
+
+    store_captures_release(picture);
+    return has_owner;
 }

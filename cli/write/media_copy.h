@@ -9,7 +9,8 @@
 #include "place_checks.h"
 
 /* Fills in copy, for cli_post_put, if the place needs one. Warns of a position
- * that others get all the same. copy may be NULL if nothing is shown. */
+ * or an owner's name that others get all the same. copy may be NULL if nothing
+ * is shown. */
 enum cli_exit cli_media_copy(const struct cli_place_file *file,
                              const struct assay_place *place,
                              struct cli_post *copy);
@@ -17,5 +18,9 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
 /* Whether a picture or recording on this node has a GPS position. */
 bool cli_media_has_position(struct store_ledger *ledger,
                             const struct assay_capture *capture);
+
+/* Whether a picture on this node has its owner's name in its metadata. */
+bool cli_media_has_owner(struct store_ledger *ledger,
+                         const struct assay_capture *capture);
 
 #endif
