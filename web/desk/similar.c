@@ -84,6 +84,21 @@ static bool concerns_us(const struct web_desk_call *call,
     return is_ours;
 }
 
+/* A check that is taken down is found only by the desks that have a part in it.
+ */
+static void add_hit(struct web_desk_call *call, const struct search_hit *hit,
+                    json_t *list)
+{
+    json_t *entry = entry_of_hit(call, hit);
+
+    if (json_is_true(json_object_get(entry, "is_taken_down")) &&
+        !concerns_us(call, hit->chain)) {
+        json_decref(entry);
+    } else {
+        fmt_doc_add(&call->doc, list, entry);
+    }
+}
+
 static enum assay_err find_match(struct web_desk_call *call,
                                  struct web_match_round *round,
                                  const struct assay_id *claim,
@@ -184,8 +199,8 @@ static bool names_readable(struct web_desk_call *call, const json_t *object,
            row.record.payload.kind == kind && is_readable(NULL, &row);
 }
 
-static json_t *entry_of_pictured(struct web_desk_call *call,
-                                 const struct assay_id *claim)
+static void add_pictured(struct web_desk_call *call,
+                         const struct assay_id *claim, json_t *list)
 {
     const struct search_asker asker = asker_of(call);
     const struct store_chain_options options = {.desk = asker.desk,
@@ -193,17 +208,16 @@ static json_t *entry_of_pictured(struct web_desk_call *call,
                                                 .own_team_count =
                                                     asker.own_team_count};
     struct search_hit hit = {.chain = NULL};
-    json_t *entry = NULL;
 
     if (store_check_chain(call->view, NULL, claim, &options, &hit.chain) ==
             ASSAY_OK &&
         search_original_find(call->view, &asker, hit.chain, &hit.original) ==
             ASSAY_OK) {
-        entry = entry_of_hit(call, &hit);
+        add_hit(call, &hit, list);
+    } else {
+        call->doc.has_failed = true;
     }
-    call->doc.has_failed |= entry == NULL;
     search_hit_clear(&hit);
-    return entry;
 }
 
 /* The command has seen every team's drafts, so only ids are taken from it. */
@@ -220,7 +234,7 @@ static void put_pictured(struct web_desk_call *call, const json_t *hits)
         if (names_readable(call, json_object_get(hit, "match"),
                            ASSAY_KIND_CAPTURE, &capture) &&
             names_readable(call, hit, ASSAY_KIND_CLAIM, &claim)) {
-            fmt_doc_add(&call->doc, list, entry_of_pictured(call, &claim));
+            add_pictured(call, &claim, list);
         }
     }
 }
@@ -236,7 +250,7 @@ static enum assay_err add_similar(struct web_desk_call *call,
             ? ASSAY_E_MALFORMED
             : search_similar(call->view, &asker, &query, NULL, &hits);
     for (size_t i = 0; err == ASSAY_OK && i < hits->count; i++) {
-        fmt_doc_add(&call->doc, list, entry_of_hit(call, &hits->list[i]));
+        add_hit(call, &hits->list[i], list);
     }
     if (err == ASSAY_OK) {
         fmt_doc_put_word(&call->doc, call->out, "meaning",
