@@ -210,6 +210,19 @@ static enum cli_exit find_effect(struct cli_context *context,
     return effect->is_dry_run ? CLI_TRIED : CLI_DONE;
 }
 
+static enum cli_exit warn(struct cli_context *context, struct store_view *view,
+                          uint64_t after_lsn)
+{
+    bool has_blacked_out = false;
+    const enum cli_exit code = cli_context_err(
+        context, cli_private_details_warn(context->ledger, view, after_lsn,
+                                          &has_blacked_out));
+
+    return code == CLI_DONE && has_blacked_out && context->effect.ask != NULL
+               ? context->effect.ask()
+               : code;
+}
+
 enum cli_exit cli_context_effect(struct cli_context *context,
                                  struct store_batch *batch)
 {
@@ -231,11 +244,8 @@ enum cli_exit cli_context_effect(struct cli_context *context,
     if (err != ASSAY_OK) {
         return cli_context_err(context, err);
     }
-    if (context->effect.is_wanted) {
-        return find_effect(context, batch);
-    }
-    return cli_context_err(
-        context, cli_private_details_warn(context->ledger, view, after_lsn));
+    return context->effect.is_wanted ? find_effect(context, batch)
+                                     : warn(context, view, after_lsn);
 }
 
 enum cli_exit cli_context_batch_end(struct cli_context *context,

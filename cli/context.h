@@ -37,9 +37,14 @@ struct cli_publishing {
 /* What a person has said about the command's local file. */
 enum cli_file_answer { CLI_FILE_UNASKED, CLI_FILE_WHOLE, CLI_FILE_KEPT };
 
+typedef enum cli_exit (*cli_ask_fn)(void);
+
 /* What a command's write changes for readers and partners. */
 struct cli_effect {
     bool is_wanted;
+    /* For a command that shows no effect: asks before blacked-out words go
+     * out again. May be NULL. */
+    cli_ask_fn ask;
     bool
         is_dry_run; /* No key is unlocked, no text asked for, nothing stored. */
     bool has_subject;

@@ -39,7 +39,8 @@ static void tell(const json_t *warning)
             "as many sign-offs as your own work, which may be none.");
     } else {
         cli_note("Warning: the %s has \"%s\", which was blacked out elsewhere "
-                 "in this check. See: assay help blackout",
+                 "in this check, or in another check of the same file. See: "
+                 "assay help blackout",
                  kind, words);
     }
 }
@@ -53,13 +54,19 @@ void cli_private_details_tell(const json_t *warnings)
 
 enum assay_err cli_private_details_warn(struct store_ledger *ledger,
                                         struct store_view *view,
-                                        uint64_t after_lsn)
+                                        uint64_t after_lsn,
+                                        bool *has_blacked_out_out)
 {
     json_t *warnings = json_array();
     const enum assay_err err =
         blackout_warnings(ledger, view, after_lsn, warnings);
 
     cli_private_details_tell(warnings);
+    *has_blacked_out_out = false;
+    for (size_t i = 0; i < json_array_size(warnings); i++) {
+        *has_blacked_out_out |= assay_ascii_is(
+            fmt_doc_text(json_array_get(warnings, i), "sort"), "blacked-out");
+    }
     json_decref(warnings);
     return err;
 }

@@ -17,6 +17,7 @@ void cli_private_details_tell(const json_t *warnings);
 ASSAY_MUST_CHECK
 enum assay_err cli_private_details_warn(struct store_ledger *ledger,
                                         struct store_view *view,
-                                        uint64_t after_lsn);
+                                        uint64_t after_lsn,
+                                        bool *has_blacked_out_out);
 
 #endif

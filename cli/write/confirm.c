@@ -172,6 +172,10 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
 
     context->effect.is_wanted = has_effect(command, args);
     if (!context->effect.is_wanted) {
+        /* In a desk without drafts, a quote is public at once. */
+        if (has_option(command, "quote") && cli_confirm_asks(args)) {
+            context->effect.ask = cli_confirm_ask;
+        }
         code = command->run(context, args);
     } else {
         code = (cli_args_has(args, "dry-run") ? tell_only : run)(context,

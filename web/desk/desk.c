@@ -25,6 +25,7 @@
 #include "prepared.h"
 #include "quota.h"
 #include "restore.h"
+#include "same_file.h"
 #include "session.h"
 #include "similar.h"
 #include "site.h"
@@ -55,8 +56,10 @@ static const struct route {
     {"accept", web_desk_accept, WRITES},
     {"ask", web_desk_ask, CHANGES},
     {"bundle", web_desk_bundle, 0},
+    {"blacked-out-in", web_desk_blacked_out_in, 0},
     {"bytes", web_desk_bytes, 0},
     {"chain", web_desk_chain, 0},
+    {"checks-with", web_desk_checks_with, 0},
     {"close-report", web_desk_close_report, 0},
     {"commit", web_desk_commit, WRITES},
     {"decline", web_desk_decline, WRITES},

@@ -8,6 +8,8 @@
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
 #include "protocol/reading/ascii.h"
+#include "store/log.h"
+#include "store/refs.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -163,4 +165,33 @@ void blackout_note_read_phrases(struct assay_bytes note,
         }
     }
     json_decref(whole);
+}
+
+bool blackout_is_of_team(struct store_view *view,
+                         const struct assay_record *record,
+                         const struct assay_id *team)
+{
+    struct store_log log;
+
+    return store_log_find(view, assay_record_log(record), &log) == ASSAY_OK &&
+           assay_id_equal(&log.team, team);
+}
+
+void blackout_notes_load(struct store_view *view, const struct assay_id *team,
+                         const struct assay_id *on,
+                         struct assay_buffer *phrases)
+{
+    struct assay_note note;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (on != NULL &&
+           store_refs_next(view, on, ASSAY_KIND_NOTE, &lsn, &row) == ASSAY_OK) {
+        if (row.record.body.data != NULL &&
+            blackout_is_of_team(view, &row.record, team) &&
+            assay_note_read(ASSAY_KIND_NOTE, row.record.body, &note, NULL) ==
+                ASSAY_OK) {
+            blackout_note_read_phrases(note.text, phrases);
+        }
+    }
 }

@@ -9,6 +9,7 @@
 
 #include "body.h"
 #include "protocol/buffer.h"
+#include "store/view.h"
 
 bool blackout_kind_is_note(uint64_t kind);
 
@@ -31,5 +32,15 @@ bool blackout_note_is_shared(struct assay_bytes note);
 /* Adds nothing for a note of another type. */
 void blackout_note_read_phrases(struct assay_bytes note,
                                 struct assay_buffer *phrases);
+
+/* A neighbour's notes and originals are not this desk's to search. */
+bool blackout_is_of_team(struct store_view *view,
+                         const struct assay_record *record,
+                         const struct assay_id *team);
+
+/* Adds the phrases of a team's notes on a record, which may be NULL. */
+void blackout_notes_load(struct store_view *view, const struct assay_id *team,
+                         const struct assay_id *on,
+                         struct assay_buffer *phrases);
 
 #endif

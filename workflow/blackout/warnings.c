@@ -6,6 +6,7 @@
 #include "formats/quote/phone.h"
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
+#include "kin.h"
 #include "notes.h"
 #include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
@@ -38,6 +39,8 @@ struct search {
     struct assay_id team;
     struct store_wordings wordings; /* Whose phrases are loaded. */
     struct assay_buffer phrases;
+    bool wants_kin; /* Also the phrases of other checks of its files. */
+    struct blackout_kin kin;
     struct publish_articles articles;
 };
 
@@ -104,23 +107,13 @@ static void read_text(void *search, struct assay_bytes *text,
     }
 }
 
-/* A neighbour's notes and originals are not this desk's to search. */
-static bool is_ours(const struct search *search,
-                    const struct assay_record *record)
-{
-    struct store_log log;
-
-    return store_log_find(search->view, assay_record_log(record), &log) ==
-               ASSAY_OK &&
-           assay_id_equal(&log.team, &search->team);
-}
-
 static bool read_own_capture(const struct search *search,
                              const struct assay_record *record,
                              struct assay_capture *capture_out)
 {
     return record->payload.kind == ASSAY_KIND_CAPTURE &&
-           record->body.data != NULL && is_ours(search, record) &&
+           record->body.data != NULL &&
+           blackout_is_of_team(search->view, record, &search->team) &&
            assay_capture_read(record->body, capture_out, NULL) == ASSAY_OK;
 }
 
@@ -135,34 +128,52 @@ static bool open_page(const struct search *search,
            store_page_open(search->ledger, &capture, page) == ASSAY_OK;
 }
 
-static void load_notes(struct search *search, const struct assay_id *on)
+/* A batch may have many checks of one long chat, so the largest kin is kept. */
+static void load_from_kin(struct search *search, const struct store_row *copy)
 {
-    struct assay_note note;
-    struct store_row row;
-    uint64_t lsn = 0;
+    struct blackout_kin kin;
 
-    while (on != NULL && store_refs_next(search->view, on, ASSAY_KIND_NOTE,
-                                         &lsn, &row) == ASSAY_OK) {
-        if (row.record.body.data != NULL && is_ours(search, &row.record) &&
-            assay_note_read(ASSAY_KIND_NOTE, row.record.body, &note, NULL) ==
-                ASSAY_OK) {
-            blackout_note_read_phrases(note.text, &search->phrases);
-        }
+    if (search->kin.files.count > 0 &&
+        store_lsn_set_has(&search->kin.files, copy->lsn)) {
+        assay_buffer_add(&search->phrases,
+                         assay_buffer_bytes(&search->kin.phrases));
+        return;
+    }
+    search->phrases.has_failed |=
+        blackout_kin_find(search->view, &search->team, copy, &kin) ==
+        ASSAY_E_NOMEM;
+    assay_buffer_add(&search->phrases, assay_buffer_bytes(&kin.phrases));
+    if (kin.files.count > search->kin.files.count) {
+        blackout_kin_clear(&search->kin);
+        search->kin = kin;
+    } else {
+        blackout_kin_clear(&kin);
     }
 }
 
-/* What was blacked out when a message was taken in is noted on its original. */
+/* What was blacked out when a message was taken in is noted on its original.
+ * Checks that only cite the same web page have nothing to do with each other.
+ */
 static void load_from_originals(struct search *search,
                                 const struct assay_payload *payload)
 {
     struct store_row copy;
 
     for (size_t i = 0; i < payload->about_count; i++) {
-        if (payload->about[i].relation == ASSAY_REL_CAPTURE &&
-            store_view_by_id(search->view, &payload->about[i].id, &copy) ==
+        if (payload->about[i].relation != ASSAY_REL_CAPTURE ||
+            store_view_by_id(search->view, &payload->about[i].id, &copy) !=
                 ASSAY_OK) {
-            load_notes(search,
-                       assay_record_about(&copy.record, ASSAY_REL_EDITED_FROM));
+            continue;
+        }
+        const struct assay_id *original =
+            assay_record_about(&copy.record, ASSAY_REL_EDITED_FROM);
+
+        blackout_notes_load(search->view, &search->team, original,
+                            &search->phrases);
+        if (search->wants_kin &&
+            (original != NULL ||
+             assay_record_about(&copy.record, ASSAY_REL_POST_OF) != NULL)) {
+            load_from_kin(search, &copy);
         }
     }
 }
@@ -173,7 +184,7 @@ static void load_from_wording(struct search *search,
     struct store_row row;
     uint64_t lsn = 0;
 
-    load_notes(search, claim);
+    blackout_notes_load(search->view, &search->team, claim, &search->phrases);
     if (store_view_by_id(search->view, claim, &row) == ASSAY_OK) {
         load_from_originals(search, &row.record.payload);
     }
@@ -325,8 +336,11 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
                                  struct store_view *view, uint64_t after_lsn,
                                  json_t *list)
 {
-    struct search search = {
-        .ledger = ledger, .view = view, .list = list, .articles.view = view};
+    struct search search = {.ledger = ledger,
+                            .view = view,
+                            .list = list,
+                            .wants_kin = true,
+                            .articles.view = view};
     struct store_row row = {.lsn = after_lsn};
     struct store_row released;
     struct store_log log;
@@ -352,6 +366,7 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
         err = ASSAY_E_NOMEM;
     }
     assay_buffer_clear(&search.phrases);
+    blackout_kin_clear(&search.kin);
     return assay_allow_not_found(err);
 }
 

@@ -51,6 +51,8 @@ const reading = (member) => ({
   overview: views.overview.bind(null, member),
   chain: views.chain.bind(null, member),
   record: entryOf.bind(null, member.call),
+  blackedOutIn: views.blackedOutIn.bind(null, member),
+  checksWith: views.checksWith.bind(null, member),
   pictured: views.pictured.bind(null, member),
   similar: views.similar.bind(null, member),
   compare: views.compare.bind(null, member),

@@ -164,6 +164,24 @@ export const versions = async ({ call }, id) =>
 export const notes = async ({ call }, id) =>
   notesIn((await call("notes", { id })).notes);
 
+/** @type {(member: Member, id: string) => Promise<Json[]>} */
+export const checksWith = async ({ call }, id) =>
+  (await call("checks-with", { id })).claims.map(claimIn);
+
+// A long chat doesn't fit into one call. A piece ends with a line if it can.
+const PIECE = /[^]{1,100000}(?:\n|$)|[^]{1,100000}/gu;
+
+/** @type {(member: Member, id: string, text: string) => Promise<string[]>} */
+export async function blackedOutIn({ call }, id, text) {
+  const found = new Set();
+  for (const [piece] of text.replaceAll("\0", " ").matchAll(PIECE)) {
+    const answer = await call("blacked-out-in", { id, text: piece });
+    if (!answer.has_any) break;
+    for (const words of answer.words) found.add(words);
+  }
+  return [...found];
+}
+
 /** @type {(member: Member, id: string) => Promise<Json>} */
 export async function pictured({ call }, id) {
   const { claims, by_text: alike, words } = await call("pictured", { id });

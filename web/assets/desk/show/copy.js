@@ -31,6 +31,7 @@ import { mayBeChat, readSaved, threadNotes } from "./thread.js";
  * @property {string} [share] One of the editor's shares.
  * @property {Span} [span] The quote.
  * @property {string[]} hidden Words that are blacked out.
+ * @property {string[]} [known] Those that were, for other checks of the file.
  * @property {number[][]} areas Parts of a picture that are blacked out.
  * @property {Word[]} [words] Read in a picture; kept once a line is ticked.
  * @property {number[]} [lines] Those that are ticked.
@@ -101,6 +102,10 @@ export async function pictureOf(desk, { id, media_type: type }) {
 async function editorFor(desk, saved, choices, changed) {
   const { lines, media_type: type } = saved;
   if (lines.some(Boolean)) {
+    if (!choices.known) {
+      choices.known = await desk.blackedOutIn(saved.id, lines.join("\n"));
+      choices.hidden = [...new Set([...choices.hidden, ...choices.known])];
+    }
     return new TextCopy(lines, choices, changed, saved.pages, saved.thread);
   }
   const facts = isRecording(type) && (await desk.mediaFacts(saved.id));
@@ -268,7 +273,10 @@ export async function copyMaker(desk, choices, onChange) {
   return {
     choices,
     kind: editor.kind,
-    original: [h("p", "small", t(stays)), media, editor.original],
+    original: [
+      choices.known?.[0] && h("p", "notice", t("quote.bars")),
+      h("p", "small", t(stays)), media, editor.original,
+    ],
     outgoing: h("div", "making",
       shares, outcome, editor.tools, showing, linking, texts),
     /** What goes out of a text, in short phrases. */

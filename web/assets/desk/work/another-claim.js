@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // "Check another claim from here": what a new check takes from an earlier one.
-import { BAR } from "../core/blackout.js";
 import { ignoring } from "../core/error.js";
-import { unsent } from "../page/local.js";
 import { firstChoices } from "../show/copy.js";
 import { isRecording } from "../show/showing.js";
 import { findPost } from "../show/thread.js";
@@ -46,8 +44,7 @@ async function handedOn(desk, text, words, claim) {
 
 /**
  * Takes a claim's first place in again. The copy of a text may have only the
- * words of that claim, so the new one starts from the original. Only the
- * browser in which words were blacked out knows them.
+ * words of that claim, so the new one starts from the original.
  * @type {(desk: Desk, id: string) => Promise<Json>}
  */
 export async function takeAgain(desk, id) {
@@ -77,12 +74,9 @@ export async function takeAgain(desk, id) {
   const choices = {
     ...firstChoices(original.id, link ?? ""),
     earlier,
-    hidden: unsent(`hidden/${original.id}`) ?? [],
     ...(quote ? { title: saved.title } : { share: "nothing" }),
     ...(isStill && { title: saved.title, share: "still" }),
   };
   const originals = [{ ...choices, isInUse: true }];
-  const hadBars = choices.hidden.length === 0 &&
-    [saved.title, ...saved.lines].join().includes(BAR);
-  return { pages: [], values, originals, hadBars };
+  return { pages: [], values, originals };
 }

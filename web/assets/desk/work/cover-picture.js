@@ -4,10 +4,11 @@
 // old one's place, and goes out with the check's edit.
 import { ignoring } from "../core/error.js";
 import { ask } from "../page/dialog.js";
-import { h } from "../page/dom.js";
+import { h, list } from "../page/dom.js";
 import { go } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { firstChoices, pictureOf } from "../show/copy.js";
+import { checkedRow } from "../show/finding.js";
 import { PictureCopy } from "../show/picture-copy.js";
 import { openContacts } from "../show/picture-text.js";
 import { loadCheck, mayReword } from "./check.js";
@@ -69,6 +70,21 @@ async function markedCopy(desk, saved, words) {
 }
 
 /**
+ * Each check has a copy of its own, so the others keep what is covered here.
+ * @type {(session: Session, claim: string, capture: string) =>
+ *   Promise<unknown>}
+ */
+async function otherChecks({ desk }, claim, capture) {
+  const { wordings } = await desk.chain(claim);
+  const others = (await desk.checksWith(capture))
+    .filter(({ id }) => !wordings.includes(id));
+  return others.length > 0 && [
+    h("p", "notice", t("cover.others")),
+    list("claims", others.map((other) => checkedRow(other))),
+  ];
+}
+
+/**
  * Ends in the check's form, from which the change is sent or published.
  * @param {Session} session
  * @param {string} claim
@@ -89,8 +105,9 @@ export async function coverPicture(session, claim, capture, words) {
     await replaceCopy(desk, await loadCheck(session, claim), capture, copy);
   }
   const note = !state.is_waiting && h("p", "notice", t("cover.published"));
+  const others = await otherChecks(session, claim, capture);
   const isSent =
-    await ask("cover", { send }, note, editor.original, editor.tools);
+    await ask("cover", { send }, note, others, editor.original, editor.tools);
   if (isSent && !document.querySelector(".writing")) {
     go(`judge=${claim}`, t("cover.done"));
   }

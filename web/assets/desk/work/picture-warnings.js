@@ -5,7 +5,7 @@
 // that goes out, so every browser is told the same, and what is blacked out
 // there is not found.
 import { ignoring } from "../core/error.js";
-import { button } from "../page/controls.js";
+import { button, quietButton } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
 import { t } from "../page/words.js";
 import { openContacts } from "../show/picture-text.js";
@@ -91,6 +91,18 @@ export async function readPictures({ desk, overview }, places) {
 /** @param {Picture[]} pictures */
 export const contactsInPictures = (pictures) =>
   pictures.flatMap(({ words }) => openContacts(words ?? []));
+
+/**
+ * For a face or a name, which no warning points out.
+ * @type {(session: Session, check: Check, place: Json) => unknown}
+ */
+export function coverButton(session, check, { capture, archived }) {
+  const { media_type: type = "", record } = archived ?? {};
+  const cover = async () => coverPicture(
+    session, check.id, capture, await wordsIn(session.desk, capture) ?? []);
+  return PICTURE.test(type) && !record.state.retraction &&
+    check.isOurs({ record }) && quietButton("cover.any", cover);
+}
 
 /** @type {(session: Session, picture: Picture) => unknown} */
 export function pictureWarning(session, { claim, capture, name, words }) {

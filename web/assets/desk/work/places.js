@@ -15,6 +15,7 @@ import { blackOut } from "./blackout.js";
 import { mayReword } from "./check.js";
 import { showingEditor } from "./edit-source.js";
 import { placeFields, placeFinder } from "./new-place.js";
+import { coverButton } from "./picture-warnings.js";
 import { removeButton } from "./withdraw.js";
 
 /** @import { Json } from "../page/dom.js" */
@@ -90,16 +91,22 @@ function removePlace(desk, check, index) {
 
 /**
  * A quote is part of its claim or source, so only a black-out reaches it.
- * @type {(session: Session, check: Check, place: Json) => unknown}
+ * @type {(session: Session, check: Check, place: Json) =>
+ *   import("./withdraw.js").Sequel | undefined}
  */
-export function removeCopyButton(session, check, place) {
-  const record = place.archived?.record;
+export function quoteSequel(session, check, place) {
   /** @param {string} key */
   const quote = (key) => [h("p", "notice", t(key)), placeQuote(place)];
-  const sequel = (place.text_quote ?? place.quote) && {
+  return (place.text_quote ?? place.quote) && {
     notice: quote("saved.quote.next"),
     run: () => blackOut(session, check, quote("saved.quote.left")),
   };
+}
+
+/** @type {(session: Session, check: Check, place: Json) => unknown} */
+export function removeCopyButton(session, check, place) {
+  const record = place.archived?.record;
+  const sequel = quoteSequel(session, check, place);
   return record?.state && removeButton(session, "saved.remove", record, sequel);
 }
 
@@ -115,6 +122,7 @@ function placeView(session, check, index, edits) {
     h("figure", "", placeQuote(place), caption),
     acts(
       savedButton(desk, place),
+      mayReword(check) && coverButton(session, check, place),
       edits && [
         canShow &&
           quietButton("place.show", () => changeShowing(desk, check, index)),

@@ -54,7 +54,6 @@ async function placesOf(desk, { name, taken, makers, saved, showing }) {
   for (const maker of makers) {
     places.push(await maker.place());
     keepUnsent(name, taken);
-    keepUnsent(`hidden/${maker.choices.id}`, maker.choices.hidden);
   }
   return places.length === 0 && url ? [{ url }] : places;
 }
@@ -288,7 +287,6 @@ export async function quoteScreen({ desk }, id) {
   return [
     h("h1", "", t(hasText ? "quote.select" : "quote.word")),
     isAnother && say("quote.another"),
-    taken.hadBars && h("p", "notice", t("quote.bars")),
     halves,
   ];
 }

@@ -24,7 +24,10 @@ import { finding } from "../show/finding.js";
 /** @typedef {Parameters<Session["desk"]["withdraw"]>[2] & {}} How */
 /** @typedef {(how: How) => ReturnType<Session["desk"]["effect"]>} Try */
 /** @typedef {import("../session.js").Session} Session */
-/** @typedef {{along?: string[]}} Wording The links of a draft wording. */
+/**
+ * @typedef {{along?: string[], erase?: true}} Wording
+ *   The links of a draft wording; and whether erasing is the only way.
+ */
 /**
  * @typedef {{notice: unknown, run: () => Promise<void>}} Sequel
  *   A step that follows an erasure, for words that stand in other records, too.
@@ -39,8 +42,8 @@ export const mayWithdraw = ({ overview }, record) =>
  * Erasing a draft's source or verdict would take the unfinished texts along.
  * @type {(record: Json, wording: Wording) => boolean[]}
  */
-function waysFor({ kind, state }, { along }) {
-  if (state.retraction) return [true];
+function waysFor({ kind, state }, { along, erase }) {
+  if (state.retraction || erase) return [true];
   const isPart = ["source", "verdict"].includes(kind);
   const keepsText = kind === "link" || along || (state.is_waiting && isPart);
   return keepsText ? [false] : [false, true];
