@@ -5,26 +5,23 @@
 # Debian system that is deleted afterwards. Needs root.
 #
 #   tools/on_bare_debian.sh bookworm|trixie COMMAND
-#   tools/on_bare_debian.sh --share-build COMMAND
+#   tools/on_bare_debian.sh --cached COMMAND
 #
 # The command finds build/ empty, apart from the reports in build/ci. With
-# --share-build, the system is of this machine's release, and build/release is
-# ours, so that this machine can use what the command has compiled. If CCACHE_DIR
-# is set, such a system also gets ccache, with this machine's cache and settings.
+# --cached, the system is of this machine's release. If CCACHE_DIR is set, it also
+# gets ccache, with this machine's cache and settings.
 set -eu
 
 if [ $# -ne 2 ] || [ "$(id -u)" -ne 0 ]; then
     echo "usage, as root:" \
-        "tools/on_bare_debian.sh bookworm|trixie|--share-build COMMAND" >&2
+        "tools/on_bare_debian.sh bookworm|trixie|--cached COMMAND" >&2
     exit 2
 fi
 cd "$(dirname "$0")/.."
 suite=$1
-shared=build/ci
 cache=
-if [ "$1" = --share-build ]; then
+if [ "$1" = --cached ]; then
     suite=
-    shared="build/ci build/release"
     cache=${CCACHE_DIR:-}
 fi
 
@@ -43,14 +40,12 @@ unshare --mount --pid --fork --kill-child env -i HOME=/root PATH=/usr/sbin:/usr/
     ${CI:+"CI=$CI"} ${ASSAY_WERROR:+"ASSAY_WERROR=$ASSAY_WERROR"} \
     ${ASSAY_REPORT:+"ASSAY_REPORT=$ASSAY_REPORT"} \
     NODE_EXTRA_CA_CERTS=/etc/host-certificates.crt sh -ec '
-    system=$0 source=$1 shared=$2 command=$3 cache=$4
+    system=$0 source=$1 command=$2 cache=$3
     bind() { mkdir -p "$1" "$2" && mount --bind "$1" "$2"; }
     bind "$system" "$system"
     bind "$source" "$system$source"
     bind "$system/var/tmp/build" "$system$source/build"
-    for folder in $shared; do
-        bind "$source/$folder" "$system$source/$folder"
-    done
+    bind "$source/build/ci" "$system$source/build/ci"
     [ -z "$cache" ] || bind "$cache" "$system$cache"
     cd "$system"
     mount -t proc proc proc
@@ -69,4 +64,4 @@ unshare --mount --pid --fork --kill-child env -i HOME=/root PATH=/usr/sbin:/usr/
         # The command must fetch the lists of packages itself.
         rm -r /var/lib/apt/lists/*
     fi
-    sh -ec "$command"' "$system" "$PWD" "$shared" "$2" "$cache"
+    sh -ec "$command"' "$system" "$PWD" "$2" "$cache"
