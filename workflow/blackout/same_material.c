@@ -6,9 +6,8 @@
  */
 #include "parts.h"
 
-#include "store/desk/stage.h"
+#include "same_file.h"
 #include "store/fact_check/wordings.h"
-#include "store/lists.h"
 #include "store/public/removal.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -16,72 +15,16 @@
 struct search {
     struct blackout *blackout;
     struct store_view *view;
-    struct store_lsn_set files;  /* It grows while it is read. */
+    struct store_lsn_set files;
     struct store_lsn_set listed; /* Claims. */
-    struct store_lsn_set twins;  /* Captures that a list by hash had. */
 };
 
-/* A neighbour's drafts and originals are none of this desk's business. */
 static bool may_know(struct search *search, const struct store_row *row,
                      struct store_stage *stage)
 {
     return blackout_is_ok(search->blackout,
                           store_stage_of(search->view, row, stage)) &&
-           stage->author != NULL &&
-           (!stage->waits ||
-            assay_id_equal(&stage->author->team, &search->blackout->by.team));
-}
-
-static void add_file(struct search *search, const struct store_row *row)
-{
-    struct store_stage stage;
-
-    if (!store_lsn_set_has(&search->files, row->lsn) &&
-        may_know(search, row, &stage)) {
-        blackout_is_ok(search->blackout,
-                       store_lsn_set_add(&search->files, row->lsn));
-    }
-}
-
-/* Adds a file's original and copies, and the captures of the same bytes. */
-static void add_related(struct search *search, const struct assay_record *file)
-{
-    struct blackout *blackout = search->blackout;
-    struct store_list_query query = {.list = STORE_LIST_SHA256};
-    const struct assay_id *original =
-        assay_record_about(file, ASSAY_REL_EDITED_FROM);
-    struct assay_capture about;
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    if (original != NULL &&
-        blackout_is_ok(blackout,
-                       store_view_by_id(search->view, original, &row))) {
-        add_file(search, &row);
-    }
-    while (blackout_is_ok(blackout,
-                          store_refs_next(search->view, &file->id,
-                                          ASSAY_KIND_CAPTURE, &lsn, &row))) {
-        add_file(search, &row);
-    }
-    const struct blackout_part *part = blackout_part_of(blackout, &file->id);
-    const bool has_words = part != NULL && part->file_has_words;
-
-    /* Unrelated files have equal copies, such as the note that one is private.
-     */
-    if (assay_capture_read(file->body, &about, NULL) != ASSAY_OK ||
-        (original != NULL && assay_capture_is_text(about.media_type) &&
-         !has_words)) {
-        return;
-    }
-    memcpy(query.id.hash, about.sha256, sizeof(about.sha256));
-    lsn = 0;
-    while (blackout_is_ok(blackout,
-                          store_list_next(search->view, &query, &lsn, &row)) &&
-           !store_lsn_set_has(&search->twins, lsn)) {
-        blackout_is_ok(blackout, store_lsn_set_add(&search->twins, lsn));
-        add_file(search, &row);
-    }
+           blackout_may_know(&search->blackout->by.team, stage);
 }
 
 /* Finds the wording to work on, or else the one that readers have. */
@@ -157,7 +100,6 @@ void blackout_list_same_material(struct blackout *blackout,
 
     blackout_is_ok(blackout, store_lsn_set_init(&search.files, last_lsn));
     blackout_is_ok(blackout, store_lsn_set_init(&search.listed, last_lsn));
-    blackout_is_ok(blackout, store_lsn_set_init(&search.twins, last_lsn));
     for (size_t i = 0; blackout->err == ASSAY_OK && i < blackout->part_count;
          i++) {
         const struct blackout_part *part = &blackout->parts[i];
@@ -168,16 +110,15 @@ void blackout_list_same_material(struct blackout *blackout,
                            store_lsn_set_add(&search.files, part->lsn));
         }
     }
+    blackout_is_ok(blackout, blackout_same_file_extend(view, &blackout->by.team,
+                                                       &search.files));
     for (size_t i = 0; i < search.files.count; i++) {
         if (blackout_is_ok(blackout, store_view_by_lsn(
-                                         view, search.files.list[i], &row))) {
-            add_related(&search, &row.record);
-            if (!row.is_erased) {
-                list_checks(&search, &row.record.id);
-            }
+                                         view, search.files.list[i], &row)) &&
+            !row.is_erased) {
+            list_checks(&search, &row.record.id);
         }
     }
     store_lsn_set_clear(&search.files);
     store_lsn_set_clear(&search.listed);
-    store_lsn_set_clear(&search.twins);
 }

@@ -6,11 +6,11 @@
 #include "formats/quote/phone.h"
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
-#include "kin.h"
 #include "notes.h"
 #include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
+#include "same_file.h"
 #include "search/words/image_words.h"
 #include "store/captures/page.h"
 #include "store/desk/gate.h"
@@ -39,8 +39,8 @@ struct search {
     struct assay_id team;
     struct store_wordings wordings; /* Whose phrases are loaded. */
     struct assay_buffer phrases;
-    bool wants_kin; /* Also the phrases of other checks of its files. */
-    struct blackout_kin kin;
+    bool wants_same_file; /* Also the phrases of other checks of its files. */
+    struct blackout_same_file same;
     struct publish_articles articles;
 };
 
@@ -128,26 +128,28 @@ static bool open_page(const struct search *search,
            store_page_open(search->ledger, &capture, page) == ASSAY_OK;
 }
 
-/* A batch may have many checks of one long chat, so the largest kin is kept. */
-static void load_from_kin(struct search *search, const struct store_row *copy)
+/* A batch may have many checks of one long chat, so the largest result is kept.
+ */
+static void load_from_same_file(struct search *search,
+                                const struct store_row *copy)
 {
-    struct blackout_kin kin;
+    struct blackout_same_file same;
 
-    if (search->kin.files.count > 0 &&
-        store_lsn_set_has(&search->kin.files, copy->lsn)) {
+    if (search->same.files.count > 0 &&
+        store_lsn_set_has(&search->same.files, copy->lsn)) {
         assay_buffer_add(&search->phrases,
-                         assay_buffer_bytes(&search->kin.phrases));
+                         assay_buffer_bytes(&search->same.phrases));
         return;
     }
     search->phrases.has_failed |=
-        blackout_kin_find(search->view, &search->team, copy, &kin) ==
+        blackout_same_file_find(search->view, &search->team, copy, &same) ==
         ASSAY_E_NOMEM;
-    assay_buffer_add(&search->phrases, assay_buffer_bytes(&kin.phrases));
-    if (kin.files.count > search->kin.files.count) {
-        blackout_kin_clear(&search->kin);
-        search->kin = kin;
+    assay_buffer_add(&search->phrases, assay_buffer_bytes(&same.phrases));
+    if (same.files.count > search->same.files.count) {
+        blackout_same_file_clear(&search->same);
+        search->same = same;
     } else {
-        blackout_kin_clear(&kin);
+        blackout_same_file_clear(&same);
     }
 }
 
@@ -170,10 +172,10 @@ static void load_from_originals(struct search *search,
 
         blackout_notes_load(search->view, &search->team, original,
                             &search->phrases);
-        if (search->wants_kin &&
+        if (search->wants_same_file &&
             (original != NULL ||
              assay_record_about(&copy.record, ASSAY_REL_POST_OF) != NULL)) {
-            load_from_kin(search, &copy);
+            load_from_same_file(search, &copy);
         }
     }
 }
@@ -339,7 +341,7 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
     struct search search = {.ledger = ledger,
                             .view = view,
                             .list = list,
-                            .wants_kin = true,
+                            .wants_same_file = true,
                             .articles.view = view};
     struct store_row row = {.lsn = after_lsn};
     struct store_row released;
@@ -366,7 +368,7 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
         err = ASSAY_E_NOMEM;
     }
     assay_buffer_clear(&search.phrases);
-    blackout_kin_clear(&search.kin);
+    blackout_same_file_clear(&search.same);
     return assay_allow_not_found(err);
 }
 
