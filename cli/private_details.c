@@ -16,6 +16,11 @@ static void tell(const json_t *warning)
         cli_note("Warning: the %s has \"%s\", which looks like a phone number. "
                  "If it is private, see: assay help blackout",
                  kind, words);
+    } else if (assay_ascii_is(sort, "sender")) {
+        cli_note("Warning: the %s has a link with the code \"%s\", which "
+                 "identifies the person who shared it. Leave that code out, or "
+                 "see: assay help blackout",
+                 kind, words);
     } else if (assay_ascii_is(sort, "taken-down")) {
         cli_note("Warning: %s is the article of a check that is taken down. "
                  "See: assay room list",
@@ -49,6 +54,15 @@ void cli_private_details_tell(const json_t *warnings)
 {
     for (size_t i = 0; i < json_array_size(warnings); i++) {
         tell(json_array_get(warnings, i));
+    }
+}
+
+void cli_private_details_tell_forms(const json_t *warnings)
+{
+    for (size_t i = 0; i < json_array_size(warnings); i++) {
+        if (json_object_get(json_array_get(warnings, i), "form") != NULL) {
+            tell(json_array_get(warnings, i));
+        }
     }
 }
 

@@ -12,6 +12,9 @@
 /* Prints the warnings of an effect. */
 void cli_private_details_tell(const json_t *warnings);
 
+/* Only those about other forms of a black-out's words. */
+void cli_private_details_tell_forms(const json_t *warnings);
+
 /* Finds and prints those of the records after an LSN. The view's errors;
  * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sign_blackout.h"
 
+#include "../private_details.h"
 #include "../render/effect_text.h"
 #include "../render/json.h"
 #include "../report.h"
@@ -158,6 +159,8 @@ enum cli_exit cli_blackout_sign(struct cli_context *context,
             (void)cli_context_effect(context, writer.batch);
             cli_effect_text(stderr, store_batch_view(writer.batch),
                             context->effect.found, CLI_EFFECT_STAYS, NULL);
+            cli_private_details_tell_forms(
+                json_object_get(context->effect.found, "warnings"));
         }
         writer.code = finds_nothing ? CLI_NO : CLI_REFUSED;
     }

@@ -343,7 +343,9 @@ static void add_edges(struct check *check, struct store_chain_source *source)
         cli_proof_traces(proof, record, &ends);
     } else if (assay_proof_judge(proof, record, &item) == ASSAY_OK) {
         ends.list[0] = cli_proof_successor(proof, &item);
-        ends.count = ends.list[0] != NULL;
+        if (ends.list[0] != NULL) {
+            ends.count = 1;
+        }
     }
     for (size_t i = 0; i < ends.count; i++) {
         if (!add_node(check, record, &from) ||

@@ -1,17 +1,22 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "alike.h"
 
+#include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "system/array.h"
 
 #include <unicase.h>
 #include <unictype.h>
+#include <unistr.h>
 
 /* A name with so many letters counts anywhere in a word. */
 #define LONG_NAME 5
 
 /* Letters of an ending, or between the words of a name. */
 #define ENDING_MAX 3
+
+#define STEM_MIN 3
+#define MIDDLE_NAME_MAX 12
 
 /* Letters of the words that Arabic and Hebrew join to the next one. */
 #define PREFIX_MAX 2
@@ -24,6 +29,7 @@
 
 struct letter {
     uint32_t origin;
+    uint32_t origin_end;
     unsigned code : 21;
     bool begins_word : 1;
     bool begins_part : 1; /* Also in "#FindAnn" and "ann92", but not "1 2". */
@@ -34,11 +40,18 @@ struct letters {
     size_t count;
 };
 
+struct name {
+    struct letters letters;
+    size_t surname; /* See find_surname. */
+};
+
 /* How far a name has been followed in a text. */
 struct match {
     size_t end;
     bool is_split;   /* A part of the text begins inside one of its words. */
-    bool is_changed; /* A word ends with another vowel. */
+    bool is_changed; /* A word has another ending. */
+    bool has_words;  /* The name has several, so their stems are enough. */
+    bool has_stem;   /* A word was taken by its stem. */
 };
 
 /* Letters that no accent tells from their plain form, and those forms. */
@@ -87,9 +100,51 @@ static void add_letter(struct letter letter, struct assay_buffer *out)
         if (!is_skipped(room[i])) {
             letter.code = plain_form(room[i]) & 0x1fffffU;
             SYSTEM_ARRAY_ADD(out, letter);
-            letter = (struct letter){.origin = letter.origin};
+            letter = (struct letter){.origin = letter.origin,
+                                     .origin_end = letter.origin_end};
         }
     }
+}
+
+/* A byte that is percent-encoded, once or more often; else -1. */
+static int take_escape(struct assay_bytes text, size_t *pos)
+{
+    int byte = assay_ascii_at(text, *pos);
+    size_t at = *pos + 1;
+
+    while (byte == '%' && assay_ascii_hex(assay_ascii_at(text, at)) >= 0 &&
+           assay_ascii_hex(assay_ascii_at(text, at + 1)) >= 0) {
+        byte = 16 * assay_ascii_hex(text.data[at]) +
+               assay_ascii_hex(text.data[at + 1]);
+        at += 2;
+    }
+    if (at == *pos + 1) {
+        return -1;
+    }
+    *pos = at;
+    return byte;
+}
+
+/* Browsers copy the names in an address with escapes. */
+static uint32_t next_character(struct assay_bytes text, size_t *pos)
+{
+    uint8_t bytes[4];
+    size_t end = *pos;
+    ucs4_t code = 0;
+
+    for (size_t len = 0; len < sizeof(bytes);) {
+        const int byte = take_escape(text, &end);
+
+        if (byte < 0) {
+            break;
+        }
+        bytes[len++] = (uint8_t)byte;
+        if (u8_mbtoucr(&code, bytes, len) > 0) {
+            *pos = end;
+            return code;
+        }
+    }
+    return assay_text_next(text, pos);
 }
 
 static struct letters read_letters(struct assay_bytes text,
@@ -100,7 +155,7 @@ static struct letters read_letters(struct assay_bytes text,
 
     for (size_t pos = 0; pos < text.len;) {
         const uint32_t origin = (uint32_t)pos;
-        const uint32_t code = assay_text_next(text, &pos);
+        const uint32_t code = next_character(text, &pos);
 
         if (is_skipped(code) || !is_letter(code)) {
             has_gap |= !is_skipped(code);
@@ -111,7 +166,8 @@ static struct letters read_letters(struct assay_bytes text,
         const bool changes = is_digit(last) != is_digit(code) ||
                              (uc_is_lower(last) && uc_is_upper(code));
 
-        add_letter((struct letter){origin, code & 0x1fffffU, has_gap,
+        add_letter((struct letter){origin, (uint32_t)pos, code & 0x1fffffU,
+                                   has_gap,
                                    (has_gap || changes) && !is_in_number},
                    out);
         last = code;
@@ -132,31 +188,49 @@ static bool is_vowel(uint32_t code)
     return assay_text_is_in(code, U"aeiouyаеиоуыэюяіьαεηιουωσ");
 }
 
-/* "Müller" is also written "Mueller". */
-static bool is_umlaut_e(struct letters letters, size_t at)
+/* "Müller" is also written "Mueller", and "Åberg" "Aaberg". */
+static bool stands_for_accent(struct letters letters, size_t at)
 {
-    return at > 0 && at < letters.count && letters.list[at].code == 'e' &&
-           assay_text_is_in(letters.list[at - 1].code, U"aou");
+    if (at == 0 || at >= letters.count) {
+        return false;
+    }
+    const uint32_t last = letters.list[at - 1].code;
+    const uint32_t code = letters.list[at].code;
+
+    return (code == 'e' && assay_text_is_in(last, U"aou")) ||
+           (code == 'a' && last == 'a');
+}
+
+static uint32_t code_at(struct letters text, size_t at)
+{
+    return at < text.count ? text.list[at].code : 0;
 }
 
 /* Moves a match behind one word of the name. */
 static bool take_word(struct letters text, struct letters word,
                       struct match *match)
 {
+    const bool may_lose_ending = match->has_words && is_edge(text, match->end);
     struct match next = *match;
 
     for (size_t i = 0; i < word.count; i++) {
         const uint32_t code = word.list[i].code;
 
-        next.end += i > 0 && code != 'e' && is_umlaut_e(text, next.end);
-        const uint32_t seen =
-            next.end < text.count ? text.list[next.end].code : 0;
+        next.end += i > 0 && code != code_at(text, next.end) &&
+                    stands_for_accent(text, next.end);
+        const uint32_t seen = code_at(text, next.end);
+        const bool is_in_ending =
+            i >= STEM_MIN && i + 2 >= word.count && !is_digit(code);
 
-        if (seen != code && is_umlaut_e(word, i)) {
+        if (seen != code && stands_for_accent(word, i)) {
             continue;
         }
+        if (seen != code && is_in_ending && may_lose_ending) {
+            next.is_changed = next.has_stem = true;
+            break;
+        }
         if (seen != code &&
-            !(i + 1 == word.count && i >= ENDING_MAX && is_vowel(code) &&
+            !(is_in_ending && i + 1 == word.count && is_vowel(code) &&
               is_vowel(seen) && !is_edge(text, next.end))) {
             return false;
         }
@@ -168,18 +242,26 @@ static bool take_word(struct letters text, struct letters word,
     return true;
 }
 
-/* The same behind the ending of the word before, an initial or a "de". */
+/* The same behind the ending of the word before, a "de", or a middle name. */
 static bool take_later_word(struct letters text, struct letters word,
                             struct match *match)
 {
-    for (size_t gap = 0; gap <= ENDING_MAX; gap++) {
+    const bool may_skip_word = is_edge(text, match->end) && !match->is_changed;
+
+    for (size_t gap = 0; gap <= MIDDLE_NAME_MAX; gap++) {
         struct match next = *match;
 
         next.end += gap;
-        if ((gap == 0 || is_edge(text, next.end)) &&
+        if (gap > 0 && !is_edge(text, next.end)) {
+            continue;
+        }
+        if ((gap <= ENDING_MAX || may_skip_word) &&
             take_word(text, word, &next)) {
             *match = next;
             return true;
+        }
+        if (gap > 0) {
+            break;
         }
     }
     return false;
@@ -231,6 +313,9 @@ static bool fits(struct letters text, struct letters name, size_t begin,
     while (ending <= ENDING_MAX && !is_edge(text, match.end + ending)) {
         ending++;
     }
+    if (match.has_stem) {
+        return !match.is_split && ending <= ENDING_MAX;
+    }
     if (name.count >= LONG_NAME) {
         return !match.is_split || (begins && ending == 0);
     }
@@ -246,22 +331,6 @@ static bool fits(struct letters text, struct letters name, size_t begin,
     return begins && ending < name.count && ending < ENDING_MAX;
 }
 
-/* Where a form ends that begins at a letter; 0 without one. */
-static size_t end_of_form(struct letters text, struct letters name, size_t at,
-                          size_t surname)
-{
-    struct match match = {.end = at};
-
-    if (take_name(text, name, 0, &match) && fits(text, name, at, match)) {
-        return match.end;
-    }
-    match = (struct match){.end = at};
-    return surname > 0 && take_name(text, name, surname, &match) &&
-                   fits(text, name, at, match)
-               ? match.end
-               : 0;
-}
-
 /* Where the last word begins, which may also come first; else 0. */
 static size_t find_surname(struct letters name)
 {
@@ -273,10 +342,68 @@ static size_t find_surname(struct letters name)
     return fmt_is_unspaced(name.list[at].code) ? 0 : at;
 }
 
+/* The first and the last word of a name that has more; else no letters. */
+static struct letters drop_middle(struct letters name, struct assay_buffer *out)
+{
+    const size_t surname = find_surname(name);
+    size_t second = 1;
+
+    while (second < surname && !name.list[second].begins_word) {
+        second++;
+    }
+    for (size_t i = 0; second < surname && i < name.count; i++) {
+        if (i < second || i >= surname) {
+            SYSTEM_ARRAY_ADD(out, name.list[i]);
+        }
+    }
+    return (struct letters){system_array_items(out),
+                            out->len / sizeof(struct letter)};
+}
+
+/* Where a form ends that begins at a letter; 0 without one. */
+static size_t end_of_form(struct letters text, struct name name, size_t at)
+{
+    const size_t firsts[] = {0, name.surname};
+
+    for (size_t i = 0; name.letters.count > 0 && i <= (name.surname > 0); i++) {
+        struct match match = {.end = at, .has_words = name.surname > 0};
+
+        if (take_name(text, name.letters, firsts[i], &match) &&
+            fits(text, name.letters, at, match)) {
+            return match.end;
+        }
+    }
+    return 0;
+}
+
+static struct name name_of(struct letters letters)
+{
+    return (struct name){letters,
+                         letters.count > 0 ? find_surname(letters) : 0};
+}
+
+/* As phrases.h reads words, which knows only the escape of a space. */
+static struct fmt_range whole_words(struct assay_bytes text,
+                                    struct letter first, struct letter last)
+{
+    struct fmt_range range = {first.origin, last.origin_end};
+
+    if (text.data[last.origin] != '%') {
+        range.end = fmt_letter_end(text, last.origin);
+    }
+    if (range.begin >= 3 && !assay_ascii_has(text, range.begin - 3, "%20")) {
+        while (range.begin > 0 && text.data[range.begin] != '%' &&
+               assay_ascii_hex(text.data[range.begin - 1]) >= 0) {
+            range.begin--;
+        }
+    }
+    return range;
+}
+
 void fmt_alike_find(struct assay_bytes text, struct assay_bytes name,
                     struct assay_buffer *ranges)
 {
-    struct assay_buffer buffers[2] = {{0}};
+    struct assay_buffer buffers[3] = {{0}};
     const struct letters all = read_letters(text, &buffers[0]);
     struct letters wanted = read_letters(name, &buffers[1]);
 
@@ -284,24 +411,27 @@ void fmt_alike_find(struct assay_bytes text, struct assay_bytes name,
     while (wanted.count > LONG_NAME && wanted.list[0].code == '0') {
         wanted = (struct letters){wanted.list + 1, wanted.count - 1};
     }
-    const size_t surname = wanted.count > 0 ? find_surname(wanted) : 0;
+    const struct name whole = name_of(wanted);
+    const struct name brief =
+        name_of(wanted.count > 0 ? drop_middle(wanted, &buffers[2]) : wanted);
 
-    for (size_t at = 0, word = 0; wanted.count > 0 && at < all.count; at++) {
-        size_t end = end_of_form(all, wanted, at, surname);
+    for (size_t at = 0, word = 0; at < all.count; at++) {
+        size_t end = end_of_form(all, whole, at);
 
+        end = end > 0 ? end : end_of_form(all, brief, at);
         word = all.list[at].begins_word ? at : word;
         while (end > 0 && end < all.count && !all.list[end].begins_word) {
             end++;
         }
         if (end > 0) {
-            const struct fmt_range range = {
-                all.list[word].origin,
-                fmt_letter_end(text, all.list[end - 1].origin)};
+            const struct fmt_range range =
+                whole_words(text, all.list[word], all.list[end - 1]);
 
             SYSTEM_ARRAY_ADD(ranges, range);
             at = end - 1;
         }
     }
-    assay_buffer_clear_for(&buffers[0], ranges);
-    assay_buffer_clear_for(&buffers[1], ranges);
+    for (size_t i = 0; i < sizeof(buffers) / sizeof(buffers[0]); i++) {
+        assay_buffer_clear_for(&buffers[i], ranges);
+    }
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * alike.h - finds the forms in which people and addresses write a name: without
- * accents or spaces, with dots, in another case or order, or with another
- * ending. It guesses, so its results are only ever shown; phrases.h finds what
- * is removed.
+ * accents or spaces, with dots, in another case or order, with escapes, or with
+ * another ending. It guesses, so its results are only ever shown; phrases.h
+ * finds what is removed.
  *
  * Both sides become bare letters that know where their words begin. The shorter
  * a name is, the closer it must lie to the edges of a word.

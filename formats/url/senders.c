@@ -6,6 +6,12 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
+/* Addresses that are encoded more often count as one. */
+#define DEPTH_MAX 3
+
+/* A shorter value is no code that anybody could black out. */
+#define CODE_MIN 6
+
 /* Lists with spaces, in small letters. docs/reference/formats.md has the source
  * of each row. */
 static const struct {
@@ -103,7 +109,16 @@ static bool is_on_site(struct assay_bytes host, const char *site)
     return is_on;
 }
 
-/* A bit for each rule that finds a sender. */
+/* An address inside another has parameters of its own. */
+static unsigned bit_of(size_t rule, const struct pair *pair)
+{
+    const size_t depth =
+        pair->lead.depth < DEPTH_MAX ? pair->lead.depth : DEPTH_MAX;
+
+    return 1U << (depth * COUNT(rules) + rule);
+}
+
+/* The bits of the rules that find a sender. */
 static unsigned rules_of(struct assay_bytes text, struct assay_bytes host)
 {
     unsigned found = 0;
@@ -113,7 +128,7 @@ static unsigned rules_of(struct assay_bytes text, struct assay_bytes host)
         for (size_t i = 0; i < COUNT(rules); i++) {
             if (is_listed(pair.name, rules[i].names) &&
                 is_on_site(host, rules[i].site)) {
-                found |= 1U << i;
+                found |= bit_of(i, &pair);
             }
         }
     }
@@ -129,11 +144,12 @@ static unsigned rules_of_url(struct assay_bytes url)
                : rules_of(url, fmt_url_original(url, &date).host);
 }
 
-static bool is_dropped(struct assay_bytes name, unsigned found)
+static bool is_dropped(const struct pair *pair, unsigned found)
 {
     for (size_t i = 0; i < COUNT(rules); i++) {
-        if ((found >> i & 1) != 0 && (is_listed(name, rules[i].names) ||
-                                      is_listed(name, rules[i].beside))) {
+        if ((found & bit_of(i, pair)) != 0 &&
+            (is_listed(pair->name, rules[i].names) ||
+             is_listed(pair->name, rules[i].beside))) {
             return true;
         }
     }
@@ -170,7 +186,7 @@ struct assay_bytes fmt_sender_drop(struct assay_bytes url,
     }
     url.data = memmove(copy, url.data, url.len);
     for (size_t pos = 0; next_pair(url, &pos, &pair);) {
-        if (!is_dropped(pair.name, found)) {
+        if (!is_dropped(&pair, found)) {
             continue;
         }
         const size_t end = end_of(url, &pair);
@@ -198,16 +214,34 @@ bool fmt_sender_is_in_url(struct assay_bytes url)
     return rules_of_url(url) != 0;
 }
 
-bool fmt_sender_is_in_text(struct assay_bytes text)
+static bool is_in_code(int byte)
 {
-    const unsigned found = rules_of(text, ASSAY_BYTES_NONE);
+    return assay_ascii_is_letter(byte) || (byte >= '0' && byte <= '9') ||
+           byte == '_' || byte == '-';
+}
+
+struct assay_bytes fmt_sender_next_code(struct assay_bytes text,
+                                        struct fmt_sender_cursor *cursor)
+{
     struct pair pair;
 
-    for (size_t pos = 0; found != 0 && next_pair(text, &pos, &pair);) {
-        if (is_dropped(pair.name, found) &&
-            !assay_ascii_has(text, pair.value, "\u2588")) {
-            return true;
+    if (cursor->pos == 0) {
+        cursor->found = rules_of(text, ASSAY_BYTES_NONE);
+    }
+    while (cursor->found != 0 && next_pair(text, &cursor->pos, &pair)) {
+        while (is_in_code(assay_ascii_at(text, cursor->pos))) {
+            cursor->pos++;
+        }
+        if (cursor->pos - pair.value >= CODE_MIN &&
+            is_dropped(&pair, cursor->found)) {
+            return assay_ascii_slice(text, pair.value, cursor->pos);
         }
     }
-    return false;
+    return ASSAY_BYTES_NONE;
+}
+
+bool fmt_sender_is_in_text(struct assay_bytes text)
+{
+    return fmt_sender_next_code(text, &(struct fmt_sender_cursor){0, 0}).len >
+           0;
 }

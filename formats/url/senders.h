@@ -24,8 +24,15 @@ struct assay_bytes fmt_sender_drop(struct assay_bytes url,
 
 bool fmt_sender_is_in_url(struct assay_bytes url);
 
-/* For any bytes. Finds only the parameters that count on every host, and
- * none whose value is blacked out. */
+struct fmt_sender_cursor {
+    size_t pos;
+    unsigned found;
+};
+
+/* The next code of a sender in any bytes; none at the end. Begin with zeros.
+ * Finds only the parameters that count on every host. */
+struct assay_bytes fmt_sender_next_code(struct assay_bytes text,
+                                        struct fmt_sender_cursor *cursor);
 bool fmt_sender_is_in_text(struct assay_bytes text);
 
 #endif

@@ -4,7 +4,6 @@
 #include "../words/url_terms.h"
 #include "formats/quote/alike.h"
 #include "formats/quote/phrases.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/utf8.h"
 #include "store/captures/remote_marks.h"
@@ -119,18 +118,7 @@ static void scan_record(struct scan *scan, const struct store_row *row)
 
     search_fields_of(&row->record, &fields);
     for (size_t i = 0; i < fields.count; i++) {
-        const struct search_field_text *field = &fields.list[i];
-        struct assay_buffer plain = {0};
-
-        if (SEARCH_FIELD_IS_ADDRESS(field->field)) {
-            for (size_t pos = 0; pos < field->text.len;) {
-                assay_buffer_add_byte(&plain,
-                                      fmt_url_next_byte(field->text, &pos));
-            }
-        }
-        scan_text(scan, row, field->field,
-                  plain.len > 0 ? assay_buffer_bytes(&plain) : field->text);
-        assay_buffer_clear_for(&plain, scan->names);
+        scan_text(scan, row, fields.list[i].field, fields.list[i].text);
     }
     scan_file(scan, row);
 }

@@ -23,7 +23,6 @@ static const enum assay_kind kinds[KIND_COUNT] = {
 struct search {
     struct web_inbox_scan *scan;
     struct web_desk_call *call;
-    size_t kind_count;
     struct assay_id last[KIND_COUNT]; /* Of each kind, that was looked at. */
     struct assay_buffer pending;      /* Ids. */
     char memo_name[16 + sizeof("-") + ASSAY_ID_TEXT_MAX];
@@ -34,18 +33,17 @@ static enum web_inbox_finding look_at_record(struct search *search,
 {
     enum web_inbox_finding finding = WEB_INBOX_IS_FINE;
     struct web_inbox_scan *scan = search->scan;
-    struct assay_verdict verdict;
     struct assay_source source;
     struct assay_claim claim;
 
     if (record->body.data == NULL) {
         return WEB_INBOX_IS_FINE;
     }
-    if (record->payload.kind == ASSAY_KIND_VERDICT && scan->has_fault != NULL) {
-        return assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK &&
-                       scan->has_fault(&verdict)
-                   ? WEB_INBOX_HAS_FAULT
-                   : WEB_INBOX_IS_FINE;
+    if (scan->has_fault != NULL && scan->has_fault(record)) {
+        return WEB_INBOX_HAS_FAULT;
+    }
+    if (record->payload.kind == ASSAY_KIND_VERDICT) {
+        return WEB_INBOX_IS_FINE;
     }
     if (record->payload.kind == ASSAY_KIND_SOURCE) {
         return assay_source_read(record->body, &source, NULL) == ASSAY_OK
@@ -89,7 +87,7 @@ static enum assay_err look_at_new(struct search *search, enum assay_kind kind,
 
 static void load(struct search *search, struct assay_buffer *stored)
 {
-    const size_t last_len = search->kind_count * ASSAY_ID_SIZE;
+    const size_t last_len = sizeof(search->last);
     char team[ASSAY_ID_TEXT_MAX];
 
     assay_id_format(ASSAY_ID_TEAM, search->call->me.team.hash, team);
@@ -113,9 +111,8 @@ static void save(struct search *search, const struct assay_buffer *stored)
     struct assay_buffer memo = {0};
 
     assay_buffer_add(&memo, assay_buffer_bytes(&search->pending));
-    assay_buffer_add(&memo,
-                     (struct assay_bytes){(const uint8_t *)search->last,
-                                          search->kind_count * ASSAY_ID_SIZE});
+    assay_buffer_add(&memo, (struct assay_bytes){(const uint8_t *)search->last,
+                                                 sizeof(search->last)});
     if (!memo.has_failed && !assay_bytes_equal(assay_buffer_bytes(&memo),
                                                assay_buffer_bytes(stored))) {
         store_memo_save(search->call->desk->ledger, search->memo_name,
@@ -204,15 +201,12 @@ static enum assay_err add_pending(struct search *search,
 enum assay_err web_inbox_scan(struct web_inbox_scan *scan,
                               struct web_inbox *inbox)
 {
-    struct search search = {.scan = scan,
-                            .call = scan->call,
-                            .kind_count =
-                                KIND_COUNT - (scan->has_fault == NULL)};
+    struct search search = {.scan = scan, .call = scan->call};
     struct assay_buffer stored = {0};
     enum assay_err err = ASSAY_OK;
 
     load(&search, &stored);
-    for (size_t i = 0; err == ASSAY_OK && i < search.kind_count; i++) {
+    for (size_t i = 0; err == ASSAY_OK && i < KIND_COUNT; i++) {
         err = look_at_new(&search, kinds[i], &search.last[i]);
     }
     (void)system_array_unique(&search.pending, ASSAY_ID_SIZE,

@@ -13,7 +13,6 @@
 #include "inbox.h"
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
-#include "protocol/kinds/verdict.h"
 
 enum web_inbox_finding {
     WEB_INBOX_IS_FINE,
@@ -28,8 +27,8 @@ struct web_inbox_scan {
     /* For each place of a claim or source. */
     enum web_inbox_finding (*look_at_place)(struct web_inbox_scan *scan,
                                             const struct assay_place *place);
-    /* Without it, verdicts are not read. */
-    bool (*has_fault)(const struct assay_verdict *verdict);
+    /* For the body of each claim, source and verdict. May be NULL. */
+    bool (*has_fault)(const struct assay_record *record);
     uint64_t read_len; /* Add the size of each saved file that is read. */
 };
 

@@ -6,6 +6,7 @@
 
 #include "formats/url/senders.h"
 #include "inbox_scan.h"
+#include "workflow/blackout/body.h"
 #include "workflow/capture/sender.h"
 
 static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
@@ -14,8 +15,7 @@ static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
     struct assay_capture capture;
     struct store_row row;
 
-    if (fmt_sender_is_in_url(place->url) ||
-        capture_is_short_link(scan->call->desk->ledger, place->url)) {
+    if (capture_is_short_link(scan->call->desk->ledger, place->url)) {
         return WEB_INBOX_HAS_FAULT;
     }
     if (!place->has_capture) {
@@ -34,10 +34,22 @@ static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
                : WEB_INBOX_IS_FINE;
 }
 
-static bool has_sender(const struct assay_verdict *verdict)
+static void look_at_text(void *has_out, struct assay_bytes *text,
+                         enum fmt_option_form form)
 {
-    return fmt_sender_is_in_url(verdict->review_url) ||
-           fmt_sender_is_in_text(verdict->rationale);
+    *(bool *)has_out |= form == FMT_TEXT_URL ? fmt_sender_is_in_url(*text)
+                                             : fmt_sender_is_in_text(*text);
+}
+
+static bool has_sender(const struct assay_record *record)
+{
+    struct blackout_body body;
+    bool has = false;
+
+    if (blackout_body_read(record, &body)) {
+        blackout_body_each(&body, look_at_text, &has);
+    }
+    return has;
 }
 
 enum assay_err web_inbox_add_senders(struct web_desk_call *call,

@@ -12,7 +12,8 @@
 #include "protocol/utf8.h"
 #include "system/array.h"
 
-/* Bytes of a name. Scripts and encoded pictures have shorter ones by chance. */
+/* Bytes of a name. Scripts and encoded pictures have shorter ones by chance, so
+ * those are searched only in links. */
 #define IN_SOURCE_MIN 8
 
 static void add_doubt(struct fmt_doc *doc, json_t *list, const char *sort,
@@ -120,15 +121,29 @@ bool blackout_search(struct blackout *blackout, uint64_t kind,
 
 bool blackout_search_source(struct blackout *blackout, struct assay_bytes bytes)
 {
+    struct assay_buffer links = {0};
+
     if (blackout_search(blackout, 0, bytes)) {
         return true;
     }
-    for (size_t i = 0; i < blackout->words_count; i++) {
-        if (blackout->words[i].typed.len >= IN_SOURCE_MIN) {
-            find_forms(blackout, &blackout->words[i], ASSAY_KIND_CAPTURE,
-                       bytes);
-        }
+    for (size_t pos = 0;
+         (pos = assay_ascii_find(bytes, pos, "href=")) < bytes.len;) {
+        const size_t end = assay_ascii_until(bytes, pos, " >\n");
+
+        assay_buffer_add(&links, assay_ascii_slice(bytes, pos, end));
+        assay_buffer_add_byte(&links, '\n');
+        pos = end;
     }
+    for (size_t i = 0; i < blackout->words_count; i++) {
+        struct blackout_words *words = &blackout->words[i];
+
+        find_forms(blackout, words, ASSAY_KIND_CAPTURE,
+                   words->typed.len >= IN_SOURCE_MIN
+                       ? bytes
+                       : assay_buffer_bytes(&links));
+    }
+    blackout_is_ok(blackout, assay_buffer_err(&links));
+    assay_buffer_clear(&links);
     return false;
 }
 

@@ -10,6 +10,7 @@
 #include "formats/pdf/rows.h"
 #include "formats/quote/matches.h"
 #include "formats/quote/phrases.h"
+#include "formats/url/senders.h"
 #include "older_texts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/document.h"
@@ -249,6 +250,7 @@ void blackout_read_file(struct blackout *blackout,
         blackout_search(blackout, 0, assay_buffer_bytes(&file.drawn_text)) ||
         blackout_search_source(blackout, file.page.page.bytes) ||
         picture_has_words(blackout, &body);
+    part->has_sender = fmt_sender_is_in_url(body.url);
     part->is_unread = file.text.len == 0;
     part->has_picture =
         !part->is_unread && may_have_picture(blackout, &body, &file);

@@ -43,6 +43,7 @@ struct blackout_part {
     bool file_has_words;
     bool is_unread;      /* It has no text that a program reads reliably. */
     bool has_picture;    /* Beside its text, there may be one in the file. */
+    bool has_sender;     /* In its address. */
     bool has_screenshot; /* A picture belongs to this page. */
     bool is_checked;     /* A claim was made in it. */
     bool is_quoted;      /* By a live part of this desk. */

@@ -2,6 +2,7 @@
 /* Finds the words in a record's body, and puts bars in their place. */
 #include "parts.h"
 
+#include "formats/url/senders.h"
 #include "formats/url/split.h"
 #include "notes.h"
 #include "protocol/kinds/plan.h"
@@ -56,8 +57,15 @@ static struct assay_bytes bar_address(struct blackout *blackout,
                                       struct assay_bytes text)
 {
     const struct fmt_url url = fmt_url_split(text);
+    char copy[ASSAY_URL_MAX + 1];
+    const struct assay_bytes clean = fmt_sender_drop(text, copy, NULL);
     struct assay_buffer out = {0};
 
+    /* A sender's code can go alone. */
+    if (!is_in_address(blackout, 0, clean)) {
+        assay_buffer_add(&out, clean);
+        return blackout_keep(blackout, &out);
+    }
     if (is_in_address(blackout, 0, url.host)) {
         return assay_bytes_of(BARRED_SITE BARRED_PATH);
     }
@@ -167,6 +175,8 @@ void blackout_rewrite(struct blackout *blackout, struct blackout_body *body)
                 blackout_quote(blackout, file->file, place);
             }
             place->capture = file->copy;
+            /* It may be the short link that has led there. */
+            place->url = file->has_sender ? ASSAY_BYTES_NONE : place->url;
         }
     }
     walk_texts(&(struct walk){.blackout = blackout, .body = body}, bar);

@@ -62,9 +62,10 @@ static void list_check(struct search *search, const struct store_row *user)
     const bool is_ours =
         assay_id_equal(&stage.author->team, &blackout->by.team);
 
+    /* Another desk may show the file in this very check. */
     if (blackout_is_ok(blackout, store_removal_claim_of(
                                      search->view, &user->record.id, &claim)) &&
-        blackout_part_of(blackout, &claim) == NULL &&
+        (!is_ours || blackout_part_of(blackout, &claim) == NULL) &&
         find_wording(search, &claim, &row, &stage) &&
         !store_lsn_set_has(&search->listed, row.lsn)) {
         const struct blackout_remainder check = {

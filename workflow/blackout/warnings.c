@@ -6,6 +6,7 @@
 #include "formats/quote/phone.h"
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
+#include "formats/url/senders.h"
 #include "notes.h"
 #include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
@@ -98,10 +99,25 @@ static void find_numbers(struct search *search, struct assay_bytes marked)
     assay_buffer_clear_for(&unstruck, &search->phrases);
 }
 
+static void find_senders(struct search *search, struct assay_bytes text)
+{
+    struct fmt_sender_cursor cursor = {0, 0};
+
+    while (json_array_size(search->list) < WARNINGS_MAX) {
+        const struct assay_bytes code = fmt_sender_next_code(text, &cursor);
+
+        if (code.len == 0) {
+            return;
+        }
+        warn(search, "sender", code, (struct fmt_range){0, code.len});
+    }
+}
+
 static void read_text(void *search, struct assay_bytes *text,
                       enum fmt_option_form form)
 {
     find_phrases(search, *text);
+    find_senders(search, *text);
     if (form != FMT_TEXT_URL) {
         find_numbers(search, *text);
     }
@@ -255,6 +271,7 @@ static void read_file(struct search *search, const struct assay_place *place)
     }
     if (is_private) {
         find_numbers(search, text);
+        find_senders(search, text);
     } else if (is_quoted &&
                store_page_locate(&page, place, &quote) == ASSAY_OK &&
                quote.end > 0) {

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * warnings.h - private details in what a batch makes public: phone numbers, the
- * article of a check that is taken down, and words that the desk has blacked
- * out elsewhere in the same check, or in another check of the same chat.
+ * codes of links' senders, the article of a check that is taken down, and words
+ * that the desk has blacked out elsewhere in the same check, or in another
+ * check of the same chat.
  */
 #ifndef ASSAY_WORKFLOW_BLACKOUT_WARNINGS_H
 #define ASSAY_WORKFLOW_BLACKOUT_WARNINGS_H

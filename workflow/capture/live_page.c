@@ -133,7 +133,11 @@ static enum capture_reason save_shown(struct capture_job *job,
 static void note_short_links(const struct capture_job *job,
                              const struct capture_visit *visit)
 {
-    const struct fmt_exchange none = {.time_s = 0};
+    struct fmt_exchange none = {.time_s = 0};
+
+    if (visit->count > 0) {
+        none.url = visit->exchanges[visit->count - 1].url;
+    }
 
     (void)capture_sender_leave_out(
         job, &(struct capture_web_page){.document = &none,

@@ -17,6 +17,8 @@
 #define VALUE_MAX 32
 #define VALUES_MAX 16
 
+#define FORWARDING_MAX 16384
+
 #define MEMO_PREFIX "short-link-"
 #define MEMO_SIZE (sizeof(MEMO_PREFIX) + (size_t)2 * ASSAY_ID_SIZE)
 
@@ -58,6 +60,20 @@ static bool has_value(const struct assay_buffer *text,
 static enum assay_err collect(void *context, struct assay_bytes bytes)
 {
     return fmt_buffer_add(context, bytes, ASSAY_CAPTURE_MAX);
+}
+
+/* A page that only forwards may do so with a script. A longer one may well cite
+ * other people's links. */
+static bool forwards_to_sender(const struct fmt_exchange *answer)
+{
+    struct assay_buffer body = {0};
+    const bool does =
+        answer->body.len > 0 &&
+        fmt_unpack(answer, FORWARDING_MAX, collect, &body) == ASSAY_OK &&
+        fmt_sender_is_in_text(assay_buffer_bytes(&body));
+
+    assay_buffer_clear(&body);
+    return does;
 }
 
 /* A body that can't be unpacked may have anything. */
@@ -129,9 +145,9 @@ bool capture_sender_leave_out(const struct capture_job *job,
     }
     link_count = was_made_for_sender ? page->answer_count : link_count;
     remember(job, page, link_count);
-    const bool is_in_page = was_made_for_sender ||
-                            has_value(&document->url, &values) ||
-                            is_in_body(document, &values);
+    const bool is_in_page =
+        was_made_for_sender || forwards_to_sender(document) ||
+        has_value(&document->url, &values) || is_in_body(document, &values);
     size_t cut = link_count;
 
     for (size_t i = cut; i < page->answer_count; i++) {

@@ -12,6 +12,7 @@
  */
 #include "cells.h"
 
+#include "../capture/sender.h"
 #include "formats/input/date.h"
 #include "formats/input/typed_value.h"
 #include "formats/tables/language.h"
@@ -24,12 +25,16 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "protocol/utf8.h"
+#include "store/handle.h"
 
 #include <stdlib.h>
 
 #define ELLIPSIS "\u2026"
 /* Bytes of a value that a message shows. */
 #define SHOWN_MAX 60
+
+/* Each look at a link costs a call of the system. */
+#define SHORT_LINK_MAX 64
 
 struct reader {
     struct import_job *job;
@@ -419,6 +424,40 @@ static void note_private_parts(const struct reader *reader,
     }
 }
 
+static bool is_short_link(const struct reader *reader, struct assay_bytes url)
+{
+    const bool is_known =
+        url.len <= SHORT_LINK_MAX &&
+        capture_is_short_link(store_view_ledger(reader->job->room.view), url);
+
+    if (is_known) {
+        import_entry_note(reader->entry,
+                          "A short link is left out: it " CAPTURE_SENDER_IN_LINK
+                          ".");
+    }
+    return is_known;
+}
+
+static void drop_short_links(const struct reader *reader,
+                             struct fmt_check *check)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < check->appearances.count; i++) {
+        if (!is_short_link(reader, check->appearances.items[i])) {
+            check->appearances.items[count++] = check->appearances.items[i];
+        }
+    }
+    check->appearances.count = count;
+    count = 0;
+    for (size_t i = 0; i < check->source_count; i++) {
+        if (!is_short_link(reader, check->sources[i].url)) {
+            check->sources[count++] = check->sources[i];
+        }
+    }
+    check->source_count = count;
+}
+
 /* Of several files, only some may have the column. */
 static bool is_speaker_given(const struct import_job *job,
                              const struct import_cell_rules *rules,
@@ -500,6 +539,7 @@ void import_cells_read(struct import_job *job,
     }
     read_lists(&reader, &entry->check);
     note_private_parts(&reader, &entry->check);
+    drop_short_links(&reader, &entry->check);
 }
 
 void import_cells_fill_from_page(struct import_job *job,

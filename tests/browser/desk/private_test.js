@@ -194,7 +194,7 @@ await step("other forms of a blacked-out name are pointed out", async () => {
   await ann.fill({ "edited.from": "https://social.example/gro%C3%9Fkopf77" });
   await ann.look("private-forms");
   await pressWith("edited.hide.words", "FindGrosskopf");
-  await pressWith("edited.hide.words", "großkopf77");
+  await pressWith("edited.hide.words", "gro%C3%9Fkopf77");
   assert.equal(await claimText(), `Frau ${BAR} lügt, sagt ${BAR} zu #${BAR}.`);
   const [place] = await publish(await startCheck(ann));
   assert.deepEqual([place.body.url, place.body.title], [null, `https://social.example/${BAR}`]);

@@ -364,6 +364,8 @@ NOT_SEEN |= {"checked passage", "refused node"}
 NOT_SEEN |= {"assay-visit/1", "website"}
 # tests/integration/publishing/blackout.py has these.
 NOT_SEEN |= {"warning", "credit", "approved credit"}
+# tests/integration/privacy/names.py and pictures.py have these.
+NOT_SEEN |= {"other form", "lost file"}
 # tests/integration/conditions/network.js has this one.
 NOT_SEEN |= {"condition"}
 # tests/integration/room/owner.py has these.

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The other forms of a name are warned of and searched for, but stay until somebody chooses them."""
 
-from driver import check, main, new_desk, same
+from urllib.parse import unquote
+
+from driver import check, found_in, main, new_desk, same
 
 CASES = [
     ("Conceição Brandão", "Conceição Brandão roubou.", "conceicao.brandao/posts/12", "conceicao.brandao"),
@@ -35,6 +37,24 @@ def a_black_out_names_each_form_and_removes_only_the_chosen(folder, _):
         check(form not in str(desk.json("chain", claim)["claim"]), form)
 
 
+def a_form_is_named_though_nothing_else_is_found(folder, _):
+    desk = new_desk(folder)
+    desk.run("blackout", publish(desk, "It fell.", "joao.brandao"), "--words", "João Brandão", code=1)
+    check('"joao.brandao"' in " ".join(desk.said.split()), desk.said)
+
+
+def a_name_with_escapes_or_in_a_pages_link_can_be_chosen(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("Jörg Li lies.")
+    page = desk.run("capture", desk.write("page.html", "<p>It fell. <a href='/u/JoergLi7'>More</a>"))
+    desk.run("source", "add", claim, "--stance", "refutes", "--capture", page)
+    desk.add_verdict(claim, "false", "See https://a.example/?to=%2FJ%C3%B6rg_Li there.", "--cite-all")
+    forms = forms_left(desk, claim, "--words", "Jörg Li", "--words", "Jo Li")
+    same(sorted(forms), ["2FJ%C3%B6rg_Li", "JoergLi7"])
+    desk.run("blackout", claim, *[word for form in forms for word in ("--words", form)], "--yes")
+    same(found_in(desk.export(), ["rg_Li", "JoergLi"]), set())
+
+
 def an_address_that_goes_is_not_warned_of(folder, _):
     desk = new_desk(folder)
     same(forms_left(desk, publish(desk, "Ann Lee left.", "ann-lee/AnnLee"), "--words", "Ann Lee"), [])
@@ -45,8 +65,8 @@ def the_search_for_a_request_finds_the_forms(folder, _):
     for name, text, path, form in CASES:
         claim = publish(desk, text.replace(name + " ", "█████ ", 1), path)
         found = desk.json("search", name, "--withdrawn")["other_forms"]
-        same([(each["id"], each["form"]) for each in found], [(claim, form)])
-        check(form in desk.run("search", name, "--withdrawn"), name)
+        same([(each["id"], unquote(each["form"])) for each in found], [(claim, form)])
+        check(found[0]["form"] in desk.run("search", name, "--withdrawn"), name)
     for filtered in (["--withdrawn", "--lang", "fi"], []):
         same(desk.json("search", "Sabine Zwirbel", *filtered, code=1)["other_forms"], [])
 
@@ -60,4 +80,5 @@ def the_search_reads_a_private_chat(folder, _):
 
 
 main([a_black_out_names_each_form_and_removes_only_the_chosen, an_address_that_goes_is_not_warned_of,
+      a_form_is_named_though_nothing_else_is_found, a_name_with_escapes_or_in_a_pages_link_can_be_chosen,
       the_search_for_a_request_finds_the_forms, the_search_reads_a_private_chat])

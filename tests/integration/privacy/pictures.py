@@ -165,6 +165,16 @@ def a_page_with_a_screenshot_is_listed_and_goes_with_it(folder, _):
     same([len(pictures), {desk.state(each)["body"] for each in pictures}], [2, {"erased"}])
 
 
+def a_partners_capture_of_an_erased_picture_is_named(folder, _):
+    desk = new_desk(folder)
+    claim, photo = new_check(desk, *in_chat(desk))
+    partner = new_partner(desk)
+    show(partner, claim, picture(partner, "green", "--title", "Ours"))
+    desk.trust(partner.team).run("import", partner.export())
+    same(staying(effect_of(desk, claim, *NAME), "their-material"), set())
+    same(staying(effect_of(desk, claim, *NAME, "--file", photo), "their-material"), {claim})
+
+
 def other_checks_of_the_same_material_are_named(folder, _):
     desk = new_desk(folder)
     screenshot = picture(desk, "white")
@@ -196,7 +206,8 @@ def another_check_of_a_chat_is_named(folder, _):
     same({each["id"] for each in effect["other_checks"]} | staying(effect, "same-material"), {other})
 
 
-main([pictures_stay_at_both_desks_and_later_ones_are_shown, pictures_stay_after_corrections,
+main([a_partners_capture_of_an_erased_picture_is_named,
+      pictures_stay_at_both_desks_and_later_ones_are_shown, pictures_stay_after_corrections,
       an_erased_screenshot_withholds_pictures_and_says_so,
       an_erasure_without_a_copy_withholds_pictures, a_picture_stays_if_only_its_title_has_the_words,
       files_that_may_have_the_name_in_a_picture_are_listed,

@@ -118,7 +118,47 @@ def a_web_archive_loses_its_sender(folder, _):
     same(found_in(desk.export(), SECRETS), set())
 
 
-main([a_typed_address_loses_its_sender, a_short_link_is_not_published,
+def a_sender_inside_a_text_is_warned_of_and_listed(folder, _):
+    def listed():
+        return [row["kind"] for row in desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]]
+
+    desk, tip = new_desk(folder), "See https://www.instagram.com/p/N1/?igsh=MW1zSENDER%3D now."
+    claim = desk.add_claim("So.")
+    desk.run("source", "add", claim, "--stance", "context", "--url", "https://a.example/", "--note", tip)
+    check('"MW1zSENDER"' in desk.said, desk.said)
+    desk.add_verdict(claim, "false", "No.", "--cite-all")
+    same(listed(), ["sender"])
+    desk.run("blackout", claim, "--words", "MW1zSENDER", "--yes")
+    same(listed(), [])
+
+
+def a_page_that_forwards_by_script_is_warned_of(folder, _):
+    desk, web = new_desk(folder), site()
+    web.answers["/script"] = answer(f"<script>location = '/video?{CODES}'</script>".encode(),
+                                    Content_Type="text/html")
+    save(desk, web.url("/script"))
+    check(WARNED in desk.said, desk.said)
+
+
+def an_import_leaves_a_known_short_link_out(folder, _):
+    desk, web = new_desk(folder), site()
+    save(desk, web.url(SHORT))
+    sheet = desk.write("checks.csv", "claim,rating,url,rationale,appearances,sources\n"
+                       f"Pigs fly,false,https://desk.example/1,No.,{web.url(SHORT)},{web.url(SHORT)}\n")
+    said = desk.run("import", sheet, "--own", "--yes") + desk.said
+    check("short link is left out" in said, said)
+    same(found_in(desk.export(), [SHORT, "Pigs fly"]), {"Pigs fly"})
+
+
+def a_page_that_adds_a_sender_to_itself_is_no_short_link(folder, _):
+    desk, web = new_desk(folder), Web({"/post": redirect("/post?igshid=SENDERCODE")})
+    desk.attempt("capture", web.url("/post"), "--allow-private")
+    desk.run("claim", "add", "--text", "So.", "--url", web.url("/post"))
+
+
+main([a_sender_inside_a_text_is_warned_of_and_listed, a_page_that_forwards_by_script_is_warned_of,
+      an_import_leaves_a_known_short_link_out, a_page_that_adds_a_sender_to_itself_is_no_short_link,
+      a_typed_address_loses_its_sender, a_short_link_is_not_published,
       a_short_link_is_known_though_its_page_is_refused, other_redirects_are_kept,
       a_page_with_its_sender_is_warned_of, a_browser_is_not_led_to_the_sender,
       a_web_archive_loses_its_sender])

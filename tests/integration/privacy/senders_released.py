@@ -5,6 +5,7 @@ import os
 
 from driver import RELEASED, TODAY, check, main, new_desk, same
 from driver.ledger import found_in
+from driver.web import Web, answer, redirect
 from integration.website.newsdesk import BRIDGE, Newsdesk, review
 
 
@@ -89,5 +90,20 @@ def the_inbox_lists_published_senders(folder, _):
     same(listed(desk), set())
 
 
-main([a_new_import_leaves_senders_out, an_old_import_is_not_doubled, what_was_erased_stays_out,
+def a_black_out_takes_the_code_and_the_short_link_and_keeps_the_address(folder, _):
+    web = Web({"/t/ZM2": redirect("/video?u_code=SENDERCODE&user_id=6800042"),
+               "/video": answer(b"<p>The pier closes.", Content_Type="text/html")})
+    desk = new_desk(folder, programs=RELEASED)
+    claims = [desk.run("claim", "add", "--text", "So.", "--url", web.url("/t/ZM2"), "--save", "--allow-private"),
+              desk.run("claim", "add", "--text", "And so.", "--url", "https://a.example/p/1?igsh=SENDERCODE%3D")]
+    desk.programs = TODAY
+    copies = [desk.run("blackout", claim, "--words", "SENDERCODE", "--yes") for claim in claims]
+    places = [desk.json("chain", copy)["claim"]["places"][0] for copy in copies]
+    same([place["url"] or place["archived"]["url"] for place in places],
+         [web.url("/video"), "https://a.example/p/1"])
+    same(found_in(desk.export(), ["SENDERCODE", "6800042", "/t/ZM2"]), set())
+
+
+main([a_black_out_takes_the_code_and_the_short_link_and_keeps_the_address,
+      a_new_import_leaves_senders_out, an_old_import_is_not_doubled, what_was_erased_stays_out,
       an_old_website_signs_nothing, the_inbox_lists_published_senders])

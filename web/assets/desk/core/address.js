@@ -26,14 +26,22 @@ const PAIR = /([?&]|%(?:25)*(?:3F|26))(?:amp;)?([a-z_]+)(?:=|%(?:25)*3D)/gi;
 /** Those that have led to a sender since the app was opened. */
 export const shortLinks = new Set();
 
+/** An address inside another has parameters of its own. */
+const DEPTHS = [0, 1, 2, 3];
+
+/** @type {(pair: RegExpExecArray) => string} Its name, and its depth. */
+const nameOf = ({ 1: lead, 2: name }) =>
+  name.toLowerCase() + Math.min((lead.length - 1) / 2, 3);
+
 /** @param {string} url @returns {string[]} */
 function senderNames(url) {
   const host = PARTS.exec(url.replace(WAYBACK, ""))?.[3] ?? "";
   const labels = host.toLowerCase().split(".");
-  const given = [...url.matchAll(PAIR)].map((pair) => pair[2].toLowerCase());
-  return SENDERS.flatMap(([[site], names, beside]) =>
-    (!site || labels.includes(site)) && names.some((it) => given.includes(it))
-      ? [...names, ...beside] : []);
+  const given = [...url.matchAll(PAIR)].map(nameOf);
+  const rules = SENDERS.filter(([[site]]) => !site || labels.includes(site));
+  return rules.flatMap(([, names, beside]) => DEPTHS
+    .filter((depth) => names.some((name) => given.includes(name + depth)))
+    .flatMap((depth) => [...names, ...beside].map((name) => name + depth)));
 }
 
 /** @type {(url: string, pair: RegExpExecArray) => string} */
@@ -54,7 +62,7 @@ function dropSender(url) {
   const names = senderNames(url);
   for (;;) {
     const pair = [...url.matchAll(PAIR)]
-      .find((found) => names.includes(found[2].toLowerCase()));
+      .find((found) => names.includes(nameOf(found)));
     if (!pair) return url;
     url = dropPair(url, pair);
   }

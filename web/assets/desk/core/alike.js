@@ -7,11 +7,15 @@ import { INVISIBLE, UNSPACED, foldCase } from "./phrases.js";
 /**
  * @typedef {{code: string, start: number, end: number, beginsWord: boolean,
  *   beginsPart: boolean}} Letter
- * @typedef {{end: number, isSplit: boolean, isChanged: boolean}} Match
+ * @typedef {{end: number, hasWords: boolean, isSplit?: boolean,
+ *   isChanged?: boolean, hasStem?: boolean}} Match
+ * @typedef {{name: Letter[], words: Letter[][], hasWords: boolean}} Order
  */
 
 const LONG_NAME = 5;
 const ENDING_MAX = 3;
+const STEM_MIN = 3;
+const MIDDLE_NAME_MAX = 12;
 const PREFIX_MAX = 2;
 
 const SKIPPED = new RegExp(`[${INVISIBLE}]|(?=[\\0-\\u08ff])\\p{M}`, "u");
@@ -22,6 +26,25 @@ const VOWEL = /[aeiouyаеиоуыэюяіьαεηιουωσ]/u;
 const PLAIN = new Map(
   "łl øo œo æa đd ðd ىي یي کك ةه".split(" ").map((pair) => [pair[0], pair[1]]),
 );
+
+// One character, or its bytes with escapes, which may have escapes themselves.
+const ESCAPE = "%(?:25)*";
+const MORE = `(?:${ESCAPE}[89abAB]\\p{AHex})`;
+const CHARACTER = new RegExp(
+  `${ESCAPE}(?:[0-7]\\p{AHex}|[cdCD]\\p{AHex}${MORE}|` +
+    `[eE]\\p{AHex}${MORE}{2}|[fF]\\p{AHex}${MORE}{3})|[^]`,
+  "gu",
+);
+
+/** @param {string} raw */
+function decoded(raw) {
+  if (raw[0] !== "%") return raw;
+  try {
+    return decodeURIComponent(raw.replace(/%(25)+(?=\w\w)/g, "%"));
+  } catch {
+    return "%";
+  }
+}
 
 /** @type {(character: string) => string[]} */
 const bare = (character) =>
@@ -34,8 +57,8 @@ function lettersOf(text) {
   /** @type {Letter[]} */
   const letters = [];
   let [last, hasGap] = ["", true];
-  for (const { 0: written, index: start } of text.matchAll(/[^]/gu)) {
-    const end = start + written.length;
+  for (const { 0: raw, index: start } of text.matchAll(CHARACTER)) {
+    const [written, end] = [decoded(raw), start + raw.length];
     if (SKIPPED.test(written)) {
       const isAccent = !hasGap && /\p{M}/u.test(written);
       if (isAccent) letters[letters.length - 1].end = end;
@@ -66,39 +89,45 @@ function lettersOf(text) {
 const isEdge = (letters, at) => letters[at]?.beginsPart ?? true;
 
 /** @type {(letters: Letter[], at: number) => boolean} */
-const isUmlautE = (letters, at) =>
-  letters[at]?.code === "e" && ["a", "o", "u"].includes(letters[at - 1]?.code);
+const standsForAccent = (letters, at) =>
+  /^([aou]e|aa)$/.test(`${letters[at - 1]?.code}${letters[at]?.code}`);
 
 /** @type {(text: Letter[], word: Letter[], from: Match) => Match | null} */
-function takeWord(text, word, { end, isSplit, isChanged }) {
+function takeWord(text, word, from) {
+  const mayLoseEnding = from.hasWords && isEdge(text, from.end);
+  let { end, isSplit, isChanged } = from;
   for (const [i, { code }] of word.entries()) {
-    if (i > 0 && code !== "e" && isUmlautE(text, end)) end++;
+    if (i > 0 && code !== text[end]?.code && standsForAccent(text, end)) end++;
     const seen = text[end]?.code ?? "";
-    if (seen !== code && isUmlautE(word, i)) continue;
-    const mayChange = i + 1 === word.length && i >= ENDING_MAX &&
-      VOWEL.test(code) && VOWEL.test(seen) && !isEdge(text, end);
-    if (seen !== code && !mayChange) return null;
-    isChanged ||= seen !== code;
+    if (seen !== code) {
+      if (standsForAccent(word, i)) continue;
+      if (i < STEM_MIN || i + 2 < word.length || DIGIT.test(code)) return null;
+      isChanged = true;
+      if (mayLoseEnding) {
+        return { ...from, end, isSplit, isChanged, hasStem: true };
+      }
+      const areVowels = VOWEL.test(code) && VOWEL.test(seen);
+      if (i + 1 < word.length || !areVowels || isEdge(text, end)) return null;
+    }
     isSplit ||= i > 0 && isEdge(text, end);
     end++;
   }
-  return { end, isSplit, isChanged };
+  return { ...from, end, isSplit, isChanged };
 }
 
 /** @type {typeof takeWord} */
 function takeLaterWord(text, word, from) {
-  for (let end = from.end; end <= from.end + ENDING_MAX; end++) {
-    const mayBegin = end === from.end || isEdge(text, end);
-    const match = mayBegin && takeWord(text, word, { ...from, end });
-    if (match) return match;
-  }
-  return null;
+  const maySkipWord = isEdge(text, from.end) && !from.isChanged;
+  const last = from.end + (maySkipWord ? MIDDLE_NAME_MAX : ENDING_MAX);
+  let end = from.end + 1;
+  while (end <= last && !isEdge(text, end)) end++;
+  return takeWord(text, word, from) ??
+    (end <= last ? takeWord(text, word, { ...from, end }) : null);
 }
 
-/** @type {(text: Letter[], words: Letter[][], at: number) => Match | null} */
-function takeName(text, words, at) {
-  const from = { end: at, isSplit: false, isChanged: false };
-  let match = takeWord(text, words[0], from);
+/** @type {(text: Letter[], order: Order, at: number) => Match | null} */
+function takeName(text, { words, hasWords }, at) {
+  let match = takeWord(text, words[0], { end: at, hasWords });
   for (let i = 1; match && i < words.length; i++) {
     match = takeLaterWord(text, words[i], match);
   }
@@ -113,10 +142,11 @@ function beginsName(text, at) {
 }
 
 /** @type {(text: Letter[], name: Letter[], at: number, m: Match) => boolean} */
-function fits(text, name, at, { end, isSplit, isChanged }) {
+function fits(text, name, at, { end, isSplit, isChanged, hasStem }) {
   const begins = beginsName(text, at);
   let ending = 0;
   while (ending <= ENDING_MAX && !isEdge(text, end + ending)) ending++;
+  if (hasStem) return !isSplit && ending <= ENDING_MAX;
   if (name.length >= LONG_NAME) return !isSplit || (begins && ending === 0);
   if (isSplit && !ALONE.test(name[0].code)) return false;
   if (DIGIT.test(name[name.length - 1].code)) return begins && ending === 0;
@@ -126,37 +156,71 @@ function fits(text, name, at, { end, isSplit, isChanged }) {
   return begins && ending < name.length && ending < ENDING_MAX;
 }
 
-/**
- * The name's words, and the same with its last one first.
- * @type {(name: Letter[]) => Letter[][][]}
- */
-function ordersOf(name) {
+/** @type {(name: Letter[]) => number} Where its last word begins; else 0. */
+function surnameOf(name) {
+  const at = name.findLastIndex((it) => it.beginsWord && it.beginsPart);
+  return at < 0 || ALONE.test(name[at].code) ? 0 : at;
+}
+
+/** @type {(name: Letter[]) => Letter[]} Empty unless it has a middle name. */
+function dropMiddle(name) {
+  const surname = surnameOf(name);
+  const second = name.findIndex((letter, i) => i > 0 && letter.beginsWord);
+  return second > 0 && second < surname
+    ? [...name.slice(0, second), ...name.slice(surname)]
+    : [];
+}
+
+/** @type {(letters: Letter[]) => Letter[][]} */
+function wordsOf(letters) {
   /** @type {Letter[][]} */
   const words = [];
-  for (const [i, letter] of name.entries()) {
+  for (const [i, letter] of letters.entries()) {
     if (i === 0 || letter.beginsPart) words.push([]);
     words[words.length - 1].push(letter);
   }
-  const surname = words.findLastIndex(([first]) => first.beginsWord);
-  if (surname <= 0 || ALONE.test(words[surname][0].code)) return [words];
-  return [words, [...words.slice(surname), ...words.slice(0, surname)]];
+  return words;
+}
+
+/**
+ * The name's words, and the same with its last one first.
+ * @type {(name: Letter[]) => Order[]}
+ */
+function ordersOf(name) {
+  const surname = surnameOf(name);
+  const hasWords = surname > 0;
+  const firsts = name.length > 0 ? new Set([0, surname]) : [];
+  return Array.from(firsts, (first) => ({
+    name,
+    hasWords,
+    words: [name.slice(first), name.slice(0, first)].flatMap(wordsOf),
+  }));
+}
+
+/** @type {(text: string, start: number) => number} */
+function startOfWord(text, start) {
+  if (start < 3 || text.endsWith("%20", start)) return start;
+  const isHex = (/** @type {number} */ at) => /[\da-f]/i.test(text[at] ?? "");
+  while (text[start] !== "%" && isHex(start - 1)) start--;
+  return start;
 }
 
 /** @type {(text: string, all: Letter[], typed: string) => string[]} */
 function formsOfOne(text, all, typed) {
   const name = lettersOf(typed);
   while (name.length > LONG_NAME && name[0].code === "0") name.shift();
-  const orders = ordersOf(name);
+  const orders = [name, dropMiddle(name)].flatMap(ordersOf);
   const forms = [];
-  for (let at = 0, word = 0; name.length > 0 && at < all.length; at++) {
+  for (let at = 0, word = 0; at < all.length; at++) {
     if (all[at].beginsWord) word = at;
-    const match = orders
-      .map((words) => takeName(all, words, at))
-      .find((each) => each && fits(all, name, at, each));
+    const [match] = orders.flatMap((order) => {
+      const found = takeName(all, order, at);
+      return found && fits(all, order.name, at, found) ? [found] : [];
+    });
     if (!match) continue;
     at = match.end - 1;
     while (all[at + 1]?.beginsWord === false) at++;
-    forms.push(text.slice(all[word].start, all[at].end));
+    forms.push(text.slice(startOfWord(text, all[word].start), all[at].end));
   }
   return forms;
 }

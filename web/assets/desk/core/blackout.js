@@ -84,7 +84,7 @@ export const blackOut = (text, hidden) =>
  * An address is searched without its escapes.
  * @type {(typed: string) => string}
  */
-export function unescaped(typed) {
+function unescaped(typed) {
   try {
     return decodeURI(typed);
   } catch {

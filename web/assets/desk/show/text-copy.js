@@ -3,7 +3,7 @@
 // Makes the copy of a text: its quote or all of it, with words blacked out.
 import { formsIn } from "../core/alike.js";
 import {
-  BAR, blackOut, contactsIn, overlap, quoteOf, unescaped, wholeQuote,
+  BAR, blackOut, blackOutAddress, contactsIn, overlap, quoteOf, wholeQuote,
   wholeWords,
 } from "../core/blackout.js";
 import { spansOf } from "../core/phrases.js";
@@ -190,7 +190,7 @@ export class TextCopy {
   /** The other forms of blacked-out words that would go out. */
   openForms() {
     const { from, title = "", hidden } = this.choices;
-    const beside = blackOut(unescaped(`${from}\n${title}`), hidden);
+    const beside = blackOutAddress(`${from}\n${title}`, hidden);
     const texts = [this.outgoing().slice(0, SHOWN_MAX), this.suggestion()];
     const forms = [...texts, beside].flatMap((text) => formsIn(text, hidden));
     return [...new Set(forms)];

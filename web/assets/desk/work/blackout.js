@@ -3,7 +3,7 @@
 // Blacking out words in a whole check: the words, then the effect.
 import { checkbox, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { h, said } from "../page/dom.js";
+import { fill, h, said } from "../page/dom.js";
 import { go } from "../page/stage.js";
 import { language, problem, t } from "../page/words.js";
 import { askKeeper } from "../people/root.js";
@@ -68,15 +68,20 @@ export async function blackOut(session, check, why) {
   const what = { claim: check.id, words: [], lang: language };
   /** @type {Json} */
   let plan = {};
+  const forms = h("div", { role: "status" });
   /** @param {Json} values */
   async function send(values) {
     what.words = String(values.words).split("\n").filter((l) => l.trim());
     what.files = files.map(({ id }) => id).filter((id) => values[id]);
     plan = await session.desk.planBlackout(what);
+    const warnings = plan.refusal ? plan.effect?.warnings ?? [] : [];
+    fill(forms, warnings.filter((/** @type {Json} */ it) => it.form)
+      .map(warningView));
     if (plan.refusal) throw problem(`blackout.${refusalOf(plan)}`, "words");
   }
   const words = textarea("words", "blackout.words", { "data-start": true });
-  if (await ask("blackout", { send }, why, words, files.map(fileField))) {
+  const fields = [words, forms, files.map(fileField)];
+  if (await ask("blackout", { send }, why, ...fields)) {
     await confirm(session, what, plan);
   }
 }
