@@ -9,8 +9,9 @@ from stories.newsroom.turn import action, any_check
 from stories.newsroom.world import expect, has_command
 
 # Desk calls that take the id of a record, or nothing.
-READS = ("bundle bytes chain end imports log markup matches media-facts network news notes "
-         "overview parts pictured records similar site stale text thread version versions work")
+READS = ("blacked-out-in bundle bytes chain checks-with end imports log markup matches media-facts "
+         "network news notes overview parts pictured records similar site stale text thread "
+         "version versions work")
 EDITORS_CALLS = "accept ask download link move part stop-move"
 
 
