@@ -223,8 +223,8 @@ void cli_advice_if_across_rows(const struct cli_quoter *quoter,
         if (words.data[pos] == '\n' && words.data[pos - 1] != ' ' &&
             (is_digit_at(words, pos - 1) || is_digit_at(words, pos + 1))) {
             cli_note("%s: the quote runs from one row or paragraph of the PDF "
-                     "into the next. "
-                     "Check on the page that its figures belong to its words.",
+                     "into the next. Check on the page that its figures belong "
+                     "to its words.",
                      quoter->where);
             return;
         }

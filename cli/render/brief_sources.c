@@ -25,8 +25,7 @@
 /* About as many columns as the state of a quote takes, with its copy's id. */
 #define STATE_WIDTH 45
 
-/* What a line of a quote loses to its indent, and to a word that doesn't fit.
- */
+/* What a line of a quote loses to its indent and to wrapping. */
 #define WRAP_LOSS 8
 
 #define NO_COPY "no copy"

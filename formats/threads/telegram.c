@@ -98,8 +98,7 @@ static size_t count_left_out(const struct fmt_tree *message)
     return count;
 }
 
-/* The member "edited" says nothing, since Telegram also sets it at a reaction.
- */
+/* "edited" says nothing, since Telegram also sets it at a reaction. */
 static void read_message(struct fmt_collector *collector,
                          const struct fmt_tree *message, size_t chat)
 {

@@ -156,8 +156,7 @@ static bool is_dropped(const struct pair *pair, unsigned found)
     return false;
 }
 
-/* A sign that is encoded more often than the pair's own belongs to the value.
- */
+/* A sign that is encoded more often than the pair's own is in the value. */
 static size_t end_of(struct assay_bytes url, const struct pair *pair)
 {
     size_t pos = pair->value;

@@ -79,10 +79,9 @@ static bool is_abbreviation(struct assay_bytes run)
                       "profa rep sen smt sr sra sras sres srta srs st vs ") ||
            search_word_is_written_in(
                &word, " Adm Adv Amb Arq Atty Av Avv Bpk Brig Capt Cdr Cel Cllr "
-                      "Cmdr Col Cpl Dep Des Det Dhr Doç Dña Insp Pvt Supt "
-                      "Eng Fr Gen Gral Hj Hon Hr Ing Ir Lic Lt Mag Maj "
-                      "Me Mevr Mgr Min Mons Pe Pr Pres Rev Sgt Sh Sig Sn Sta "
-                      "Sto Ten Ver "
+                      "Cmdr Col Cpl Dep Des Det Dhr Doç Dña Insp Pvt Supt Eng "
+                      "Fr Gen Gral Hj Hon Hr Ing Ir Lic Lt Mag Maj Me Mevr Mgr "
+                      "Min Mons Pe Pr Pres Rev Sgt Sh Sig Sn Sta Sto Ten Ver "
                       "डॉ डा प्रो पं श्री स्व मो ए बी सी डी एम एन एस आर पी जे वी د "
                       "أ م ذ проф акад тов ");
 }

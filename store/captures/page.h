@@ -12,8 +12,7 @@
 #include "protocol/rules/sighting.h"
 
 struct store_page {
-    struct assay_page
-        page; /* By rule 1. Borrows its media type from the capture. */
+    struct assay_page page;   /* By rule 1. Borrows the capture's media type. */
     struct assay_page marked; /* By rule 3, which is what people are shown. */
     struct assay_markup markup;
     struct assay_buffer kept; /* The text of rule 1, then its root. */
@@ -32,8 +31,7 @@ void store_page_close(struct store_page *page);
 const struct assay_page *store_page_of_rule(const struct store_page *page,
                                             const struct assay_place *place);
 
-/* As assay_sighting_locate, in the marked text, whatever the quote's rule is.
- */
+/* As assay_sighting_locate, in the marked text, for a quote of any rule. */
 ASSAY_MUST_CHECK
 enum assay_err store_page_locate(const struct store_page *page,
                                  const struct assay_place *place,

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The pictures, recordings and other files that a black-out takes from readers.
- */
+/* The pictures and other files that a black-out takes from readers. */
 #include "../json/record.h"
 #include "../room/shown.h"
 #include "comparison.h"
