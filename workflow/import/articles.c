@@ -3,7 +3,9 @@
 
 #include "cells.h"
 #include "formats/quote/phrases.h"
+#include "formats/url/clean.h"
 #include "formats/url/compare.h"
+#include "formats/url/senders.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 
@@ -25,6 +27,24 @@ static bool is_source(const struct fmt_check *check, struct assay_bytes link)
         }
     }
     return false;
+}
+
+static struct fmt_check_source source_of(struct import_job *job,
+                                         struct import_entry *entry,
+                                         struct assay_bytes link)
+{
+    struct fmt_check_source source = {
+        .url = link, .stance = ASSAY_STANCE_CONTEXT, .is_cited = true};
+    char url[ASSAY_URL_MAX + 1];
+
+    if (fmt_url_has_private(link)) {
+        source.url_as_given = link;
+        source.url = import_job_keep(job, fmt_url_without_private(link, url));
+    }
+    if (fmt_sender_is_in_url(link)) {
+        import_entry_note(entry, "An address " FMT_SENDER_LEFT_OUT);
+    }
+    return source;
 }
 
 void import_article_fill(struct import_job *job, struct import_entry *entry)
@@ -104,10 +124,10 @@ void import_article_add_links(struct import_job *job,
 
         if (assay_text_is_url(link) && import_article_takes_link(job, link) &&
             !is_source(check, link) &&
+            !import_cells_drop_short_link(job, entry, link) &&
             !(entry->hides_page &&
               fmt_phrases_are_in(&job->blacked_out, link))) {
-            sources[check->source_count++] = (struct fmt_check_source){
-                .url = link, .stance = ASSAY_STANCE_CONTEXT, .is_cited = true};
+            sources[check->source_count++] = source_of(job, entry, link);
         }
     }
 }

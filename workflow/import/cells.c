@@ -424,34 +424,22 @@ static void note_private_parts(const struct reader *reader,
     }
 }
 
-static bool is_short_link(const struct reader *reader, struct assay_bytes url)
-{
-    const bool is_known =
-        url.len <= SHORT_LINK_MAX &&
-        capture_is_short_link(store_view_ledger(reader->job->room.view), url);
-
-    if (is_known) {
-        import_entry_note(reader->entry,
-                          "A short link is left out: it " CAPTURE_SENDER_IN_LINK
-                          ".");
-    }
-    return is_known;
-}
-
 static void drop_short_links(const struct reader *reader,
                              struct fmt_check *check)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < check->appearances.count; i++) {
-        if (!is_short_link(reader, check->appearances.items[i])) {
+        if (!import_cells_drop_short_link(reader->job, reader->entry,
+                                          check->appearances.items[i])) {
             check->appearances.items[count++] = check->appearances.items[i];
         }
     }
     check->appearances.count = count;
     count = 0;
     for (size_t i = 0; i < check->source_count; i++) {
-        if (!is_short_link(reader, check->sources[i].url)) {
+        if (!import_cells_drop_short_link(reader->job, reader->entry,
+                                          check->sources[i].url)) {
             check->sources[count++] = check->sources[i];
         }
     }
@@ -577,6 +565,21 @@ struct assay_bytes import_cells_text(struct import_job *job,
         .job = job, .table = &job->table, .entry = entry};
 
     return text_of(&reader, field);
+}
+
+bool import_cells_drop_short_link(const struct import_job *job,
+                                  struct import_entry *entry,
+                                  struct assay_bytes url)
+{
+    const bool is_known =
+        url.len <= SHORT_LINK_MAX &&
+        capture_is_short_link(store_view_ledger(job->room.view), url);
+
+    if (is_known) {
+        import_entry_note(
+            entry, "A short link is left out: it " CAPTURE_SENDER_IN_LINK ".");
+    }
+    return is_known;
 }
 
 bool import_cells_are_exact(const struct import_job *job,

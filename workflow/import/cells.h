@@ -30,6 +30,11 @@ struct assay_bytes import_cells_text(struct import_job *job,
                                      struct import_entry *entry,
                                      enum fmt_field field);
 
+/* Whether a link is known to lead to a sender. The row then gets a remark. */
+bool import_cells_drop_short_link(const struct import_job *job,
+                                  struct import_entry *entry,
+                                  struct assay_bytes url);
+
 /* Whether a row is of our own export, and so is taken to the letter. */
 bool import_cells_are_exact(const struct import_job *job,
                             const struct import_entry *entry);

@@ -7,9 +7,20 @@ import shutil
 import sqlite3
 
 from driver import ASSAY, main, same, terminal
+from driver.web import Web, answer, redirect
 from integration.website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
 
 ONE, TWO, THREE = (f"https://port.example/{number}" for number in (1, 2, 3))
+
+
+def the_links_of_an_article_lose_their_senders(desk):
+    web = Web({"/short": redirect("/video?igsh=SENDERCODE"), "/video": answer(b"A video.")})
+    short = web.url("/short").replace("127.0.0.1", "localhost")
+    desk.run("capture", short, "--allow-private")
+    desk.put("/water", review(WATER), links=[short, ONE + "?igsh=SENDERCODE"])
+    desk.signs("new")
+    same(desk.public("sources")[WATER].splitlines()[1:], [ONE])
+    desk.rests()
 
 
 def a_move_is_signed_and_is_no_correction(desk):
@@ -457,4 +468,5 @@ main(with_newsdesk([
     a_skip_can_be_taken_back,
     a_clone_with_another_rating_is_asked_about,
     a_typed_check_follows_its_article,
+    the_links_of_an_article_lose_their_senders,
 ]))
