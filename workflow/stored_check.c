@@ -461,6 +461,22 @@ static enum assay_err follow_original(struct store_view *view,
     return err;
 }
 
+/* A report that shares its claim with a verdict doesn't name the speaker whom
+ * that verdict's desk has put in later. */
+static void drop_later_speaker(struct store_view *view,
+                               struct assay_bytes reported,
+                               struct workflow_check *held)
+{
+    uint64_t lsn = 0;
+
+    if (!held->check.is_verdict &&
+        !assay_same_words(reported, held->claim.speaker) &&
+        store_refs_step(view, &held->claim_id, ASSAY_KIND_VERDICT, &lsn) ==
+            ASSAY_OK) {
+        held->check.texts[FMT_CHECK_SPEAKER] = ASSAY_BYTES_NONE;
+    }
+}
+
 enum assay_err workflow_check_complete(struct store_view *view,
                                        struct workflow_check *held)
 {
@@ -468,6 +484,7 @@ enum assay_err workflow_check_complete(struct store_view *view,
         return ASSAY_E_NOT_FOUND;
     }
     const struct assay_bytes checked_text = held->claim.text;
+    const struct assay_bytes checked_speaker = held->claim.speaker;
     struct store_wordings wordings;
     enum assay_err err =
         store_wordings_find(view, &held->claim_id, STORE_FOR_PUBLIC, &wordings);
@@ -490,6 +507,7 @@ enum assay_err workflow_check_complete(struct store_view *view,
         held->check.texts[FMT_CHECK_CLAIM] = checked_text;
     }
     if (err == ASSAY_OK) {
+        drop_later_speaker(view, checked_speaker, held);
         err = follow_original(view, held);
     }
     if (err == ASSAY_OK) {

@@ -68,20 +68,26 @@ static void take_finding(struct cli_edit_request *request,
     source->note = assay_buffer_bytes(note);
 }
 
+/* The team's own check of the claim stays as it is, so the report gets a claim
+ * of its own if the two no longer agree on it. */
 static void take_claim(struct cli_edit_request *request,
+                       const struct assay_claim *reported,
                        const struct assay_claim *theirs)
 {
+    const bool has_verdict = request->edit.from_verdict != NULL;
     struct assay_claim *ours = &request->after.claim;
 
+    request->moves_report =
+        has_verdict || !assay_same_words(reported->text, theirs->text);
+    if (has_verdict && assay_same_words(ours->text, theirs->text) &&
+        assay_same_words(ours->speaker, theirs->speaker)) {
+        return;
+    }
+    ours = has_verdict ? &request->report_claim : ours;
     ours->text = keep(&request->taken[2], theirs->text);
     ours->speaker = keep(&request->taken[3], theirs->speaker);
-    if (request->moves_report && request->edit.from_verdict != NULL) {
-        cli_note("Warning: your own verdict moves to the new words, too. To "
-                 "change it, add --rating RATING --rationale TEXT.");
-    }
     if (request->edit.cause == STORE_EDIT_UNSTATED &&
-        (store_claims_differ(&request->before.claim, ours) ||
-         request->edit.from_verdict != NULL)) {
+        store_claims_differ(&request->before.claim, &request->after.claim)) {
         request->edit.cause = STORE_EDIT_CORRECTION;
         request->edit.note = assay_bytes_of(NOTE);
     }
@@ -103,10 +109,8 @@ enum cli_exit cli_edit_update_report(const struct cli_statement *statement,
         err = read_check(statement->view, &wanted.report, &ours);
     }
     if (err == ASSAY_OK) {
-        request->moves_report =
-            !assay_same_words(ours.claim.text, theirs.claim.text);
         take_finding(request, &ours.check, &theirs);
-        take_claim(request, &theirs.claim);
+        take_claim(request, &ours.claim, &theirs.claim);
     }
     for (size_t i = 0; err == ASSAY_OK && i < CLI_EDIT_TAKEN_COUNT; i++) {
         err = assay_buffer_err(&request->taken[i]);
@@ -121,13 +125,33 @@ enum cli_exit cli_edit_update_report(const struct cli_statement *statement,
     return cli_context_err(statement->context, err);
 }
 
+/* Returns the wording on which the moved report stands. */
+static struct assay_id plan_claim(struct store_act *act,
+                                  struct cli_edit_request *request)
+{
+    struct store_wordings wordings = {.current = request->edit.claim};
+
+    if (store_claims_differ(&request->before.claim, &request->after.claim) ||
+        store_verdicts_differ(&request->before.verdict,
+                              &request->after.verdict)) {
+        store_act_edit(act, &request->edit);
+    }
+    if (request->report_claim.text.len > 0) {
+        store_act_claim(act, &request->report_claim);
+        return act->outcome.id;
+    }
+    (void)store_act_ok(act, store_wordings_find(store_act_view(act),
+                                                &request->edit.claim,
+                                                STORE_FOR_DESK, &wordings));
+    return wordings.current;
+}
+
 /* A source's next version would stay with the words that it was given for. */
 void cli_edit_move_report(struct store_act *act,
                           struct cli_edit_request *request)
 {
     struct store_draft retraction =
         store_draft_on(ASSAY_KIND_RETRACT, &request->source.from);
-    struct store_wordings wordings;
     struct store_target old;
 
     if (!store_act_find(act, &request->source.from, ASSAY_KIND_SOURCE, &old) ||
@@ -136,15 +160,9 @@ void cli_edit_move_report(struct store_act *act,
         return;
     }
     request->edit.source_count = 0;
-    if (store_claims_differ(&request->before.claim, &request->after.claim)) {
-        store_act_edit(act, &request->edit);
-    }
-    if (!store_act_ok(act, store_wordings_find(store_act_view(act),
-                                               &request->edit.claim,
-                                               STORE_FOR_DESK, &wordings))) {
-        return;
-    }
-    store_act_source(act, &wordings.current, &request->after.source);
+    const struct assay_id claim = plan_claim(act, request);
+
+    store_act_source(act, &claim, &request->after.source);
     const struct assay_id report = act->outcome.id;
 
     store_act_publish_new(act, &report);

@@ -152,7 +152,8 @@ static unsigned take_reasons(struct import_job *job, struct import_entry *entry,
         return 0;
     }
     if (parts == IMPORT_TITLE &&
-        entry->check.rating == job->held.check.rating &&
+        assay_rating_side(entry->check.rating) ==
+            assay_rating_side(job->held.check.rating) &&
         ((kept_back & IMPORT_BODY) != 0 || change->copy != NULL ||
          (entry->body.len == 0 && !entry->states_headline))) {
         import_reasons_retitle(job, entry, change->title);
@@ -318,21 +319,6 @@ static void drop_doubts_about_words(struct import_entry *entry)
     }
 }
 
-/* A report is a source on its claim, so a new speaker of the claim is its. */
-static void tell_of_reports(struct import_job *job, struct import_entry *entry)
-{
-    const struct assay_id key = import_identity_of_claim(&job->held.check);
-    const struct import_slot *slot = import_job_slot(job, &key);
-
-    if (entry->known->is_verdict && slot != NULL && slot->use_count > 1 &&
-        assay_id_equal(&slot->claim, &entry->claim)) {
-        import_entry_add_remark(
-            job, entry,
-            "The claim also has your report of another desk's check. To keep "
-            "that desk's speaker for it, import its file again.");
-    }
-}
-
 /* Makes the row the check's next version. */
 static void replace(struct import_job *job, struct import_entry *entry,
                     const struct news *news)
@@ -349,9 +335,6 @@ static void replace(struct import_job *job, struct import_entry *entry,
     entry->keeps_finding =
         !news->is_of_finding && (news->fields & ~OF_CLAIM) == 0;
     entry->has_other_speaker = (replaced & IMPORT_SPEAKER) != 0;
-    if (entry->has_other_speaker) {
-        tell_of_reports(job, entry);
-    }
     /* The other kinds have questions of their own. */
     entry->rewrites =
         (replaced & ~(unsigned)(IMPORT_LANG | IMPORT_CLAIM_LANG)) != 0 &&

@@ -196,7 +196,7 @@ static bool is_of_other_file(struct import_job *job,
         return false;
     }
     bool is_apart = !may_lose(entry, FMT_FIELD_RATIONALE) &&
-                    job->held.check.texts[FMT_CHECK_RATIONALE].len > 0;
+                    (import_reasons_parts(&job->held.check) & IMPORT_BODY) != 0;
 
     for (size_t i = 0; !is_apart && i < entry->check.source_count; i++) {
         is_apart =

@@ -351,12 +351,32 @@ static void consider(struct search *search, struct import_known *version)
     }
 }
 
-static void consider_key(struct search *search, enum import_key key)
+static void consider_links(struct search *search, const struct assay_id *key)
 {
-    for (const struct import_link *link =
-             import_known_links(search->job, &search->entry->keys[key]);
+    for (const struct import_link *link = import_known_links(search->job, key);
          link != NULL && search->count < CANDIDATES_MAX; link = link->next) {
         consider(search, link->known);
+    }
+}
+
+static void consider_key(struct search *search, enum import_key key)
+{
+    consider_links(search, &search->entry->keys[key]);
+}
+
+/* After a black-out, the check has bars where its row still has the words. */
+static void consider_wording(struct search *search)
+{
+    const struct assay_bytes claim =
+        search->entry->check.texts[FMT_CHECK_CLAIM];
+    const struct fmt_check barred = {
+        .texts[FMT_CHECK_CLAIM] = import_removed_bar(search->job, claim)};
+    struct assay_id keys[IMPORT_KEY_COUNT];
+
+    consider_key(search, IMPORT_KEY_WORDING);
+    if (!assay_bytes_equal(barred.texts[FMT_CHECK_CLAIM], claim)) {
+        import_identity_keys(search->job, &barred, keys);
+        consider_links(search, &keys[IMPORT_KEY_WORDING]);
     }
 }
 
@@ -417,7 +437,7 @@ static void look(struct search *search)
     } else if (rule <= MOVED_PAGE || rule == MOVED_ROW ||
                rule == MOVED_AND_RENAMED) {
         if (is_page == (rule <= MOVED_PAGE)) {
-            consider_key(search, IMPORT_KEY_WORDING);
+            consider_wording(search);
         }
     } else if (rule == MENDED_ELSEWHERE) {
         consider_all(search);

@@ -5,7 +5,6 @@
 #include "fields.h"
 #include "formats/input/reasons.h"
 #include "identity.h"
-#include "last_signed.h"
 #include "protocol/reading/ascii.h"
 #include "titles.h"
 
@@ -486,11 +485,8 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
     const struct assay_bytes headline = held->texts[FMT_CHECK_HEADLINE];
     const struct assay_bytes *texts = entry->check.texts;
     /* The old reasons don't hold for a rating of the other side. */
-    const bool may_hold = entry->check.rating == held->rating ||
-                          ((entry->title.len == 0 ||
-                            (entry->change->changed & IMPORT_TITLE) == 0) &&
-                           assay_rating_side(entry->check.rating) ==
-                               assay_rating_side(held->rating));
+    const bool may_hold = assay_rating_side(entry->check.rating) ==
+                          assay_rating_side(held->rating);
     bool keeps_reasons = may_hold && entry->body.len == 0 &&
                          (import_reasons_exist(held) || entry->title.len == 0);
 

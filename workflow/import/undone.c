@@ -2,13 +2,16 @@
 #include "undone.h"
 
 #include "identity.h"
+#include "known_checks.h"
 #include "last_signed.h"
+
+/* Checks without an address share one key, and each costs a comparison. */
+#define CANDIDATES_MAX 1000
 
 struct import_undone {
     struct import_undone *next;
     uint64_t lsn;
-    struct assay_bytes word;
-    enum assay_rating rating;
+    struct assay_bytes claim;
 };
 
 static void add_under(struct import_job *job, const struct assay_id *key)
@@ -19,10 +22,8 @@ static void add_under(struct import_job *job, const struct assay_id *key)
         fmt_table_alloc(&job->table, 1, sizeof(*undone));
 
     if (slot != NULL && undone != NULL) {
-        *undone = (struct import_undone){
-            slot->undone, held->row.lsn,
-            import_job_keep(job, held->check.texts[FMT_CHECK_WORD]),
-            held->check.rating};
+        *undone = (struct import_undone){slot->undone, held->row.lsn,
+                                         held->check.texts[FMT_CHECK_CLAIM]};
         slot->undone = undone;
     }
 }
@@ -33,42 +34,69 @@ void import_undone_add(struct import_job *job)
 
     import_identity_keys(job, &job->held.check, keys);
     add_under(job, &keys[IMPORT_KEY_WORDING]);
-    if (!job->is_site && job->held.check.texts[FMT_CHECK_URL].len > 0) {
-        add_under(job, &keys[IMPORT_KEY_ADDRESS]);
-    }
+    add_under(job, &keys[IMPORT_KEY_ADDRESS]);
 }
 
 /* An edit by hand says nothing about the row, so only a later import counts. */
-static uint64_t last_signed_lsn(const struct import_entry *entry)
+static bool has_later_import(const struct import_change *change, uint64_t lsn)
 {
-    uint64_t lsn = 0;
+    bool has = false;
 
-    for (size_t i = 0; entry->known != NULL && i < IMPORT_FIELD_BITS; i++) {
-        lsn = entry->change->lsns[i] > lsn ? entry->change->lsns[i] : lsn;
+    for (size_t i = 0; !has && i < IMPORT_FIELD_BITS; i++) {
+        has = change->lsns[i] >= lsn;
     }
-    return lsn;
+    return has;
 }
 
-static uint64_t find_under(const struct import_job *job,
+/* Whether a field that the row changes is as in the version with an LSN. */
+static bool repeats(struct import_job *job, const struct import_entry *entry,
+                    uint64_t lsn)
+{
+    return import_known_read(job, &(struct import_known){.lsn = lsn}) &&
+           (import_fields_agreeing(job, entry, false) &
+            entry->change->changed) != 0;
+}
+
+/* An article may have several checks, and another file's import says nothing
+ * about this row. There, the row has to repeat what was taken back. */
+static bool would_return(struct import_job *job,
+                         const struct import_entry *entry, enum import_key key,
+                         const struct import_undone *undone)
+{
+    const struct assay_bytes *texts = entry->check.texts;
+    const struct import_change *change = entry->change;
+
+    if (key == IMPORT_KEY_ADDRESS && texts[FMT_CHECK_URL].len == 0 &&
+        import_identity_likeness(job, texts[FMT_CHECK_CLAIM], undone->claim) <
+            IMPORT_CLOSE) {
+        return false;
+    }
+    if (entry->known == NULL) {
+        return true;
+    }
+    const bool is_same_check =
+        key == IMPORT_KEY_WORDING || (change->changed & IMPORT_CLAIM) != 0;
+
+    if (!has_later_import(change, undone->lsn)) {
+        return is_same_check || repeats(job, entry, undone->lsn);
+    }
+    return !change->is_strict && ((is_same_check && change->changed == 0) ||
+                                  repeats(job, entry, undone->lsn));
+}
+
+static uint64_t find_under(struct import_job *job,
                            const struct import_entry *entry,
                            enum import_key key)
 {
     const struct import_slot *slot = (struct import_slot *)assay_id_table_find(
         job->slots, &entry->keys[key]);
-    const uint64_t signed_lsn = last_signed_lsn(entry);
-    const bool is_reworded = entry->known != NULL &&
-                             !assay_id_equal(&entry->known->wording,
-                                             &entry->keys[IMPORT_KEY_WORDING]);
+    const struct import_undone *undone = slot != NULL ? slot->undone : NULL;
 
-    for (const struct import_undone *undone = slot != NULL ? slot->undone
-                                                           : NULL;
-         undone != NULL && undone->lsn > signed_lsn; undone = undone->next) {
-        if (!job->is_site || is_reworded ||
-            undone->rating == entry->check.rating ||
-            assay_bytes_equal(undone->word,
-                              entry->check.texts[FMT_CHECK_WORD])) {
+    for (size_t i = 0; undone != NULL && i < CANDIDATES_MAX; i++) {
+        if (would_return(job, entry, key, undone)) {
             return undone->lsn;
         }
+        undone = undone->next;
     }
     return 0;
 }

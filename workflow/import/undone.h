@@ -11,7 +11,8 @@
 /* Notes the check in job->held. */
 void import_undone_add(struct import_job *job);
 
-/* The LSN of such a check that the row would sign again; or 0. */
+/* The LSN of such a check that the row would sign again; or 0. Uses
+ * job->held. */
 uint64_t import_undone_find(struct import_job *job,
                             const struct import_entry *entry);
 

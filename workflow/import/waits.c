@@ -40,8 +40,8 @@ static const struct {
     [IMPORT_CONFLICT] =
         {"conflict",
          "The row has changed, but its check was corrected here, taken down, "
-         "blacked out or imported from another file, or has reasons that a "
-         "rating of the other side would remove."},
+         "blacked out or imported from another file, or would lose its "
+         "reasons."},
     [IMPORT_RESEMBLES] = {
         "resembles",
         "This claim or address is much like one that is withdrawn, "
@@ -79,19 +79,24 @@ static bool are_apart(const struct import_job *job,
            has_other_sense(job, entry);
 }
 
-/* A rating of the other side ends the old reasons. A file that has no column
- * for them doesn't show the desk what it would lose. */
+/* A rating of the other side ends the old reasons. The desk sees that only if
+ * it has emptied them at the source that they came from. A check's only
+ * paragraph may be the title that this source has had. */
 static bool drops_unseen_reasons(const struct import_job *job,
                                  const struct import_entry *entry)
 {
+    const struct import_change *change = entry->change;
     const char *const *names = entry->row->names;
+    const bool has_column =
+        names == NULL || names[FMT_FIELD_RATIONALE][0] != '\0';
 
-    if (names == NULL || names[FMT_FIELD_RATIONALE][0] != '\0') {
+    if (entry->body.len > 0 || job->is_site ||
+        (has_column && change->is_strict)) {
         return false;
     }
-    return names[FMT_FIELD_TITLE][0] != '\0'
-               ? import_reasons_exceed(job, entry->change->title)
-               : import_reasons_exist(&job->held.check);
+    return import_reasons_exceed(job, entry->title.len > 0 && change->is_strict
+                                          ? change->title
+                                          : entry->title);
 }
 
 /* A new title may replace the old one that a correction has left in place. */

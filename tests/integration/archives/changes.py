@@ -5,7 +5,7 @@ import shlex
 
 from driver import check, main, same
 from integration.archives.importing import (HEADER, desk_with_site, exported_column,
-                                            exported_rows, newest, row, sheet, takes)
+                                            exported_rows, newest, review, row, sheet, takes)
 
 MAP = "--map", "checks.map"
 
@@ -332,8 +332,10 @@ def a_report_and_a_verdict_part_when_their_rows_do(folder, _):
     desk, theirs = desk_with_site(folder), row(1, URL="https://hill.example/1")
     takes(desk, sheet([theirs]), name="hill", new=1)
     takes(desk, sheet([row(1)]), new=1)
-    report = takes(desk, sheet([row(1, Speaker="Bob Stone")]), changed=1)
-    check("another desk's check" in str(report["remarks"]), report)
+    takes(desk, sheet([row(1, Speaker="Bob Stone")]), changed=1)
+    same({cells["url"]: cells["speaker"] for cells in exported_rows(desk)},
+         {row(1)["URL"]: "Bob Stone", theirs["URL"]: ""})
+    takes(desk, desk.run("export", "--csv"), name="export", unchanged=2)
     takes(desk, sheet([theirs]), name="hill", changed=1)
     takes(desk, sheet([theirs]), name="hill", unchanged=1)
     same(sorted(exported_column(desk, "speaker")), ["Bob Stone", "Zoë Marsh"])
@@ -366,7 +368,111 @@ def a_move_with_a_removal_is_signed_once(folder, _):
     takes(desk, text, "--as=ben", unchanged=1)
 
 
-main([stray_quotation_marks_keep_tabbed_rows_apart, a_quoted_cell_of_a_tabbed_file_keeps_its_lines,
+def no_other_file_ends_the_reasons_unasked(folder, _):
+    desk, turned = desk_with_site(folder), row(1, Rating="True", Explanation="")
+    takes(desk, sheet([row(1)]), new=1)
+    titled = "Claim,Rating,URL,Title\n{Claim},True,{URL},".format(**turned)
+    for other in titled, titled + "A look at the ferry", sheet([turned]), review(turned):
+        only_question(takes(desk, other, name="other", waiting=1), "conflict")
+    same(exported_column(desk, "rationale"), [row(1)["Explanation"]])
+
+
+def a_new_title_and_a_rating_of_the_same_side_keep_the_reasons(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1, Title="No, it costs")], [*HEADER, "Title"]), new=1)
+    takes(desk, "Claim,Rating,URL,Title\n{Claim},Mostly false,{URL},It mostly costs\n"
+          .format(**row(1)), changed=1)
+    same([(cells["assay-headline"], cells["rationale"]) for cells in exported_rows(desk)],
+         [("It mostly costs", row(1)["Explanation"])])
+
+
+def a_renamed_sheet_without_reasons_asks_about_a_lost_link(folder, _):
+    desk = desk_with_site(folder)
+    text = "Claim,Rating,URL,Sources\n{Claim},False,{URL},{Sources}".format(**row(1))
+    takes(desk, text + " https://bad.example/", new=1)
+    only_question(takes(desk, text, name="copy", waiting=1), "removed")
+
+
+def rejected(folder, published, proposed):
+    """A desk whose editor has taken back a checker's import."""
+    desk = desk_with_site(folder)
+    takes(desk, sheet(published), "--own", new=len(published))
+    desk.add_member("ben", "checker", "--signoffs", 1, by="ann")
+    done = desk.json("import", desk.write("checks", sheet(proposed)), "--own", "--as=ben")
+    desk.run("retract", done["import"], "--reason=Not ready.", "--as=ann")
+    return desk
+
+
+BY_EDITOR = "--own", "--as=ann", "--publish"
+
+
+def a_rejection_outlasts_another_file(folder, _):
+    draft = [row(1, Explanation="A draft.")]
+    desk = rejected(folder, [row(1)], draft)
+    links = "Claim,Rating,URL,Sources\n{Claim},False,{URL},https://new.example/".format(**row(1))
+    key = only_question(takes(desk, links, *BY_EDITOR, name="links", waiting=1), "undone")
+    takes(desk, links, *BY_EDITOR, f"--answer={key}=import", name="links", changed=1)
+    only_question(takes(desk, sheet(draft), *BY_EDITOR, waiting=1), "undone")
+
+
+def a_rejected_row_without_an_address_is_known_by_its_words(folder, _):
+    first, claim = row(1, URL=""), "The mayor took {} from the shipowners."
+    desk = rejected(folder, [first], [first, row(2, URL="", Claim=claim.format("brides"))])
+    rows = [first, row(2, URL="", Claim=claim.format("bribes")),
+            row(3, URL="", Claim="The town closed 12 schools.")]
+    only_question(takes(desk, sheet(rows), *BY_EDITOR, unchanged=1, waiting=1, new=1), "undone")
+
+
+def a_rejection_holds_up_no_other_claim_of_the_article(folder, _):
+    second = row(2, URL=row(1)["URL"], Claim="The town closed 12 schools.")
+    desk = rejected(folder, [row(1)], [row(1), second])
+    takes(desk, sheet([row(1, Rating="Mostly false")]), *BY_EDITOR, changed=1)
+
+
+def a_blacked_out_check_follows_its_row_to_a_new_address(folder, _):
+    desk, claim = desk_with_site(folder), "Ann Moss rides the ferry for nothing."
+    takes(desk, sheet([row(1, Claim=claim)]), new=1)
+    desk.run("blackout", newest(desk, "claim"), "--words=Ann Moss")
+    moved = row(1, Claim=claim, URL="https://harbor.example/new", Rating="Mostly false")
+    report = takes(desk, sheet([moved]), waiting=1)
+    check("Moss" not in str(report), report)
+    takes(desk, sheet([moved]), f"--answer={only_question(report, 'moved')}=import", changed=1)
+    takes(desk, sheet([moved]), unchanged=1)
+    same([(cells["url"], cells["assay-rating"], "Moss" in cells["claim"])
+          for cells in exported_rows(desk)], [(moved["URL"], "mostly-false", False)])
+
+
+def updating_a_report_leaves_our_own_check_alone(folder, _):
+    for number, change in enumerate(({"Speaker": "Bob Stone"}, {"Rating": "Misleading"},
+                                     {"Claim": "Ferry 1 is nearly free of charge."})):
+        harbor, hill = desk_with_site(folder, f"harbor{number}"), desk_with_site(folder, f"h{number}")
+        theirs = row(1, URL=f"https://www.h{number}.example/1")
+        takes(hill, sheet([theirs]), "--own", new=1)
+        takes(harbor, sheet([row(1)]), "--own", new=1)
+        (ours,) = exported_rows(harbor)
+        takes(harbor, sheet([theirs]), name="hill", new=1)
+        harbor.trust(hill.team)
+        theirs |= change
+        takes(hill, sheet([theirs]), "--own", "--force", changed=1)
+        harbor.run("import", hill.export())
+        (offer,) = harbor.json("inbox")["desks"][0]["waiting"]
+        (step,) = (each for each in offer["steps"] if each["purpose"].startswith("to update"))
+        harbor.run(*shlex.split(step["command"])[3:])
+        rows = {cells["url"]: cells for cells in exported_rows(harbor)}
+        same(rows[ours["url"]], ours)
+        same([rows[theirs["URL"]][name] for name in ("claim", "speaker", "assay-rating")],
+             [theirs["Claim"], theirs["Speaker"], theirs["Rating"].lower()])
+        same(harbor.json("inbox")["desks"][0]["waiting"], [])
+
+
+main([no_other_file_ends_the_reasons_unasked,
+      a_new_title_and_a_rating_of_the_same_side_keep_the_reasons,
+      a_renamed_sheet_without_reasons_asks_about_a_lost_link, a_rejection_outlasts_another_file,
+      a_rejected_row_without_an_address_is_known_by_its_words,
+      a_rejection_holds_up_no_other_claim_of_the_article,
+      a_blacked_out_check_follows_its_row_to_a_new_address,
+      updating_a_report_leaves_our_own_check_alone,
+      stray_quotation_marks_keep_tabbed_rows_apart, a_quoted_cell_of_a_tabbed_file_keeps_its_lines,
       two_mended_claims_of_one_article_replace_their_checks,
       a_removal_needs_an_answer, force_removes_an_emptied_speaker,
       a_missing_column_or_row_is_no_removal,

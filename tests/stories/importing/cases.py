@@ -213,6 +213,14 @@ def two_imports_of_a_checker_are_approved_as_one(story):
     check(not story.desk.state(link["id"])["is_waiting"], "readers get both wordings")
 
 
+def a_typing_fix_brings_no_rejected_import_back(story):
+    story.change(by="ben", rating="true", reasons=SECRET)
+    story.act("retract", story.desk.json("imports", "list")["records"][0]["id"], "--reason=No.")
+    story.change(code=5, claim=model.FIRST["claim"].replace("milion", "million"))
+    story.change(code=5, rating="mixed")
+    story.readers_get(rating="false", reasons=model.FIRST["reasons"])
+
+
 def a_stale_sheet_undoes_no_correction_of_the_website(folder, _):
     story = Story(Website(pathlib.Path(folder) / "desk"))
     head = "Claim,Rating,URL,Speaker\n"
@@ -243,5 +251,5 @@ main([a_stale_sheet_undoes_no_correction_of_the_website, *map(with_both, [
     an_erased_import_of_a_speaker_stays_out, an_erased_import_of_a_wording_stays_out,
     a_blackout_does_not_hide_an_erasure, a_row_that_is_down_stays_out_step_by_step,
     retracted_reasons_need_an_answer, a_retracted_rating_returns_when_the_source_says_it_anew,
-    a_rating_that_waits_teaches_the_map_nothing,
+    a_rating_that_waits_teaches_the_map_nothing, a_typing_fix_brings_no_rejected_import_back,
     a_declined_removal_does_not_wait_for_a_draft, two_imports_of_a_checker_are_approved_as_one])])
