@@ -25,7 +25,6 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "protocol/utf8.h"
-#include "store/handle.h"
 
 #include <stdlib.h>
 
@@ -571,9 +570,9 @@ bool import_cells_drop_short_link(const struct import_job *job,
                                   struct import_entry *entry,
                                   struct assay_bytes url)
 {
-    const bool is_known =
-        url.len <= SHORT_LINK_MAX &&
-        capture_is_short_link(store_view_ledger(job->room.view), url);
+    const bool is_known = job->room.ledger != NULL &&
+                          url.len <= SHORT_LINK_MAX &&
+                          capture_is_short_link(job->room.ledger, url);
 
     if (is_known) {
         import_entry_note(
