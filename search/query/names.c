@@ -4,8 +4,12 @@
 #include "../words/url_terms.h"
 #include "formats/quote/alike.h"
 #include "formats/quote/phrases.h"
+#include "formats/threads/sandboxed.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/document.h"
+#include "protocol/reading/reading.h"
 #include "protocol/utf8.h"
+#include "store/captures/captures.h"
 #include "store/captures/remote_marks.h"
 #include "store/damaged.h"
 #include "store/handle.h"
@@ -21,6 +25,7 @@ struct scan {
     struct assay_bytes name;
     struct assay_buffer phrase;
     struct assay_buffer *names;
+    bool is_unindexed; /* The text at hand. */
 };
 
 bool search_names_are_asked(const struct search_query *query)
@@ -84,7 +89,7 @@ static void scan_text(struct scan *scan, const struct store_row *row,
         struct search_name name = {.field = field};
 
         memcpy(name.form, form.data, form.len);
-        if ((SEARCH_FIELD_IS_ADDRESS(field) ||
+        if ((SEARCH_FIELD_IS_ADDRESS(field) || scan->is_unindexed ||
              !fmt_phrases_are_in(&scan->phrase, form)) &&
             find_subject(scan->view, *row, &name)) {
             SYSTEM_ARRAY_ADD(scan->names, name);
@@ -93,21 +98,56 @@ static void scan_text(struct scan *scan, const struct store_row *row,
     assay_buffer_clear_for(&ranges, scan->names);
 }
 
-/* Messages and chats are plain texts. Reading all web pages would take hours.
- */
+/* A chat's ZIP has no text, and its JSON may have escapes. */
+static void scan_posts(struct scan *scan, const struct store_row *row,
+                       const struct assay_capture *about)
+{
+    struct fmt_thread_file file = {.media_type = about->media_type,
+                                   .wants_only_posts = true};
+    struct fmt_thread thread;
+
+    if (store_captures_read(store_view_ledger(scan->view), about->sha256,
+                            &file.bytes) != ASSAY_OK) {
+        return;
+    }
+    scan->is_unindexed = !assay_reading_has_text(about->media_type);
+    const enum assay_err err = assay_ascii_has(file.bytes, 0, "pk\3\4")
+                                   ? fmt_sandboxed_thread_read(&file, &thread)
+                                   : fmt_thread_read(&file, &thread);
+
+    for (size_t i = 0; err == ASSAY_OK && i < thread.post_count; i++) {
+        scan_text(scan, row, SEARCH_FIELD_PAGE, thread.posts[i].author);
+        scan_text(scan, row, SEARCH_FIELD_PAGE, thread.posts[i].text);
+        scan_text(scan, row, SEARCH_FIELD_PAGE, thread.posts[i].quoted);
+    }
+    scan->is_unindexed = false;
+    scan->names->has_failed |= err == ASSAY_E_NOMEM;
+    fmt_thread_clear(&thread);
+    store_captures_release(file.bytes);
+}
+
+/* Reading all web pages would take hours, so only other files are read. */
 static void scan_file(struct scan *scan, const struct store_row *row)
 {
     struct store_ledger *ledger = store_view_ledger(scan->view);
     struct assay_buffer text = {0};
     struct assay_capture about;
 
-    if (row->record.payload.kind == ASSAY_KIND_CAPTURE &&
-        row->record.body.data != NULL &&
-        assay_capture_read(row->record.body, &about, NULL) == ASSAY_OK &&
-        assay_ascii_has(about.media_type, 0, "text/plain") &&
-        !store_marks_have(ledger, about.sha256) &&
+    if (row->record.payload.kind != ASSAY_KIND_CAPTURE ||
+        row->record.body.data == NULL ||
+        assay_capture_read(row->record.body, &about, NULL) != ASSAY_OK ||
+        store_marks_have(ledger, about.sha256)) {
+        return;
+    }
+    const enum assay_format format = assay_format_of(about.media_type);
+
+    if (format != ASSAY_FORMAT_HTML && format != ASSAY_FORMAT_XHTML &&
         search_fields_page(ledger, &row->record, &text) == ASSAY_OK) {
         scan_text(scan, row, SEARCH_FIELD_PAGE, assay_buffer_bytes(&text));
+    }
+    if (assay_ascii_has(about.media_type, 0, "application/zip") ||
+        assay_ascii_has(about.media_type, 0, "application/json")) {
+        scan_posts(scan, row, &about);
     }
     assay_buffer_clear_for(&text, scan->names);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * names.h - finds a name in the forms that the index can't, for a request to
- * remove it. It reads every record, and the saved plain texts that are here, so
- * it is only for the ledger's owner.
+ * remove it. It reads every record, and the saved texts, mails and chats that
+ * are here, so it is only for the ledger's owner.
  */
 #ifndef ASSAY_SEARCH_QUERY_NAMES_H
 #define ASSAY_SEARCH_QUERY_NAMES_H
@@ -23,8 +23,8 @@ struct search_name {
 bool search_names_are_asked(const struct search_query *query);
 
 /* Fills an array with each form once for each subject, sorted by subject. A
- * text with the very words is left to the index. The view's errors;
- * ASSAY_E_NOMEM. */
+ * text with the very words is left to the index, if that has the text. The
+ * view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err search_names_find(struct store_view *view,
                                  struct assay_bytes name,

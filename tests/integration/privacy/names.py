@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The other forms of a name are warned of and searched for, but stay until somebody chooses them."""
 
+import json
+import zipfile
 from urllib.parse import unquote
 
 from driver import check, found_in, main, new_desk, same
@@ -79,6 +81,24 @@ def the_search_reads_a_private_chat(folder, _):
     same([found["id"], found["field"], found["form"]], [chat, "page", "tiagopimenta"])
 
 
-main([a_black_out_names_each_form_and_removes_only_the_chosen, an_address_that_goes_is_not_warned_of,
+def the_search_reads_every_kind_of_chat(folder, _):
+    desk = new_desk(folder)
+    with zipfile.ZipFile(desk.write("chat.zip", ""), "w", zipfile.ZIP_DEFLATED) as export:
+        export.writestr("_chat.txt", "27/03/2026, 21:20 - João Brandão: Oi\n27/03/2026, 21:21 - Rui: Oi\n")
+    telegram = {"name": "F", "type": "private_group", "id": 1, "messages": [
+        {"id": 1, "type": "message", "date": "2026-03-27T21:20:00", "from": "Rui", "text": "Ask JoãoBrandão."}]}
+    files = {export.filename: "João Brandão",
+             desk.write("result.json", json.dumps(telegram)): "JoãoBrandão",
+             desk.write("chat.md", "# WhatsApp Chat Export: F\n\n## March 27, 2026\n\n"
+                        "[9:20 PM] **Rui:** Ask JoaoBrandao.\n"): "JoaoBrandao",
+             desk.write("tip.eml", "From: a@a.example\nTo: b@a.example\nSubject: Oi\n"
+                        "Date: Fri, 27 Mar 2026 10:00:00 +0000\n\nAsk joao.brandao.\n"): "joao.brandao"}
+    forms = {desk.run("capture", file): form for file, form in files.items()}
+    found = desk.json("search", "João Brandão", "--withdrawn")["other_forms"]
+    same({each["id"]: each["form"] for each in found}, forms)
+
+
+main([the_search_reads_every_kind_of_chat,
+      a_black_out_names_each_form_and_removes_only_the_chosen, an_address_that_goes_is_not_warned_of,
       a_form_is_named_though_nothing_else_is_found, a_name_with_escapes_or_in_a_pages_link_can_be_chosen,
       the_search_for_a_request_finds_the_forms, the_search_reads_a_private_chat])
