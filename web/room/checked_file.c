@@ -3,7 +3,8 @@
  * An erased capture has lost its hash and its type, so it counts as any file.
  * Only a black-out's copy can tell what it was. That copy may name the private
  * original instead of the erased capture, so it is found through a claim: the
- * claim's copy names it in the capture's place.
+ * claim's copy names it in the capture's place. A hidden wording gets no copy,
+ * so its file's copy is known by the time of the black-out.
  */
 #include "checked_file.h"
 
@@ -57,22 +58,29 @@ static bool is_in_chain(const struct store_chain *whole,
     return false;
 }
 
+static bool is_other_file(const struct assay_record *capture,
+                          const struct store_place *place)
+{
+    struct assay_capture about;
+
+    return assay_capture_read(capture->body, &about, NULL) == ASSAY_OK &&
+           !blackout_is_placeholder(&about) &&
+           !is_same_file(capture, &about, place);
+}
+
 /* Whether each of a claim's captures is known to be of another file. */
 static bool names_only_others(struct store_view *view,
                               const struct assay_record *claim,
                               const struct store_place *place)
 {
     struct store_row saved;
-    struct assay_capture about;
 
     for (size_t i = 0; i < claim->payload.about_count; i++) {
         const struct assay_about *named = &claim->payload.about[i];
 
         if (named->relation == ASSAY_REL_CAPTURE &&
             (store_view_by_id(view, &named->id, &saved) != ASSAY_OK ||
-             assay_capture_read(saved.record.body, &about, NULL) != ASSAY_OK ||
-             blackout_is_placeholder(&about) ||
-             is_same_file(&saved.record, &about, place))) {
+             !is_other_file(&saved.record, place))) {
             return false;
         }
     }
@@ -90,6 +98,40 @@ static bool find_last_copy(struct store_view *view, struct assay_id claim,
         err = store_claim_copy_next(view, &claim);
     }
     return store_view_by_id(view, &claim, row_out) == ASSAY_OK;
+}
+
+/* Whether a black-out has copied an erased capture, and all that was made from
+ * a capture (that one, or its original) is known to be of another file. If a
+ * second copy of the original is erased, the new one may be of either. */
+static bool has_other_copy(struct store_visibility *visibility,
+                           const struct store_item *erased,
+                           const struct assay_id *from,
+                           const struct store_place *place)
+{
+    struct store_view *view = visibility->view;
+    struct store_row retraction;
+    struct store_row copy;
+    bool has_copy = false;
+    uint64_t lsn = 0;
+
+    if (store_view_by_id(view, &erased->retracted_by, &retraction) !=
+        ASSAY_OK) {
+        return false;
+    }
+    while (store_refs_next(view, from, ASSAY_KIND_CAPTURE, &lsn, &copy) ==
+           ASSAY_OK) {
+        if (assay_id_equal(&copy.record.id, &erased->id) ||
+            !assay_record_names(&copy.record, ASSAY_REL_EDITED_FROM, from)) {
+            continue;
+        }
+        if (!is_other_file(&copy.record, place)) {
+            return false;
+        }
+        has_copy |= copy.record.payload.time_s == erased->retracted_s &&
+                    assay_id_equal(assay_record_log(&copy.record),
+                                   assay_record_log(&retraction.record));
+    }
+    return has_copy;
 }
 
 /* Only the desk that has erased a capture can say what its copy is. */
@@ -119,7 +161,10 @@ static bool was_another_file(struct store_visibility *visibility,
             return true;
         }
     }
-    return false;
+    const struct assay_id origin = *origin_of(&capture.record);
+
+    return has_other_copy(visibility, &item, erased, place) ||
+           has_other_copy(visibility, &item, &origin, place);
 }
 
 static enum web_checked_file compare(struct store_visibility *visibility,

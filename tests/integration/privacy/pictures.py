@@ -69,6 +69,38 @@ def pictures_stay_after_corrections(folder, _):
     same(shown(desk, desk.run("blackout", claim, *NAME)), {photo})
 
 
+def hide_first_wording(desk, *place):
+    """Gives the second wording, and its photo."""
+    first = desk.run("claim", "add", "--text", QUOTE, *place)
+    desk.add_verdict(first, "false", "No.")
+    claim = desk.run("claim", "correct", first, "--text", "It fell.", "--url", "https://a.example/")
+    photo = show(desk, claim, picture(desk, "green"))
+    desk.add_verdict(claim, "false", "The photo shows the bridge.")
+    desk.run("hide", first, "--reason", "It names somebody.")
+    return claim, photo
+
+
+def pictures_stay_if_a_hidden_wording_has_quoted_a_text(folder, _):
+    for name in "chat", "page":
+        desk = new_desk(folder, name)
+        place = in_chat(desk) if name == "chat" else ("--capture", desk.write("post.txt", QUOTE))
+        claim, photo = hide_first_wording(desk, *place)
+        same(lost(effect_of(desk, claim, *NAME)), {})
+        claim = desk.run("blackout", claim, *NAME)
+        same([shown(desk, claim), withheld(desk)], [{photo}, []])
+        partner = new_desk(folder, f"{name}-partner").trust(desk.team)
+        partner.run("import", desk.export())
+        same(shown(partner, claim), {photo})
+        same(shown(desk, desk.run("blackout", claim, "--words", "fell")), {photo})
+
+
+def pictures_go_if_a_hidden_wording_had_a_screenshot(folder, _):
+    desk = new_desk(folder)
+    screenshot = picture(desk, "white")
+    claim, _ = hide_first_wording(desk, "--capture", screenshot)
+    same(shown(desk, desk.run("blackout", claim, *NAME, "--file", screenshot)), set())
+
+
 def an_erased_screenshot_withholds_pictures_and_says_so(folder, _):
     desk = new_desk(folder)
     screenshot = picture(desk, "white")
@@ -206,7 +238,8 @@ def another_check_of_a_chat_is_named(folder, _):
     same({each["id"] for each in effect["other_checks"]} | staying(effect, "same-material"), {other})
 
 
-main([a_partners_capture_of_an_erased_picture_is_named,
+main([pictures_stay_if_a_hidden_wording_has_quoted_a_text, pictures_go_if_a_hidden_wording_had_a_screenshot,
+      a_partners_capture_of_an_erased_picture_is_named,
       pictures_stay_at_both_desks_and_later_ones_are_shown, pictures_stay_after_corrections,
       an_erased_screenshot_withholds_pictures_and_says_so,
       an_erasure_without_a_copy_withholds_pictures, a_picture_stays_if_only_its_title_has_the_words,
