@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "alike.h"
 
+#include "protocol/key.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "system/array.h"
@@ -18,6 +19,9 @@
 #define STEM_MIN 3
 #define MIDDLE_NAME_MAX 12
 
+/* More letters are a sentence, not a name. */
+#define KEY_LETTERS_MAX 64
+
 /* Letters of the words that Arabic and Hebrew join to the next one. */
 #define PREFIX_MAX 2
 
@@ -31,6 +35,7 @@ struct letter {
     uint32_t origin;
     uint32_t origin_end;
     unsigned code : 21;
+    bool is_capital : 1;
     bool begins_word : 1;
     bool begins_part : 1; /* Also in "#FindAnn" and "ann92", but not "1 2". */
 };
@@ -167,7 +172,7 @@ static struct letters read_letters(struct assay_bytes text,
                              (uc_is_lower(last) && uc_is_upper(code));
 
         add_letter((struct letter){origin, (uint32_t)pos, code & 0x1fffffU,
-                                   has_gap,
+                                   uc_is_upper(code), has_gap,
                                    (has_gap || changes) && !is_in_number},
                    out);
         last = code;
@@ -206,6 +211,21 @@ static uint32_t code_at(struct letters text, size_t at)
     return at < text.count ? text.list[at].code : 0;
 }
 
+/* Whether a word's last vowel has become another, at a letter of the text. Of
+ * "Eva", so little stays that at most one more vowel may follow: "Evou", but
+ * not "even". */
+static bool changes_vowel(struct letters text, struct letters word, size_t i,
+                          size_t at)
+{
+    const bool ends =
+        is_edge(text, at + 1) ||
+        (is_vowel(code_at(text, at + 1)) && is_edge(text, at + 2));
+
+    return i + 1 == word.count && is_vowel(word.list[i].code) &&
+           is_vowel(code_at(text, at)) && !is_edge(text, at) &&
+           (i >= STEM_MIN || (i + 1 == STEM_MIN && ends));
+}
+
 /* Moves a match behind one word of the name. */
 static bool take_word(struct letters text, struct letters word,
                       struct match *match)
@@ -229,9 +249,7 @@ static bool take_word(struct letters text, struct letters word,
             next.is_changed = next.has_stem = true;
             break;
         }
-        if (seen != code &&
-            !(is_in_ending && i + 1 == word.count && is_vowel(code) &&
-              is_vowel(seen) && !is_edge(text, next.end))) {
+        if (seen != code && !changes_vowel(text, word, i, next.end)) {
             return false;
         }
         next.is_changed |= seen != code;
@@ -328,6 +346,10 @@ static bool fits(struct letters text, struct letters name, size_t begin,
     if (name.count == LONG_NAME - 1 && !match.is_changed) {
         return begins || ending == 0;
     }
+    /* "Janowi" has a long ending, and so has "annual". */
+    if (name.count == STEM_MIN && text.list[begin].is_capital) {
+        return begins && ending <= ENDING_MAX;
+    }
     return begins && ending < name.count && ending < ENDING_MAX;
 }
 
@@ -400,6 +422,98 @@ static struct fmt_range whole_words(struct assay_bytes text,
     return range;
 }
 
+/* Adds the whole words that have some letters, and returns where they end. */
+static size_t add_words(struct assay_bytes text, struct letters all,
+                        size_t begin, size_t end, struct assay_buffer *ranges)
+{
+    while (begin > 0 && !all.list[begin].begins_word) {
+        begin--;
+    }
+    while (end < all.count && !all.list[end].begins_word) {
+        end++;
+    }
+    const struct fmt_range range =
+        whole_words(text, all.list[begin], all.list[end - 1]);
+
+    SYSTEM_ARRAY_ADD(ranges, range);
+    return end;
+}
+
+/* The letters of a text, without those that may stand for an accent. */
+static struct letters read_bare(struct assay_bytes text,
+                                struct assay_buffer *out)
+{
+    struct assay_buffer all = {0};
+    const struct letters letters = read_letters(text, &all);
+
+    for (size_t i = 0; i < letters.count; i++) {
+        struct letter *kept = system_array_items(out);
+
+        if (letters.list[i].begins_part || !stands_for_accent(letters, i)) {
+            SYSTEM_ARRAY_ADD(out, letters.list[i]);
+        } else if (out->len > 0) {
+            kept[out->len / sizeof(*kept) - 1].origin_end =
+                letters.list[i].origin_end;
+        }
+    }
+    assay_buffer_clear_for(&all, out);
+    return (struct letters){system_array_items(out),
+                            out->len / sizeof(struct letter)};
+}
+
+/* The key of some letters, from the one at first on, and then those before. */
+static struct fmt_alike_key key_of(struct letters name, size_t first)
+{
+    struct fmt_alike_key key = {.letter_count = (uint32_t)name.count};
+    uint8_t bytes[KEY_LETTERS_MAX * 3];
+
+    for (size_t i = 0; i < name.count; i++) {
+        const size_t at = (first + i) % name.count;
+        uint32_t code = name.list[at].code;
+
+        code =
+            i >= STEM_MIN && i + 1 == name.count && is_vowel(code) ? 'a' : code;
+        key.word_count += at == 0 || is_edge(name, at);
+        for (size_t byte = 0; byte < 3; byte++) {
+            bytes[3 * i + byte] = (uint8_t)(code >> (16 - 8 * byte));
+        }
+    }
+    assay_hash((struct assay_bytes){bytes, 3 * name.count}, key.hash);
+    return key;
+}
+
+/* Whether a key's name begins at a letter, perhaps with its surname. A desk has
+ * many names of one length, so seen keeps the keys of both orders for the next.
+ */
+static bool has_key(struct letters text, size_t at,
+                    const struct fmt_alike_key *key,
+                    struct fmt_alike_key seen[2])
+{
+    const struct letters name = {text.list + at, key->letter_count};
+    size_t second = 1;
+
+    if (name.count == 0 || name.count > KEY_LETTERS_MAX ||
+        name.count > text.count - at) {
+        return false;
+    }
+    if (seen[0].letter_count != name.count) {
+        while (!is_edge(name, second)) {
+            second++;
+        }
+        seen[0] = key_of(name, 0);
+        seen[1] = second < name.count ? key_of(name, second) : seen[0];
+    }
+    const struct match match = {
+        .end = at + name.count,
+        .is_split = seen[0].word_count > key->word_count,
+        .is_changed = is_vowel(name.list[name.count - 1].code)};
+
+    return (memcmp(seen[0].hash, key->hash, sizeof(key->hash)) == 0 ||
+            (key->word_count > 1 &&
+             memcmp(seen[1].hash, key->hash, sizeof(key->hash)) == 0)) &&
+           fits(text, name, at, match);
+}
+
 void fmt_alike_find(struct assay_bytes text, struct assay_bytes name,
                     struct assay_buffer *ranges)
 {
@@ -415,23 +529,53 @@ void fmt_alike_find(struct assay_bytes text, struct assay_bytes name,
     const struct name brief =
         name_of(wanted.count > 0 ? drop_middle(wanted, &buffers[2]) : wanted);
 
-    for (size_t at = 0, word = 0; at < all.count; at++) {
+    for (size_t at = 0; at < all.count; at++) {
         size_t end = end_of_form(all, whole, at);
 
         end = end > 0 ? end : end_of_form(all, brief, at);
-        word = all.list[at].begins_word ? at : word;
-        while (end > 0 && end < all.count && !all.list[end].begins_word) {
-            end++;
-        }
         if (end > 0) {
-            const struct fmt_range range =
-                whole_words(text, all.list[word], all.list[end - 1]);
-
-            SYSTEM_ARRAY_ADD(ranges, range);
-            at = end - 1;
+            at = add_words(text, all, at, end, ranges) - 1;
         }
     }
     for (size_t i = 0; i < sizeof(buffers) / sizeof(buffers[0]); i++) {
         assay_buffer_clear_for(&buffers[i], ranges);
     }
+}
+
+struct fmt_alike_key fmt_alike_key_of(struct assay_bytes name)
+{
+    struct assay_buffer buffer = {0};
+    const struct letters letters = read_bare(name, &buffer);
+    struct fmt_alike_key key = {.letter_count = 0};
+
+    if (letters.count > 0 && letters.count <= KEY_LETTERS_MAX &&
+        !buffer.has_failed) {
+        key = key_of(letters, 0);
+    }
+    assay_buffer_clear(&buffer);
+    return key;
+}
+
+void fmt_alike_find_keys(struct assay_bytes text,
+                         const struct assay_buffer *keys,
+                         struct assay_buffer *ranges)
+{
+    const struct fmt_alike_key *list = system_array_items(keys);
+    struct assay_buffer buffer = {0};
+    const struct letters all =
+        read_bare(keys->len > 0 ? text : ASSAY_BYTES_NONE, &buffer);
+
+    for (size_t at = 0; at < all.count; at++) {
+        struct fmt_alike_key seen[2] = {{0}};
+        const size_t count =
+            begins_name(all, at) ? keys->len / sizeof(*list) : 0;
+
+        for (size_t i = 0; i < count; i++) {
+            if (has_key(all, at, &list[i], seen)) {
+                (void)add_words(text, all, at, at + list[i].letter_count,
+                                ranges);
+            }
+        }
+    }
+    assay_buffer_clear_for(&buffer, ranges);
 }

@@ -207,10 +207,22 @@ bool fmt_phrases_add(struct assay_buffer *phrases, struct assay_bytes words)
 
     if (phrase.len > 0) {
         assay_hash(assay_buffer_bytes(&spelling.text), phrase.hash);
+        phrase.alike = fmt_alike_key_of(words);
         SYSTEM_ARRAY_ADD(phrases, phrase);
     }
     clear_for(&spelling, phrases);
     return phrase.len > 0;
+}
+
+static int compare_phrases(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct fmt_phrase));
+}
+
+void fmt_phrases_drop_repeats(struct assay_buffer *phrases)
+{
+    (void)system_array_unique(phrases, sizeof(struct fmt_phrase),
+                              compare_phrases);
 }
 
 void fmt_phrases_find(const struct assay_buffer *phrases,
@@ -235,6 +247,22 @@ void fmt_phrases_find(const struct assay_buffer *phrases,
         }
     }
     clear_for(&spelling, ranges);
+}
+
+void fmt_phrases_find_alike(const struct assay_buffer *phrases,
+                            struct assay_bytes text,
+                            struct assay_buffer *ranges)
+{
+    const struct fmt_phrase *all = system_array_items(phrases);
+    struct assay_buffer keys = {0};
+
+    for (size_t i = 0; i < phrases->len / sizeof(*all); i++) {
+        SYSTEM_ARRAY_ADD(&keys, all[i].alike);
+    }
+    fmt_phrases_find(phrases, text, ranges);
+    fmt_alike_find_keys(text, &keys, ranges);
+    fmt_phrases_merge(ranges);
+    assay_buffer_clear_for(&keys, ranges);
 }
 
 static int compare_ranges(const void *left, const void *right)

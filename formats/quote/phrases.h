@@ -11,8 +11,7 @@
 #ifndef ASSAY_FORMATS_QUOTE_PHRASES_H
 #define ASSAY_FORMATS_QUOTE_PHRASES_H
 
-#include "fold.h"
-#include "protocol/hash.h"
+#include "alike.h"
 
 /* Always as long, so that it doesn't tell how long the words were. */
 #define FMT_BAR "█████"
@@ -23,16 +22,26 @@
 struct fmt_phrase {
     size_t len;
     uint8_t hash[ASSAY_HASH_SIZE];
+    struct fmt_alike_key alike; /* Only to warn of its other forms. */
 };
 
 /* Adds to an array of phrases. False if the words have no letter or digit, or
  * are too long. */
 bool fmt_phrases_add(struct assay_buffer *phrases, struct assay_bytes words);
 
+/* Sorts such an array, and keeps each phrase once. */
+void fmt_phrases_drop_repeats(struct assay_buffer *phrases);
+
 /* Fills an empty array with the ranges of the text that have a phrase, in order
  * and without overlaps. */
 void fmt_phrases_find(const struct assay_buffer *phrases,
                       struct assay_bytes text, struct assay_buffer *ranges);
+
+/* The same with the phrases' other forms, which are never to be removed
+ * unasked. */
+void fmt_phrases_find_alike(const struct assay_buffer *phrases,
+                            struct assay_bytes text,
+                            struct assay_buffer *ranges);
 
 /* Brings an array into that form again, after ranges were added to it. */
 void fmt_phrases_merge(struct assay_buffer *ranges);

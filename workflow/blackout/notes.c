@@ -8,6 +8,7 @@
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
 #include "protocol/reading/ascii.h"
+#include "store/lists.h"
 #include "store/log.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -51,6 +52,21 @@ static void add_children(struct fmt_doc *doc, json_t *value, json_t *queue)
     for (size_t i = 0; i < json_array_size(value); i++) {
         fmt_doc_add(doc, queue, json_incref(json_array_get(value, i)));
     }
+}
+
+static uint32_t read_count(const json_t *entry, const char *name)
+{
+    return (uint32_t)json_integer_value(json_object_get(entry, name));
+}
+
+static bool read_hash(const json_t *entry, const char *name,
+                      uint8_t hash_out[ASSAY_HASH_SIZE])
+{
+    const struct assay_bytes hex = fmt_doc_text(entry, name);
+
+    return hex.len == (size_t)2 * ASSAY_HASH_SIZE &&
+           sodium_hex2bin(hash_out, ASSAY_HASH_SIZE, (const char *)hex.data,
+                          hex.len, NULL, NULL, NULL) == 0;
 }
 
 bool blackout_kind_is_note(uint64_t kind)
@@ -123,6 +139,9 @@ void blackout_note_write_phrases(const struct assay_buffer *phrases,
 
         fmt_doc_put_number(&doc, entry, "length", all[i].len);
         fmt_doc_put_hash(&doc, entry, "sha256", all[i].hash);
+        fmt_doc_put_number(&doc, entry, "letters", all[i].alike.letter_count);
+        fmt_doc_put_number(&doc, entry, "words", all[i].alike.word_count);
+        fmt_doc_put_hash(&doc, entry, "letters_sha256", all[i].alike.hash);
         fmt_doc_add(&doc, list, entry);
     }
     fmt_doc_put_word(&doc, note, "type", PHRASES_TYPE);
@@ -150,17 +169,16 @@ void blackout_note_read_phrases(struct assay_bytes note,
 
     for (size_t i = 0; i < json_array_size(list); i++) {
         const json_t *entry = json_array_get(list, i);
-        const struct assay_bytes hex = fmt_doc_text(entry, "sha256");
-        struct fmt_phrase phrase = {.len = (size_t)json_integer_value(
-                                        json_object_get(entry, "length"))};
+        struct fmt_phrase phrase = {
+            .len = read_count(entry, "length"),
+            .alike.letter_count = read_count(entry, "letters"),
+            .alike.word_count = read_count(entry, "words")};
 
         if (json_is_string(entry)) {
             (void)fmt_phrases_add(phrases,
                                   assay_bytes_of(json_string_value(entry)));
-        } else if (hex.len == 2 * sizeof(phrase.hash) &&
-                   sodium_hex2bin(phrase.hash, sizeof(phrase.hash),
-                                  (const char *)hex.data, hex.len, NULL, NULL,
-                                  NULL) == 0) {
+        } else if (read_hash(entry, "sha256", phrase.hash)) {
+            (void)read_hash(entry, "letters_sha256", phrase.alike.hash);
             SYSTEM_ARRAY_ADD(phrases, phrase);
         }
     }
@@ -177,21 +195,44 @@ bool blackout_is_of_team(struct store_view *view,
            assay_id_equal(&log.team, team);
 }
 
+static void load_note(struct store_view *view, const struct assay_id *team,
+                      const struct assay_record *record,
+                      struct assay_buffer *phrases)
+{
+    struct assay_note note;
+
+    if (assay_ascii_find(record->body, 0, PHRASES_TYPE) < record->body.len &&
+        blackout_is_of_team(view, record, team) &&
+        assay_note_read(ASSAY_KIND_NOTE, record->body, &note, NULL) ==
+            ASSAY_OK) {
+        blackout_note_read_phrases(note.text, phrases);
+    }
+}
+
 void blackout_notes_load(struct store_view *view, const struct assay_id *team,
                          const struct assay_id *on,
                          struct assay_buffer *phrases)
 {
-    struct assay_note note;
     struct store_row row;
     uint64_t lsn = 0;
 
     while (on != NULL &&
            store_refs_next(view, on, ASSAY_KIND_NOTE, &lsn, &row) == ASSAY_OK) {
-        if (row.record.body.data != NULL &&
-            blackout_is_of_team(view, &row.record, team) &&
-            assay_note_read(ASSAY_KIND_NOTE, row.record.body, &note, NULL) ==
-                ASSAY_OK) {
-            blackout_note_read_phrases(note.text, phrases);
-        }
+        load_note(view, team, &row.record, phrases);
     }
+}
+
+void blackout_notes_load_all(struct store_view *view,
+                             const struct assay_id *team,
+                             struct assay_buffer *phrases)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_NOTE};
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_list_next(view, &query, &lsn, &row) == ASSAY_OK) {
+        load_note(view, team, &row.record, phrases);
+    }
+    fmt_phrases_drop_repeats(phrases);
 }

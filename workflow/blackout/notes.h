@@ -43,4 +43,9 @@ void blackout_notes_load(struct store_view *view, const struct assay_id *team,
                          const struct assay_id *on,
                          struct assay_buffer *phrases);
 
+/* Fills an empty array with the phrases of all of a team's notes, each once. */
+void blackout_notes_load_all(struct store_view *view,
+                             const struct assay_id *team,
+                             struct assay_buffer *phrases);
+
 #endif

@@ -19,7 +19,8 @@ struct memory {
 
 static int compare_phrases(const void *a, const void *b)
 {
-    return memcmp(a, b, sizeof(struct fmt_phrase));
+    /* Older notes lack the rest. */
+    return memcmp(a, b, offsetof(struct fmt_phrase, alike));
 }
 
 static bool has_phrase(const struct assay_buffer *phrases,

@@ -9,7 +9,6 @@
 #include "store/fact_check/belonging.h"
 #include "store/lists.h"
 #include "store/public/removal.h"
-#include "system/array.h"
 
 struct finding {
     struct store_walk walk;
@@ -175,11 +174,6 @@ static void add_uses(struct finding *finding, const struct assay_record *file)
                    assay_ascii_has(about.media_type, 0, "image/"));
 }
 
-static int compare_phrases(const void *a, const void *b)
-{
-    return memcmp(a, b, sizeof(struct fmt_phrase));
-}
-
 enum assay_err blackout_same_file_find(struct store_view *view,
                                        const struct assay_id *team,
                                        const struct store_row *capture,
@@ -206,8 +200,7 @@ enum assay_err blackout_same_file_find(struct store_view *view,
             add_uses(&finding, &row.record);
         }
     }
-    (void)system_array_unique(&same_out->phrases, sizeof(struct fmt_phrase),
-                              compare_phrases);
+    fmt_phrases_drop_repeats(&same_out->phrases);
     store_walk_ok(&finding.walk, assay_buffer_err(&same_out->phrases));
     return finding.walk.err;
 }

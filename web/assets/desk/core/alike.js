@@ -6,7 +6,7 @@ import { INVISIBLE, UNSPACED, foldCase } from "./phrases.js";
 
 /**
  * @typedef {{code: string, start: number, end: number, beginsWord: boolean,
- *   beginsPart: boolean}} Letter
+ *   beginsPart: boolean, isCapital: boolean}} Letter
  * @typedef {{end: number, hasWords: boolean, isSplit?: boolean,
  *   isChanged?: boolean, hasStem?: boolean}} Match
  * @typedef {{name: Letter[], words: Letter[][], hasWords: boolean}} Order
@@ -77,6 +77,7 @@ function lettersOf(text) {
       code,
       start,
       end,
+      isCapital: /\p{Uppercase}/u.test(written) && i === 0,
       beginsWord: beginsWord && i === 0,
       beginsPart: beginsPart && i === 0,
     }));
@@ -92,6 +93,15 @@ const isEdge = (letters, at) => letters[at]?.beginsPart ?? true;
 const standsForAccent = (letters, at) =>
   /^([aou]e|aa)$/.test(`${letters[at - 1]?.code}${letters[at]?.code}`);
 
+/** @type {(text: Letter[], w: Letter[], i: number, at: number) => boolean} */
+function changesVowel(text, word, i, at) {
+  const ends = isEdge(text, at + 1) ||
+    (VOWEL.test(text[at + 1].code) && isEdge(text, at + 2));
+  return i + 1 === word.length && VOWEL.test(word[i].code) &&
+    !isEdge(text, at) && VOWEL.test(text[at].code) &&
+    (i >= STEM_MIN || (i + 1 === STEM_MIN && ends));
+}
+
 /** @type {(text: Letter[], word: Letter[], from: Match) => Match | null} */
 function takeWord(text, word, from) {
   const mayLoseEnding = from.hasWords && isEdge(text, from.end);
@@ -101,13 +111,13 @@ function takeWord(text, word, from) {
     const seen = text[end]?.code ?? "";
     if (seen !== code) {
       if (standsForAccent(word, i)) continue;
-      if (i < STEM_MIN || i + 2 < word.length || DIGIT.test(code)) return null;
+      const isInEnding =
+        i >= STEM_MIN && i + 2 >= word.length && !DIGIT.test(code);
       isChanged = true;
-      if (mayLoseEnding) {
+      if (isInEnding && mayLoseEnding) {
         return { ...from, end, isSplit, isChanged, hasStem: true };
       }
-      const areVowels = VOWEL.test(code) && VOWEL.test(seen);
-      if (i + 1 < word.length || !areVowels || isEdge(text, end)) return null;
+      if (!changesVowel(text, word, i, end)) return null;
     }
     isSplit ||= i > 0 && isEdge(text, end);
     end++;
@@ -152,6 +162,9 @@ function fits(text, name, at, { end, isSplit, isChanged, hasStem }) {
   if (DIGIT.test(name[name.length - 1].code)) return begins && ending === 0;
   if (name.length === LONG_NAME - 1 && !isChanged) {
     return begins || ending === 0;
+  }
+  if (name.length === STEM_MIN && text[at].isCapital) {
+    return begins && ending <= ENDING_MAX;
   }
   return begins && ending < name.length && ending < ENDING_MAX;
 }
