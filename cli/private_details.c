@@ -21,6 +21,11 @@ static void tell(const json_t *warning)
                  "identifies the person who shared it. Leave that code out, or "
                  "see: assay help blackout",
                  kind, words);
+    } else if (assay_ascii_is(sort, "short-link")) {
+        cli_note("Warning: the %s has %s, a short link that leads to the "
+                 "person who shared it. Use the page's own address, or see: "
+                 "assay help blackout",
+                 kind, words);
     } else if (assay_ascii_is(sort, "taken-down")) {
         cli_note("Warning: %s is the article of a check that is taken down. "
                  "See: assay room list",
@@ -44,8 +49,8 @@ static void tell(const json_t *warning)
             "as many sign-offs as your own work, which may be none.");
     } else {
         cli_note("Warning: the %s has \"%s\", which was blacked out elsewhere "
-                 "in this check, or in another check of the same file. See: "
-                 "assay help blackout",
+                 "in this check, or in another of your checks, perhaps in "
+                 "another form. See: assay help blackout",
                  kind, words);
     }
 }
@@ -73,7 +78,7 @@ enum assay_err cli_private_details_warn(struct store_ledger *ledger,
 {
     json_t *warnings = json_array();
     const enum assay_err err =
-        blackout_warnings(ledger, view, after_lsn, warnings);
+        blackout_warnings(ledger, view, after_lsn, false, warnings);
 
     cli_private_details_tell(warnings);
     *has_blacked_out_out = false;

@@ -9,6 +9,7 @@
 #include "options.h"
 #include "report.h"
 
+#include "formats/url/senders.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 
@@ -217,9 +218,12 @@ static enum cli_exit convert_positionals(struct cli_values *values,
             usage += len;
         }
         if (!is_path(called, *value)) {
-            code = convert(
-                values, "the argument",
-                is_url(called, *value) ? FMT_TEXT_URL : form_of(called), value);
+            const enum fmt_option_form form =
+                is_url(called, *value) ? FMT_TEXT_URL : form_of(called);
+            const bool is_shared = fmt_sender_is_in_url(assay_bytes_of(*value));
+
+            code = convert(values, is_shared ? "the address" : "the argument",
+                           form, value);
         }
     }
     return code;

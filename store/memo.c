@@ -40,7 +40,9 @@ static void remove_old(int folder)
     while (system_listing_next(&list)) {
         if (fstatat(folder, list.name, &info, AT_SYMLINK_NOFOLLOW) == 0 &&
             info.st_mtime + KEPT_S < time(NULL) &&
-            strcmp(list.name, LOSS) != 0) {
+            strcmp(list.name, LOSS) != 0 &&
+            strncmp(list.name, STORE_MEMO_SHORT_LINK,
+                    strlen(STORE_MEMO_SHORT_LINK)) != 0) {
             (void)unlinkat(folder, list.name, 0);
         }
     }

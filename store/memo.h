@@ -16,6 +16,9 @@
 #define STORE_MEMO_DAMAGE "damage"
 #define STORE_MEMO_LAST_CHECK "last-check"
 
+/* The memos whose names begin so don't expire. */
+#define STORE_MEMO_SHORT_LINK "short-link-"
+
 /* Reads into an empty buffer, which the caller clears in any case. */
 bool store_memo_load(struct store_ledger *ledger, const char *name,
                      struct assay_buffer *content);

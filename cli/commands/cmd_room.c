@@ -119,7 +119,7 @@ static void warn_of_metadata(struct cli_context *context,
         if (cli_media_has_position(context->ledger, &capture)) {
             warn_of("the GPS position where it was made");
         }
-        if (cli_media_has_owner(context->ledger, &capture)) {
+        if (capture_file_has_owner(context->ledger, &capture)) {
             warn_of("its owner's name in its metadata");
         }
     }

@@ -203,6 +203,9 @@ static struct facts facts_of(struct listing *listing,
                item->kind != WEB_INBOX_IMPORT_WAITS) {
         facts = facts_of_record(listing, &item->subject);
     }
+    if (item->kind == WEB_INBOX_SENDER) {
+        facts.words = web_inbox_sender_words(&listing->inbox->call, item);
+    }
     if ((item->kind == WEB_INBOX_STILL_PUBLIC && facts.rating == 0) ||
         (item->kind == WEB_INBOX_LENT &&
          !assay_id_equal(&item->subject, &item->claim))) {

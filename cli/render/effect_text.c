@@ -56,8 +56,9 @@ static const struct group losses[] = {
      NULL},
     {"withheld", "Readers would no longer see these pictures and recordings:",
      "Readers no longer see these pictures and recordings:",
-     "The files stay in the ledger. If the claim's own picture or recording is "
-     "erased, its check shows no other, since that might be the same. To show "
+     "The files stay in the ledger. If the claim's own file is erased, and no "
+     "copy shows that it was a text, "
+     "its check shows no other, since that might be the same. To show "
      "them again, use them in a new check."},
     {0}};
 
@@ -104,6 +105,11 @@ static const struct group reasons[] = {
      "reliably:",
      "These files stay. Look at them, since Assay can't search them reliably:",
      "If one has the words: assay blackout CLAIM --file CAPTURE"},
+    {"owner",
+     "These photos have their owner's name in their metadata, and would stay:",
+     "These photos have their owner's name in their metadata, and stay:",
+     "Partners get the name with the file. To remove a photo: assay blackout "
+     "CLAIM --file CAPTURE"},
     {"original",
      "These private originals have the words, and would stay in the desk:",
      "These private originals have the words, and stay in the desk:",

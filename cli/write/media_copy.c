@@ -20,6 +20,7 @@
 #include "system/sandbox.h"
 #include "web/desk/transfers.h"
 #include "web/room/drawing.h"
+#include "workflow/capture/file_kind.h"
 
 #include <ctype.h>
 
@@ -397,7 +398,7 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
     const bool is_named = code == CLI_DONE && (copy == NULL || !copy->is_found);
 
     if ((file->is_public || is_named) &&
-        cli_media_has_owner(file->ledger, &file->capture)) {
+        capture_file_has_owner(file->ledger, &file->capture)) {
         warn_of_owner(file);
     }
     return code;
@@ -410,19 +411,4 @@ bool cli_media_has_position(struct store_ledger *ledger,
     struct trouble trouble = {.err = ASSAY_OK};
 
     return examine(&file, &trouble).has_position;
-}
-
-bool cli_media_has_owner(struct store_ledger *ledger,
-                         const struct assay_capture *capture)
-{
-    struct assay_bytes picture = ASSAY_BYTES_NONE;
-
-    if (!assay_ascii_has(capture->media_type, 0, "image/") ||
-        store_captures_read(ledger, capture->sha256, &picture) != ASSAY_OK) {
-        return false;
-    }
-    const bool has_owner = fmt_container_has_owner(picture);
-
-    store_captures_release(picture);
-    return has_owner;
 }

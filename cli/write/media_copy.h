@@ -19,8 +19,4 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
 bool cli_media_has_position(struct store_ledger *ledger,
                             const struct assay_capture *capture);
 
-/* Whether a picture on this node has its owner's name in its metadata. */
-bool cli_media_has_owner(struct store_ledger *ledger,
-                         const struct assay_capture *capture);
-
 #endif

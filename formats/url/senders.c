@@ -219,6 +219,59 @@ static bool is_in_code(int byte)
            byte == '_' || byte == '-';
 }
 
+static bool is_in_link(int byte)
+{
+    return byte > ' ' && byte < 0x7f && strchr("\"'<>()[]`*|", byte) == NULL;
+}
+
+/* Where the link begins that goes on at a position. */
+static size_t begin_of_link(struct assay_bytes text, size_t at)
+{
+    size_t begin = at;
+
+    while (begin > 0 && at - begin < ASSAY_URL_MAX &&
+           is_in_link(text.data[begin - 1]) && !fmt_url_begins(text, begin)) {
+        begin--;
+    }
+    return begin;
+}
+
+struct assay_bytes fmt_url_next_in_text(struct assay_bytes text, size_t *pos)
+{
+    while ((*pos = assay_ascii_until(text, *pos, "/")) < text.len) {
+        const size_t begin = begin_of_link(text, *pos);
+
+        while (is_in_link(assay_ascii_at(text, *pos))) {
+            (*pos)++;
+        }
+        struct assay_bytes link = assay_ascii_slice(text, begin, *pos);
+
+        while (strchr(".,;:!?", link.data[link.len - 1]) != NULL) {
+            link.len--;
+        }
+        if (assay_ascii_until(link, 0, ".") < link.len) {
+            return link;
+        }
+    }
+    return ASSAY_BYTES_NONE;
+}
+
+/* The bits of the rules for one site, if a pair is in a link to that site. */
+static unsigned site_rules_of(struct assay_bytes text, const struct pair *pair)
+{
+    unsigned found = 0;
+
+    for (size_t i = 0; i < COUNT(rules); i++) {
+        if (rules[i].site != NULL && is_listed(pair->name, rules[i].names)) {
+            const struct fmt_url link = fmt_url_split(assay_ascii_slice(
+                text, begin_of_link(text, pair->begin), pair->begin));
+
+            found |= is_on_site(link.host, rules[i].site) ? bit_of(i, pair) : 0;
+        }
+    }
+    return found;
+}
+
 struct assay_bytes fmt_sender_next_code(struct assay_bytes text,
                                         struct fmt_sender_cursor *cursor)
 {
@@ -227,12 +280,12 @@ struct assay_bytes fmt_sender_next_code(struct assay_bytes text,
     if (cursor->pos == 0) {
         cursor->found = rules_of(text, ASSAY_BYTES_NONE);
     }
-    while (cursor->found != 0 && next_pair(text, &cursor->pos, &pair)) {
+    while (next_pair(text, &cursor->pos, &pair)) {
         while (is_in_code(assay_ascii_at(text, cursor->pos))) {
             cursor->pos++;
         }
         if (cursor->pos - pair.value >= CODE_MIN &&
-            is_dropped(&pair, cursor->found)) {
+            is_dropped(&pair, cursor->found | site_rules_of(text, &pair))) {
             return assay_ascii_slice(text, pair.value, cursor->pos);
         }
     }

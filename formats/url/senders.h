@@ -24,13 +24,16 @@ struct assay_bytes fmt_sender_drop(struct assay_bytes url,
 
 bool fmt_sender_is_in_url(struct assay_bytes url);
 
+/* The next word of a text that may be a link, from *pos on, without the marks
+ * of its sentence; none at the end. It may lack a scheme. */
+struct assay_bytes fmt_url_next_in_text(struct assay_bytes text, size_t *pos);
+
 struct fmt_sender_cursor {
     size_t pos;
     unsigned found;
 };
 
-/* The next code of a sender in any bytes; none at the end. Begin with zeros.
- * Finds only the parameters that count on every host. */
+/* The next code of a sender in any bytes; none at the end. Begin with zeros. */
 struct assay_bytes fmt_sender_next_code(struct assay_bytes text,
                                         struct fmt_sender_cursor *cursor);
 bool fmt_sender_is_in_text(struct assay_bytes text);

@@ -62,6 +62,7 @@ static json_t *json_of(struct web_desk_call *call,
     fmt_doc_put_word(doc, object, "key", item->key);
     fmt_doc_put_word(doc, object, "route", route);
     fmt_doc_put_word(doc, object, "cause", item->cause);
+    fmt_doc_put_text(doc, object, "words", web_inbox_sender_words(call, item));
     fmt_doc_put_bool(doc, object, "can_take_over", item->can_take_over);
     fmt_doc_put(doc, object, "claim", entry_of(call, item, &item->claim));
     fmt_doc_put(doc, object, "subject", entry_of(call, item, &item->subject));

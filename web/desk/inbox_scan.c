@@ -39,7 +39,7 @@ static enum web_inbox_finding look_at_record(struct search *search,
     if (record->body.data == NULL) {
         return WEB_INBOX_IS_FINE;
     }
-    if (scan->has_fault != NULL && scan->has_fault(record)) {
+    if (scan->has_fault != NULL && scan->has_fault(scan, record)) {
         return WEB_INBOX_HAS_FAULT;
     }
     if (record->payload.kind == ASSAY_KIND_VERDICT) {

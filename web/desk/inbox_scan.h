@@ -28,7 +28,8 @@ struct web_inbox_scan {
     enum web_inbox_finding (*look_at_place)(struct web_inbox_scan *scan,
                                             const struct assay_place *place);
     /* For the body of each claim, source and verdict. May be NULL. */
-    bool (*has_fault)(const struct assay_record *record);
+    bool (*has_fault)(struct web_inbox_scan *scan,
+                      const struct assay_record *record);
     uint64_t read_len; /* Add the size of each saved file that is read. */
 };
 

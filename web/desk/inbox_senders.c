@@ -9,57 +9,113 @@
 #include "workflow/blackout/body.h"
 #include "workflow/capture/sender.h"
 
-static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
-                                            const struct assay_place *place)
+#include <inttypes.h>
+#include <stdio.h>
+
+struct look {
+    struct store_ledger *ledger;
+    struct assay_bytes words; /* The first that have to be blacked out. */
+};
+
+static void look_at_text(void *context, struct assay_bytes *text,
+                         enum fmt_option_form form)
+{
+    struct look *look = context;
+    size_t pos = 0;
+
+    if (look->words.len == 0) {
+        look->words =
+            fmt_sender_next_code(*text, &(struct fmt_sender_cursor){0, 0});
+    }
+    if (look->words.len > 0) {
+        return;
+    }
+    if (form != FMT_TEXT_URL) {
+        look->words = capture_next_short_link(look->ledger, *text, &pos);
+    } else if (fmt_sender_is_in_url(*text) ||
+               capture_is_short_link(look->ledger, *text)) {
+        look->words = *text;
+    }
+}
+
+/* False if the place's capture has yet to arrive. */
+static bool look_at_capture(struct look *look, struct store_view *view,
+                            const struct assay_place *place)
 {
     struct assay_capture capture;
     struct store_row row;
 
-    if (capture_is_short_link(scan->call->desk->ledger, place->url)) {
-        return WEB_INBOX_HAS_FAULT;
-    }
     if (!place->has_capture) {
-        return WEB_INBOX_IS_FINE;
+        return true;
     }
-    if (store_view_by_id(scan->call->unmasked, &place->capture, &row) !=
-            ASSAY_OK ||
-        (row.record.body.data == NULL && !row.is_erased)) {
+    if (store_view_by_id(view, &place->capture, &row) != ASSAY_OK) {
+        return false;
+    }
+    if (row.record.body.data != NULL &&
+        assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
+        look_at_text(look, &capture.url, FMT_TEXT_URL);
+    }
+    return row.record.body.data != NULL || row.is_erased;
+}
+
+static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
+                                            const struct assay_place *place)
+{
+    struct look look = {.ledger = scan->call->desk->ledger};
+
+    if (!look_at_capture(&look, scan->call->unmasked, place)) {
         return WEB_INBOX_IS_UNKNOWN;
     }
-    return row.record.body.data != NULL &&
-                   assay_capture_read(row.record.body, &capture, NULL) ==
-                       ASSAY_OK &&
-                   fmt_sender_is_in_url(capture.url)
-               ? WEB_INBOX_HAS_FAULT
-               : WEB_INBOX_IS_FINE;
+    return look.words.len > 0 ? WEB_INBOX_HAS_FAULT : WEB_INBOX_IS_FINE;
 }
 
-static void look_at_text(void *has_out, struct assay_bytes *text,
-                         enum fmt_option_form form)
+static bool has_sender(struct web_inbox_scan *scan,
+                       const struct assay_record *record)
 {
-    *(bool *)has_out |= form == FMT_TEXT_URL ? fmt_sender_is_in_url(*text)
-                                             : fmt_sender_is_in_text(*text);
-}
-
-static bool has_sender(const struct assay_record *record)
-{
+    struct look look = {.ledger = scan->call->desk->ledger};
     struct blackout_body body;
-    bool has = false;
 
     if (blackout_body_read(record, &body)) {
-        blackout_body_each(&body, look_at_text, &has);
+        blackout_body_each(&body, look_at_text, &look);
     }
-    return has;
+    return look.words.len > 0;
+}
+
+struct assay_bytes web_inbox_sender_words(const struct web_desk_call *call,
+                                          const struct web_inbox_item *item)
+{
+    struct look look = {.ledger = call->desk->ledger};
+    const struct assay_place *place = NULL;
+    struct blackout_body body;
+    struct store_row row;
+
+    if (item->kind != WEB_INBOX_SENDER ||
+        store_view_by_id(call->view, &item->subject, &row) != ASSAY_OK ||
+        row.record.body.data == NULL ||
+        !blackout_body_read(&row.record, &body)) {
+        return ASSAY_BYTES_NONE;
+    }
+    /* The code in a saved copy's address takes the short link along. */
+    for (size_t i = 0; (place = blackout_body_place(&body, i)) != NULL; i++) {
+        (void)look_at_capture(&look, call->view, place);
+    }
+    blackout_body_each(&body, look_at_text, &look);
+    return look.words;
 }
 
 enum assay_err web_inbox_add_senders(struct web_desk_call *call,
                                      struct web_inbox *inbox)
 {
+    char name[sizeof("senders-12345678")];
     struct web_inbox_scan scan = {.call = call,
                                   .kind = WEB_INBOX_SENDER,
-                                  .name = "senders",
+                                  .name = name,
                                   .look_at_place = look_at_place,
                                   .has_fault = has_sender};
 
+    /* Any record may have a short link that has just become known, so the scan
+     * begins anew. */
+    (void)snprintf(name, sizeof(name), "senders-%08" PRIx32,
+                   capture_short_links_version(call->desk->ledger));
     return web_inbox_scan(&scan, inbox);
 }

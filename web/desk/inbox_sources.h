@@ -117,6 +117,11 @@ enum assay_err web_inbox_add_undelivered(struct web_desk_call *call,
 enum assay_err web_inbox_add_conditions(struct web_desk_call *call,
                                         struct web_inbox *inbox);
 
+/* The code or link that an item about a sender asks to black out; none for
+ * other items. It is valid as long as the call's view. */
+struct assay_bytes web_inbox_sender_words(const struct web_desk_call *call,
+                                          const struct web_inbox_item *item);
+
 /* Not for members: the conditions from before a restart. */
 enum assay_err web_inbox_add_remembered(struct web_desk_call *call,
                                         struct web_inbox *inbox);

@@ -37,6 +37,9 @@ static enum assay_err list(struct web_comparison *comparison, uint64_t lsn,
 
     if (entry != NULL) {
         fmt_doc_put_word(&comparison->doc, entry, "cause", cause);
+        fmt_doc_put_bool(
+            &comparison->doc, entry, "is_checked",
+            blackout_is_checked_file(comparison->request->blackout, &item.id));
         web_record_put_whole(&comparison->doc, entry, view, &item);
     }
     return store_lsn_set_add(listed, lsn);

@@ -70,7 +70,8 @@ struct blackout {
     struct blackout_check *checks; /* The one that was named comes first. */
     size_t check_count;
     struct assay_buffer remainders;
-    struct assay_buffer phrases; /* See formats/quote/phrases.h. */
+    struct assay_buffer phrases;     /* See formats/quote/phrases.h. */
+    struct assay_buffer short_links; /* Keys, from its pages' archives. */
     struct blackout_words *words;
     size_t words_count;
     struct blackout_part *parts;
@@ -111,6 +112,10 @@ struct assay_id blackout_new_id(const struct blackout *blackout,
  * a picture, a recording, an archive, or a document with pictures. */
 bool blackout_takes_file(const struct blackout *blackout,
                          const struct assay_id *id);
+
+/* Whether a claim was made in a capture. */
+bool blackout_is_checked_file(const struct blackout *blackout,
+                              const struct assay_id *id);
 
 /* Whether a capture is the sentence that takes the place of a file without a
  * text. */

@@ -6,11 +6,12 @@
  */
 #include "parts.h"
 
+#include "../capture/file_kind.h"
 #include "../capture/pdf_text.h"
+#include "../capture/sender.h"
 #include "formats/pdf/rows.h"
 #include "formats/quote/matches.h"
 #include "formats/quote/phrases.h"
-#include "formats/url/senders.h"
 #include "older_texts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/document.h"
@@ -250,7 +251,10 @@ void blackout_read_file(struct blackout *blackout,
         blackout_search(blackout, 0, assay_buffer_bytes(&file.drawn_text)) ||
         blackout_search_source(blackout, file.page.page.bytes) ||
         picture_has_words(blackout, &body);
-    part->has_sender = fmt_sender_is_in_url(body.url);
+    capture_short_links_in_warc(blackout->ledger, &body,
+                                &blackout->short_links);
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->short_links));
+    part->has_owner = capture_file_has_owner(blackout->ledger, &body);
     part->is_unread = file.text.len == 0;
     part->has_picture =
         !part->is_unread && may_have_picture(blackout, &body, &file);

@@ -169,6 +169,14 @@ bool blackout_takes_file(const struct blackout *blackout,
            part->file_has_words && (part->is_unread || part->has_picture);
 }
 
+bool blackout_is_checked_file(const struct blackout *blackout,
+                              const struct assay_id *id)
+{
+    const struct blackout_part *part = blackout_part_of(blackout, id);
+
+    return part != NULL && part->is_checked;
+}
+
 bool blackout_is_in(const struct blackout *blackout, struct assay_bytes text)
 {
     return fmt_phrases_are_in(&blackout->phrases, text);
@@ -196,6 +204,7 @@ void blackout_clear(struct blackout *blackout)
     }
     assay_buffer_clear(&blackout->texts);
     assay_buffer_clear(&blackout->phrases);
+    assay_buffer_clear(&blackout->short_links);
     assay_buffer_clear(&blackout->files);
     assay_buffer_clear(&blackout->remainders);
     for (size_t i = 0; i < blackout->part_count; i++) {

@@ -43,7 +43,7 @@ struct blackout_part {
     bool file_has_words;
     bool is_unread;      /* It has no text that a program reads reliably. */
     bool has_picture;    /* Beside its text, there may be one in the file. */
-    bool has_sender;     /* In its address. */
+    bool has_owner;      /* A photo's metadata name one. */
     bool has_screenshot; /* A picture belongs to this page. */
     bool is_checked;     /* A claim was made in it. */
     bool is_quoted;      /* By a live part of this desk. */
@@ -126,6 +126,9 @@ void blackout_list_same_material(struct blackout *blackout,
 
 /* rewrite.c */
 
+/* Adds the text in which an address is searched for words. */
+void blackout_decode_address(struct assay_bytes url, struct assay_buffer *out);
+
 /* An article's address is never changed, so it is asked for by itself. */
 bool blackout_is_in_record(struct blackout *blackout,
                            const struct assay_record *record);
@@ -137,7 +140,8 @@ void blackout_rewrite(struct blackout *blackout, struct blackout_body *body);
 
 /* files.c */
 
-/* Sets file_has_words, is_unread and has_picture. */
+/* Sets file_has_words, is_unread, has_picture and has_owner, and adds to
+ * short_links. */
 void blackout_read_file(struct blackout *blackout,
                         const struct assay_record *capture,
                         struct blackout_part *part);

@@ -155,6 +155,15 @@ static void spread(const struct step *step)
     spread_to_files(step);
 }
 
+/* No black-out changes a photo's metadata, and partners get them. */
+static void leave_unread(const struct step *step)
+{
+    leave(step, "unread");
+    if (step->part->has_owner) {
+        leave(step, "owner");
+    }
+}
+
 static void decide_file(const struct step *step)
 {
     struct blackout_part *part = step->part;
@@ -165,7 +174,7 @@ static void decide_file(const struct step *step)
 
     if (!whole->has_words) {
         if (may_hide_words || (part->has_screenshot && !part->is_original)) {
-            leave(step, "unread");
+            leave_unread(step);
         }
         return;
     }
@@ -179,7 +188,7 @@ static void decide_file(const struct step *step)
         part->is_erased = true;
         /* If only its title or address has the words, the copy has the file. */
         if (may_hide_words && part->is_copied && !part->file_has_words) {
-            leave(step, "unread");
+            leave_unread(step);
         }
     }
 }

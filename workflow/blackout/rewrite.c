@@ -2,11 +2,14 @@
 /* Finds the words in a record's body, and puts bars in their place. */
 #include "parts.h"
 
+#include "../capture/sender.h"
+#include "formats/url/compare.h"
 #include "formats/url/senders.h"
 #include "formats/url/split.h"
 #include "notes.h"
 #include "protocol/kinds/plan.h"
 #include "protocol/utf8.h"
+#include "system/array.h"
 
 /* A part of a bar, percent-encoded, in place of all behind the host. */
 #define BARRED_PATH "/%E2%96%88"
@@ -19,15 +22,20 @@ struct walk {
     bool is_found;
 };
 
+void blackout_decode_address(struct assay_bytes url, struct assay_buffer *out)
+{
+    for (size_t pos = 0; pos < url.len;) {
+        assay_buffer_add_byte(out, fmt_url_next_byte(url, &pos));
+    }
+}
+
 /* An address with the words loses its whole path, and so their other forms. */
 static bool is_in_address(struct blackout *blackout, uint64_t kind,
                           struct assay_bytes url)
 {
     struct assay_buffer decoded = {0};
 
-    for (size_t pos = 0; pos < url.len;) {
-        assay_buffer_add_byte(&decoded, fmt_url_next_byte(url, &pos));
-    }
+    blackout_decode_address(url, &decoded);
     const struct assay_bytes text = blackout_keep(blackout, &decoded);
 
     return blackout_search(blackout, blackout_is_in(blackout, text) ? 0 : kind,
@@ -61,7 +69,7 @@ static struct assay_bytes bar_address(struct blackout *blackout,
     const struct assay_bytes clean = fmt_sender_drop(text, copy, NULL);
     struct assay_buffer out = {0};
 
-    /* A sender's code can go alone. */
+    /* No copy repeats a sender, and without it the words may be gone. */
     if (!is_in_address(blackout, 0, clean)) {
         assay_buffer_add(&out, clean);
         return blackout_keep(blackout, &out);
@@ -82,8 +90,7 @@ static void bar(void *context, struct assay_bytes *text,
 
     if (form != FMT_TEXT_URL) {
         *text = blackout_text(walk->blackout, *text);
-    } else if (!is_article(walk, form) &&
-               is_in_address(walk->blackout, 0, *text)) {
+    } else if (!is_article(walk, form) && text->len > 0) {
         *text = bar_address(walk->blackout, *text);
     }
     /* A bar may be longer than its words. */
@@ -159,6 +166,16 @@ bool blackout_is_in_article_address(struct blackout *blackout,
     return is_in_body(blackout, record, true);
 }
 
+static bool is_short_link(struct blackout *blackout, struct assay_bytes url)
+{
+    const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
+    const struct assay_buffer *keys = &blackout->short_links;
+
+    return system_array_has_id(system_array_items(keys),
+                               keys->len / ASSAY_ID_SIZE, &key) ||
+           capture_is_short_link(blackout->ledger, url);
+}
+
 void blackout_rewrite(struct blackout *blackout, struct blackout_body *body)
 {
     struct assay_place *place = NULL;
@@ -175,8 +192,9 @@ void blackout_rewrite(struct blackout *blackout, struct blackout_body *body)
                 blackout_quote(blackout, file->file, place);
             }
             place->capture = file->copy;
-            /* It may be the short link that has led there. */
-            place->url = file->has_sender ? ASSAY_BYTES_NONE : place->url;
+            if (is_short_link(blackout, place->url)) {
+                place->url = ASSAY_BYTES_NONE;
+            }
         }
     }
     walk_texts(&(struct walk){.blackout = blackout, .body = body}, bar);

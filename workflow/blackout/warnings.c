@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "warnings.h"
 
+#include "../capture/sender.h"
 #include "../publish/articles.h"
 #include "formats/quote/matches.h"
 #include "formats/quote/phone.h"
@@ -8,12 +9,14 @@
 #include "formats/text/json_writer.h"
 #include "formats/url/senders.h"
 #include "notes.h"
+#include "parts.h"
 #include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "same_file.h"
 #include "search/words/image_words.h"
 #include "store/captures/page.h"
+#include "store/chain/withheld.h"
 #include "store/desk/gate.h"
 #include "store/fact_check/wordings.h"
 #include "store/log.h"
@@ -40,8 +43,12 @@ struct search {
     struct assay_id team;
     struct store_wordings wordings; /* Whose phrases are loaded. */
     struct assay_buffer phrases;
+    bool is_blackout;
+    bool has_all;         /* The phrases of all the team's checks are loaded. */
     bool wants_same_file; /* Also the phrases of other checks of its files. */
     struct blackout_same_file same;
+    struct assay_id all_team;
+    struct assay_buffer all_phrases; /* Of that team, read once. */
     struct publish_articles articles;
 };
 
@@ -69,7 +76,11 @@ static void find_phrases(struct search *search, struct assay_bytes text)
 {
     struct assay_buffer ranges = {0};
 
-    fmt_phrases_find(&search->phrases, text, &ranges);
+    if (search->is_blackout) {
+        fmt_phrases_find(&search->phrases, text, &ranges);
+    } else {
+        fmt_phrases_find_alike(&search->phrases, text, &ranges);
+    }
     const struct fmt_range *all = system_array_items(&ranges);
 
     for (size_t i = 0; i < ranges.len / sizeof(*all); i++) {
@@ -113,14 +124,42 @@ static void find_senders(struct search *search, struct assay_bytes text)
     }
 }
 
+static void find_short_links(struct search *search, struct assay_bytes text)
+{
+    struct assay_bytes link;
+    size_t pos = 0;
+
+    while (json_array_size(search->list) < WARNINGS_MAX &&
+           (link = capture_next_short_link(search->ledger, text, &pos)).len >
+               0) {
+        warn(search, "short-link", link, (struct fmt_range){0, link.len});
+    }
+}
+
+static void read_address(struct search *search, struct assay_bytes url)
+{
+    struct assay_buffer decoded = {0};
+
+    blackout_decode_address(url, &decoded);
+    find_phrases(search, assay_buffer_bytes(&decoded));
+    assay_buffer_clear_for(&decoded, &search->phrases);
+    find_senders(search, url);
+    if (capture_is_short_link(search->ledger, url)) {
+        warn(search, "short-link", url, (struct fmt_range){0, url.len});
+    }
+}
+
 static void read_text(void *search, struct assay_bytes *text,
                       enum fmt_option_form form)
 {
+    if (form == FMT_TEXT_URL) {
+        read_address(search, *text);
+        return;
+    }
     find_phrases(search, *text);
     find_senders(search, *text);
-    if (form != FMT_TEXT_URL) {
-        find_numbers(search, *text);
-    }
+    find_short_links(search, *text);
+    find_numbers(search, *text);
 }
 
 static bool read_own_capture(const struct search *search,
@@ -169,6 +208,22 @@ static void load_from_same_file(struct search *search,
     }
 }
 
+/* No hash tells a later export of a chat from another chat. */
+static void load_all(struct search *search)
+{
+    if (!assay_id_equal(&search->all_team, &search->team)) {
+        search->all_team = search->team;
+        search->all_phrases.len = 0;
+        blackout_notes_load_all(search->view, &search->team,
+                                &search->all_phrases);
+    }
+    if (!search->has_all) {
+        assay_buffer_add(&search->phrases,
+                         assay_buffer_bytes(&search->all_phrases));
+    }
+    search->has_all = true;
+}
+
 /* What was blacked out when a message was taken in is noted on its original.
  * Checks that only cite the same web page have nothing to do with each other.
  */
@@ -188,9 +243,15 @@ static void load_from_originals(struct search *search,
 
         blackout_notes_load(search->view, &search->team, original,
                             &search->phrases);
-        if (search->wants_same_file &&
-            (original != NULL ||
-             assay_record_about(&copy.record, ASSAY_REL_POST_OF) != NULL)) {
+        if (!search->wants_same_file) {
+            continue;
+        }
+        if (original != NULL && !search->is_blackout &&
+            store_is_draft(search->view, original)) {
+            load_all(search);
+        } else if (original != NULL ||
+                   assay_record_about(&copy.record, ASSAY_REL_POST_OF) !=
+                       NULL) {
             load_from_same_file(search, &copy);
         }
     }
@@ -234,6 +295,7 @@ static void load(struct search *search, struct store_row row)
         return;
     }
     search->phrases.len = 0;
+    search->has_all = false;
     if (store_wordings_find(search->view, &row.record.id, STORE_FOR_DESK,
                             &search->wordings) != ASSAY_OK) {
         search->wordings.all.count = 0;
@@ -272,6 +334,7 @@ static void read_file(struct search *search, const struct assay_place *place)
     if (is_private) {
         find_numbers(search, text);
         find_senders(search, text);
+        find_short_links(search, text);
     } else if (is_quoted &&
                store_page_locate(&page, place, &quote) == ASSAY_OK &&
                quote.end > 0) {
@@ -353,11 +416,12 @@ void blackout_phrases_of(struct store_view *view, const struct assay_id *team,
 
 enum assay_err blackout_warnings(struct store_ledger *ledger,
                                  struct store_view *view, uint64_t after_lsn,
-                                 json_t *list)
+                                 bool is_blackout, json_t *list)
 {
     struct search search = {.ledger = ledger,
                             .view = view,
                             .list = list,
+                            .is_blackout = is_blackout,
                             .wants_same_file = true,
                             .articles.view = view};
     struct store_row row = {.lsn = after_lsn};
@@ -381,6 +445,7 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
         }
     }
     assay_buffer_clear_for(&search.articles.keys, &search.phrases);
+    assay_buffer_clear_for(&search.all_phrases, &search.phrases);
     if (search.doc.has_failed || search.phrases.has_failed) {
         err = ASSAY_E_NOMEM;
     }

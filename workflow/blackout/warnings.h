@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * warnings.h - private details in what a batch makes public: phone numbers, the
- * codes of links' senders, the article of a check that is taken down, and words
- * that the desk has blacked out elsewhere in the same check, or in another
- * check of the same chat.
+ * codes and short links of senders, the article of a check that is taken down,
+ * and words that the desk has blacked out in the same check, or in another of
+ * the same file. For a check of private material, all its checks count.
  */
 #ifndef ASSAY_WORKFLOW_BLACKOUT_WARNINGS_H
 #define ASSAY_WORKFLOW_BLACKOUT_WARNINGS_H
@@ -29,10 +29,12 @@ bool blackout_bar_known(struct store_view *view, const struct assay_id *team,
                         struct assay_buffer *out);
 
 /* Adds the warnings of docs/engineers/json.md for the records after an LSN, and
- * for those that these release. The view's errors; ASSAY_E_NOMEM. */
+ * for those that these release. A black-out names the other forms of its words
+ * by itself, so those are left out for one. The view's errors; ASSAY_E_NOMEM.
+ */
 ASSAY_MUST_CHECK
 enum assay_err blackout_warnings(struct store_ledger *ledger,
                                  struct store_view *view, uint64_t after_lsn,
-                                 json_t *list);
+                                 bool is_blackout, json_t *list);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "file_kind.h"
 
+#include "formats/image/container.h"
 #include "formats/threads/sandboxed.h"
 #include "formats/threads/unread.h"
 #include "formats/warc/http_exchange.h"
@@ -244,4 +245,19 @@ enum assay_err capture_file_open(struct store_ledger *ledger,
     return capture_file_read(ledger, &capture,
                              capture_thread_answers(view, row, &warc), file_out,
                              thread_out);
+}
+
+bool capture_file_has_owner(struct store_ledger *ledger,
+                            const struct assay_capture *capture)
+{
+    struct assay_bytes picture = ASSAY_BYTES_NONE;
+
+    if (!assay_ascii_has(capture->media_type, 0, "image/") ||
+        store_captures_read(ledger, capture->sha256, &picture) != ASSAY_OK) {
+        return false;
+    }
+    const bool has_owner = fmt_container_has_owner(picture);
+
+    store_captures_release(picture);
+    return has_owner;
 }

@@ -58,4 +58,8 @@ enum assay_err capture_file_open(struct store_ledger *ledger,
                                  struct capture_file *file_out,
                                  struct fmt_thread *thread_out);
 
+/* Whether a picture on this node has its owner's name in its metadata. */
+bool capture_file_has_owner(struct store_ledger *ledger,
+                            const struct assay_capture *capture);
+
 #endif

@@ -71,10 +71,10 @@ static enum capture_reason save_with_posts(struct capture_job *job,
         return save_answers(job, live);
     }
     page.answers = live->visit.exchanges;
-    if (live->answer_count > 0 ||
-        fmt_http_is_whole(status_of(capture_visit_page(&live->visit)))) {
-        page.answer_count = live->visit.count;
-    }
+    page.answer_count = live->visit.count;
+    page.omits_answers =
+        live->answer_count == 0 &&
+        !fmt_http_is_whole(status_of(capture_visit_page(&live->visit)));
     page.posts = live->answers;
     page.posts_count = live->answer_count;
     return capture_save_page(job, &page);

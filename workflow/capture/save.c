@@ -300,6 +300,7 @@ enum capture_reason capture_save_page(struct capture_job *job,
     struct capture_web_page kept = *page;
     const bool may_have_sender = capture_sender_leave_out(job, &kept);
 
+    kept.answer_count = page->omits_answers ? 0 : kept.answer_count;
     return save_page(job, &kept, may_have_sender);
 }
 

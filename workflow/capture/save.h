@@ -20,6 +20,7 @@ struct capture_web_page {
     struct assay_bytes picture;         /* PNG, or no bytes. */
     struct assay_bytes screen;          /* The same, for its first screen. */
     bool is_one_of_many;
+    bool omits_answers; /* They only show the way; there is no WARC file. */
     const struct fmt_exchange *posts; /* Further answers, for the WARC file. */
     size_t posts_count;
 };

@@ -8,6 +8,7 @@
 #include "protocol/reading/ascii.h"
 #include "store/captures/captures.h"
 #include "store/memo.h"
+#include "system/array.h"
 
 #include <sodium.h>
 
@@ -19,8 +20,10 @@
 
 #define FORWARDING_MAX 16384
 
-#define MEMO_PREFIX "short-link-"
-#define MEMO_SIZE (sizeof(MEMO_PREFIX) + (size_t)2 * ASSAY_ID_SIZE)
+#define MEMO_SIZE (sizeof(STORE_MEMO_SHORT_LINK) + (size_t)2 * ASSAY_ID_SIZE)
+#define VERSION_MEMO STORE_MEMO_SHORT_LINK "version"
+
+#define WARC_TARGET "\nwarc-target-uri: "
 
 /* What was left out of a visit's addresses, in small letters. */
 struct values {
@@ -102,9 +105,9 @@ static bool tells_of_sender(const struct fmt_exchange *answer,
 static void name_memo(struct assay_bytes url, char name_out[MEMO_SIZE])
 {
     const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
-    const size_t len = strlen(MEMO_PREFIX);
+    const size_t len = strlen(STORE_MEMO_SHORT_LINK);
 
-    memcpy(name_out, MEMO_PREFIX, len + 1);
+    memcpy(name_out, STORE_MEMO_SHORT_LINK, len + 1);
     (void)sodium_bin2hex(name_out + len, MEMO_SIZE - len, key.hash,
                          sizeof(key.hash));
 }
@@ -118,9 +121,17 @@ static void remember(const struct capture_job *job,
 
     name_memo(assay_buffer_bytes(&page->document->url), own);
     for (size_t i = 0; i < count; i++) {
-        name_memo(assay_buffer_bytes(&page->answers[i].url), name);
-        if (strcmp(name, own) != 0) {
+        const struct assay_bytes url =
+            assay_buffer_bytes(&page->answers[i].url);
+        uint8_t version[sizeof(uint32_t)];
+
+        name_memo(url, name);
+        if (strcmp(name, own) != 0 &&
+            !capture_is_short_link(job->ledger, url)) {
+            randombytes_buf(version, sizeof(version));
             store_memo_save(job->ledger, name, assay_bytes_of("1"));
+            store_memo_replace(job->ledger, VERSION_MEMO,
+                               (struct assay_bytes){version, sizeof(version)});
         }
     }
 }
@@ -177,6 +188,61 @@ bool capture_is_short_link(struct store_ledger *ledger, struct assay_bytes url)
 
     assay_buffer_clear(&memo);
     return is_known;
+}
+
+struct assay_bytes capture_next_short_link(struct store_ledger *ledger,
+                                           struct assay_bytes text, size_t *pos)
+{
+    while (*pos < text.len) {
+        const struct assay_bytes link = fmt_url_next_in_text(text, pos);
+
+        if (capture_is_short_link(ledger, link)) {
+            return link;
+        }
+    }
+    return ASSAY_BYTES_NONE;
+}
+
+uint32_t capture_short_links_version(struct store_ledger *ledger)
+{
+    struct assay_buffer memo = {0};
+    uint32_t version = 0;
+
+    if (store_memo_load(ledger, VERSION_MEMO, &memo) &&
+        memo.len == sizeof(version)) {
+        memcpy(&version, memo.data, sizeof(version));
+    }
+    assay_buffer_clear(&memo);
+    return version;
+}
+
+void capture_short_links_in_warc(struct store_ledger *ledger,
+                                 const struct assay_capture *capture,
+                                 struct assay_buffer *keys)
+{
+    struct assay_bytes warc = ASSAY_BYTES_NONE;
+    size_t kept_len = keys->len;
+
+    if (!assay_ascii_is(capture->media_type, "application/warc") ||
+        store_captures_read(ledger, capture->sha256, &warc) != ASSAY_OK) {
+        return;
+    }
+    for (size_t pos = 0;
+         (pos = assay_ascii_find(warc, pos, WARC_TARGET)) < warc.len;) {
+        const size_t begin = pos + strlen(WARC_TARGET);
+
+        pos = assay_ascii_until(warc, begin, "\r\n");
+        const struct assay_bytes url = assay_ascii_slice(warc, begin, pos);
+        const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
+
+        if (fmt_sender_is_in_url(url)) {
+            kept_len = keys->len;
+        } else {
+            SYSTEM_ARRAY_ADD(keys, key);
+        }
+    }
+    keys->len = kept_len;
+    store_captures_release(warc);
 }
 
 bool capture_sender_is_in_file(struct store_ledger *ledger,

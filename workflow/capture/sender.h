@@ -2,7 +2,7 @@
 /*
  * sender.h - keeps the person who has shared a link (formats/url/senders.h) out
  * of a saved page. A short link that has led to a sender would lead anybody
- * there, so the ledger remembers its hash for a month.
+ * there, so the ledger remembers its hash.
  */
 #ifndef ASSAY_WORKFLOW_CAPTURE_SENDER_H
 #define ASSAY_WORKFLOW_CAPTURE_SENDER_H
@@ -25,6 +25,20 @@ bool capture_sender_leave_out(const struct capture_job *job,
                               struct capture_web_page *page);
 
 bool capture_is_short_link(struct store_ledger *ledger, struct assay_bytes url);
+
+/* The next such link in a text, from *pos on; none at the end. */
+struct assay_bytes capture_next_short_link(struct store_ledger *ledger,
+                                           struct assay_bytes text,
+                                           size_t *pos);
+
+/* A number that changes when the ledger learns of another short link. */
+uint32_t capture_short_links_version(struct store_ledger *ledger);
+
+/* Older versions kept the way to a sender in a page's WARC file. Adds the
+ * FMT_URL_PAGE keys of its addresses to an array; nothing for another file. */
+void capture_short_links_in_warc(struct store_ledger *ledger,
+                                 const struct assay_capture *capture,
+                                 struct assay_buffer *keys);
 
 /* For a file that a person has saved from an address. */
 bool capture_sender_is_in_file(struct store_ledger *ledger,

@@ -47,7 +47,8 @@ def publishing_the_next_check_warns(folder, _):
     _, first = black_out_first(desk)
     desk.run("blackout", first, "--words", "water")
     again = desk.write("again.txt", CHAT)
-    other = desk.write("other.txt", CHAT.replace("pool", "zoo"))
+    later = desk.write("later.txt", CHAT + "28/03/2026, 09:00 - Otto Reed: Hello\n")
+    page = desk.write("page.txt", "The zoo is shut.")
 
     def warned(*words):
         effect = desk.json("publish", desk.run(*words), "--dry-run")
@@ -57,7 +58,29 @@ def publishing_the_next_check_warns(folder, _):
     same(warned(*quoting(again, "The pool is shut.", "The water is gone.")),
          {("blacked-out", "water")})
     same(warned(*quoting(again, "The pool is shut.")), set())
-    same(warned(*quoting(other, "The zoo is shut.", f"{NAME} says so.")), set())
+    same(warned(*quoting(later, SECOND)), {("blacked-out", NAME)})
+    same(warned(*quoting(later, "The pool is shut.")), set())
+    same(warned(*quoting(page, "The zoo is shut.", f"{NAME} says so.")), set())
+
+
+def other_forms_and_addresses_are_warned_of(folder, _):
+    desk = new_ledger(folder, "desk")
+    desk.new_team("Harbor", "--hold", "yes")
+    claim = desk.add_claim("João Brandão, Jörg Müller and Lena have left.")
+    desk.run("publish", claim)
+    claim = desk.run("blackout", claim, "--words", "João Brandão", "--words", "Jörg Müller", "--words", "Lena")
+
+    def warned(path, note="More."):
+        source = desk.run("source", "add", claim, "--stance", "context", "--url", f"https://a.example/{path}",
+                          "--note", note)
+        return [it["words"] for it in desk.json("publish", source, "--dry-run")["warnings"]]
+
+    same(warned("wiki/João_Brandão"), ["João_Brandão"])
+    same(warned("joao.brandao"), ["joao.brandao"])
+    for form in "Joao Brandao", "FindJoaoBrandao", "brandao_joao", "Joerg Muellers", "J%C3%B6rg_M%C3%BCller", "Leny":
+        same(warned(len(form), f"Ask {form} now."), [form])
+    same(warned("1", "João has a lenient calendar."), [])
+    same(found_in(desk.export(), {"Brand", "joaobrandao"}), set())
 
 
 def without_drafts_a_person_is_asked(folder, _):
@@ -92,6 +115,7 @@ def the_markdown_of_whatsapp_web_is_a_chat(folder, _):
 
 
 main([
+    other_forms_and_addresses_are_warned_of,
     publishing_the_next_check_warns,
     without_drafts_a_person_is_asked,
     the_markdown_of_whatsapp_web_is_a_chat,

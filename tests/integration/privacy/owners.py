@@ -72,7 +72,20 @@ def a_public_or_released_photo_is_warned_of(folder, _):
     check(WARNING in " ".join(desk.said.split()), desk.said)
 
 
+def a_black_out_names_a_photo_with_an_owner(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim(f"{NAME} is wrong.")
+    named, plain = (desk.run("capture", desk.write(f"{index}.jpg", picture(tags=tags)))
+                    for index, tags in enumerate([{0x013B: NAME}, None]))
+    for photo in named, plain:
+        desk.run("source", "add", claim, "--stance", "refutes", "--capture", photo)
+    stays = desk.json("blackout", claim, "--words", NAME, "--dry-run")["stays"]
+    same([each["id"] for each in stays if each["reason"] == "owner"], [named])
+    check(WARNING in " ".join(desk.run("blackout", claim, "--words", NAME, "--dry-run").split()), "not named")
+
+
 main([
+    a_black_out_names_a_photo_with_an_owner,
     names_are_found_and_empty_fields_are_not,
     a_copy_without_the_name_is_not_warned_of,
     a_public_or_released_photo_is_warned_of,

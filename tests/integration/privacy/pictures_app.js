@@ -53,6 +53,7 @@ await step("the preview, the check and the inbox name a withheld photo", async (
   for (const key of ["effect.lost.erased", "effect.lost.withheld", "stays.same-material"]) {
     await ann.sees(key);
   }
+  await ann.reads(/The message · The claim was made in this file/);
   await ann.reads(/The ferry sank/);
   await ann.confirm("blackout.confirm");
   await ann.sees("showing.is.withheld");

@@ -2,8 +2,9 @@
 """A shared link doesn't publish who has shared it."""
 
 import gzip
+import os
 
-from driver import check, main, new_desk, same
+from driver import check, main, new_desk, new_ledger, same
 from driver.ledger import found_in
 from driver.web import Web, answer, redirect
 
@@ -33,12 +34,17 @@ def address_of(desk, claim):
     return place["url"] or place["archived"]["url"]
 
 
+def listed(desk):
+    return [row["kind"] for row in desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]]
+
+
 def a_typed_address_loses_its_sender(folder, _):
     desk, clean = new_desk(folder), "https://a.example/v?a=1"
     claim = desk.run("claim", "add", "--text", "So.", "--url", f"{clean}&{CODES}")
     check(TOLD in desk.said, desk.said)
     same(address_of(desk, claim), clean)
     check(claim in desk.run("--json", "search", f"{clean}&u_code=OTHER&user_id=1"), "not found")
+    check("address has a part" in desk.said, desk.said)
     ids = desk.load(claims=[{"key": "c", "text": "And so.", "places": [{"url": f"{clean}&{CODES}"}]}])
     check(TOLD in desk.said, desk.said)
     same(address_of(desk, ids["c"]), clean)
@@ -119,17 +125,14 @@ def a_web_archive_loses_its_sender(folder, _):
 
 
 def a_sender_inside_a_text_is_warned_of_and_listed(folder, _):
-    def listed():
-        return [row["kind"] for row in desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]]
-
     desk, tip = new_desk(folder), "See https://www.instagram.com/p/N1/?igsh=MW1zSENDER%3D now."
     claim = desk.add_claim("So.")
     desk.run("source", "add", claim, "--stance", "context", "--url", "https://a.example/", "--note", tip)
     check('"MW1zSENDER"' in desk.said, desk.said)
     desk.add_verdict(claim, "false", "No.", "--cite-all")
-    same(listed(), ["sender"])
+    same(listed(desk), ["sender"])
     desk.run("blackout", claim, "--words", "MW1zSENDER", "--yes")
-    same(listed(), [])
+    same(listed(desk), [])
 
 
 def a_page_that_forwards_by_script_is_warned_of(folder, _):
@@ -156,7 +159,84 @@ def a_page_that_adds_a_sender_to_itself_is_no_short_link(folder, _):
     desk.run("claim", "add", "--text", "So.", "--url", web.url("/post"))
 
 
-main([a_sender_inside_a_text_is_warned_of_and_listed, a_page_that_forwards_by_script_is_warned_of,
+def a_short_link_is_known_though_only_a_browser_gets_its_page(folder, _):
+    desk, web = new_desk(folder), site(answer(status="403 Forbidden"))
+
+    def for_browsers(given):
+        refusal = answer(status="403 Forbidden")
+        return lambda connection: (given if "Chrome" in web.requests[-1] else refusal)(connection)
+
+    web.answers["/video"] = for_browsers(answer(PAGE, Content_Type="text/html"))
+    web.answers["/t/shut"] = for_browsers(redirect(f"/video?{CODES}"))
+    # Only the browser follows the second link, so its copy is warned of.
+    for link, secrets, is_warned in (SHORT, SECRETS, False), ("/t/shut", ["/t/shut"], True):
+        capture = save(desk, web.url(link), "--browser", "--timeout", "600")
+        same(WARNED in desk.said, is_warned)
+        desk.run("claim", "add", "--text", "So.", "--url", web.url(link), "--capture", capture)
+        same(found_in(desk.export(), secrets + ["403 Forbidden"]), set())
+
+
+def a_short_link_that_is_known_later_is_listed(folder, _):
+    desk, web = new_desk(folder), site()
+    claim = desk.run("claim", "add", "--text", "So.", "--url", web.url(SHORT))
+    for each in claim, desk.add_claim(f"A reader sent {web.url(SHORT)} to us."):
+        desk.add_verdict(each, "false", "No.")
+    same(listed(desk), [])
+    save(desk, web.url(SHORT))
+    same(listed(desk), ["sender"] * 2)
+    desk.run("claim", "correct", claim, "--text", "So, so.", "--yes")
+    check("short link" in " ".join(desk.said.split()), desk.said)
+
+
+def the_inbox_names_what_to_black_out(folder, _):
+    desk, web = new_desk(folder), site()
+    for claim in (desk.run("claim", "add", "--text", "So.", "--url", web.url(SHORT)),
+                  desk.add_claim(f"See {web.url(SHORT)}."), desk.add_claim("See a.example/?igsh=MW1zSENDER.")):
+        desk.add_verdict(claim, "false", "No.")
+    save(desk, web.url(SHORT))
+    rows = desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]
+    same(sorted(row["note"] for row in rows), ["MW1zSENDER", web.url(SHORT), web.url(SHORT)])
+    for row in rows:
+        desk.run("blackout", row["claim"], "--words", row["note"])
+    same([listed(desk), found_in(desk.export(), [SHORT, "MW1zSENDER"])], [[], set()])
+
+
+def a_known_short_link_is_warned_of_in_drafts_and_texts(folder, _):
+    desk, web = new_ledger(folder, "desk"), site()
+    desk.new_team("Harbor", "--hold", "yes")
+    link = web.url(SHORT)
+    bare = link.removeprefix("http://")
+    drafts = {desk.run("claim", "add", "--text", "So.", "--url", link): link,
+              desk.add_claim(f"A tip:{link}, and more."): link,
+              desk.add_claim(f"See 1/2 of “{bare}”."): bare}
+    save(desk, link)
+    for draft, words in drafts.items():
+        warnings = desk.json("publish", draft, "--dry-run")["warnings"]
+        same([each["words"] for each in warnings if each["sort"] == "short-link"], [words])
+
+
+def a_short_link_is_never_forgotten(folder, _):
+    desk, web = new_desk(folder), site()
+    save(desk, web.url(SHORT))
+    for memo in (desk.path / "cache" / "memos").iterdir():
+        os.utime(memo, (0, 0))
+    web.answers["/other"] = redirect("/hop")
+    save(desk, web.url("/other"))
+    desk.refuses("short link", "claim", "add", "--text", "So.", "--url", web.url(SHORT), code=3)
+
+
+def one_sites_codes_are_warned_of_only_in_its_links(folder, _):
+    desk = new_desk(folder)
+    desk.add_claim("[Tip](https://x.substack.com/p/a?r=1abcde), pinterest.de/pin/1/?invite_code=abcdef12&sender=x2345678 "
+                   "and https://a.example/substack.com?r=plain1&sender=plain2")
+    same([code for code in ("1abcde", "abcdef12", "x2345678", "plain1", "plain2") if code in desk.said],
+         ["1abcde", "abcdef12", "x2345678"])
+
+
+main([a_short_link_is_known_though_only_a_browser_gets_its_page, a_short_link_that_is_known_later_is_listed,
+      a_known_short_link_is_warned_of_in_drafts_and_texts, a_short_link_is_never_forgotten,
+      one_sites_codes_are_warned_of_only_in_its_links, the_inbox_names_what_to_black_out,
+      a_sender_inside_a_text_is_warned_of_and_listed, a_page_that_forwards_by_script_is_warned_of,
       an_import_leaves_a_known_short_link_out, a_page_that_adds_a_sender_to_itself_is_no_short_link,
       a_typed_address_loses_its_sender, a_short_link_is_not_published,
       a_short_link_is_known_though_its_page_is_refused, other_redirects_are_kept,

@@ -3,6 +3,7 @@
 // The desk app doesn't publish who has shared a link.
 import assert from "node:assert/strict";
 
+import { shortLinks } from "../../../web/assets/desk/core/address.js";
 import { allowFetching, check, serve } from "../../driver/index.js";
 import { newDesk } from "../desk/support.js";
 
@@ -30,6 +31,14 @@ await check("a short link gives way to the page's address", async () => {
   for (const url of [`${site}to/video`, `${site}to/shut`]) {
     await assert.rejects(async () => cite({ url }), { code: "short-link" });
   }
+});
+
+await check("a short link is warned of after a reload", async () => {
+  const url = `${site}to/video`;
+  shortLinks.clear();
+  const claim = await cite({ url });
+  const { effect } = await ann.effect((acts) => acts.publish(claim));
+  assert.deepEqual(effect.warnings, [{ sort: "short-link", kind: "claim", words: url }]);
 });
 
 await check("a page with its sender is signed only after a warning", async () => {

@@ -104,6 +104,21 @@ def a_black_out_takes_the_code_and_the_short_link_and_keeps_the_address(folder, 
     same(found_in(desk.export(), ["SENDERCODE", "6800042", "/t/ZM2"]), set())
 
 
-main([a_black_out_takes_the_code_and_the_short_link_and_keeps_the_address,
+def a_black_out_of_a_name_publishes_no_sender_and_keeps_a_clean_address(folder, _):
+    web = Web({"/t/ZM2": redirect("/video?u_code=SENDERCODE&user_id=6800042"),
+               "/video": answer(b"<p>The pier closes.<p>By Zora Quill.", Content_Type="text/html")})
+    clean = "https://news.example/video"
+    for name, url, kept in ("short", web.url("/t/ZM2"), web.url("/video")), ("clean", clean, clean):
+        desk = new_desk(folder, name, programs=RELEASED)
+        page = desk.run("capture", web.url("/t/ZM2"), "--allow-private")
+        claim = desk.run("claim", "add", "--text", "So.", "--url", url, "--capture", page)
+        desk.programs = TODAY
+        [place] = desk.json("chain", desk.run("blackout", claim, "--words", "Zora Quill"))["claim"]["places"]
+        same(place["url"] or place["archived"]["url"], kept)
+        same(found_in(desk.export(), ["SENDERCODE", "6800042", "/t/ZM2"]), set())
+
+
+main([a_black_out_of_a_name_publishes_no_sender_and_keeps_a_clean_address,
+      a_black_out_takes_the_code_and_the_short_link_and_keeps_the_address,
       a_new_import_leaves_senders_out, an_old_import_is_not_doubled, what_was_erased_stays_out,
       an_old_website_signs_nothing, the_inbox_lists_published_senders])

@@ -22,8 +22,9 @@ const CHANGES = [
 const REASONS = [
   "part", "shared-part", "draft-part", "version",
   "left-out", "shared", "words", "other-desk", "draft", "discarded",
-  "unread", "original", "other-check", "address", "cites", "final", "missing",
-  "damaged", "same-file", "same-material", "their-material", "fallen",
+  "unread", "owner", "original", "other-check", "address", "cites", "final",
+  "missing", "damaged", "same-file", "same-material", "their-material",
+  "fallen",
 ];
 
 const THEIRS = ["other-desk", "their-material"];
@@ -67,6 +68,7 @@ export const recordLine = (entry) => [
   " ",
   entry.kind === "verdict" && entry.body && [finding([entry]), " "],
   said(wordsOf(entry) || fileWords(entry)),
+  entry.is_checked && [" · ", t("effect.lost.checked")],
   THEIRS.includes(entry.reason) && [" · ", said(deskOf(entry))],
 ];
 

@@ -232,7 +232,8 @@ const ROWS = {
     [colleagueRow(session, item), setAsideView(item)],
   upgraded: (_, item) =>
     [headOf(item), h("p", "small", t(`unsettled.${item.cause}`))],
-  sender: (_, item) => [headOf(item), h("p", "small", t("inbox.why.sender"))],
+  sender: (_, item) =>
+    [headOf(item, said(item.words)), h("p", "small", t("inbox.why.sender"))],
   "quote-differs": (_, item) =>
     [headOf(item), h("p", "small", t("inbox.why.quote-differs"))],
   "still-public": stillPublicRow,
