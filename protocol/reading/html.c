@@ -10,6 +10,7 @@ struct reader {
     struct assay_buffer data;  /* Of the token, decoded. */
     struct assay_buffer style; /* Of the tag, decoded. */
     struct assay_lines *lines;
+    unsigned signs; /* They wait for the next word. */
     bool is_xml;
 };
 
@@ -48,14 +49,29 @@ static bool declares(struct assay_bytes style, const char *beginning)
     return false;
 }
 
+/* KaTeX writes a formula in MathML, and then once more as it is drawn. */
+static bool repeats_formula(struct reader *reader,
+                            const struct assay_html_token *token)
+{
+    return reader->open.depth > 0 && innermost(reader)->child_count == 2 &&
+           assay_html_attribute(token, "class", &reader->style) &&
+           assay_ascii_is(assay_buffer_bytes(&reader->style), "katex-html");
+}
+
+/* Also notes the sign that stands before the element. */
 static unsigned marks_of(struct reader *reader,
                          const struct assay_html_token *token,
                          struct assay_bytes name)
 {
-    const struct assay_bytes style = style_of(reader, token);
     const unsigned height = assay_open_elements_count_child(&reader->open);
-    unsigned marks = assay_ascii_is(name, "rt") ? ASSAY_MARK_AID : 0;
+    const bool is_aid =
+        assay_ascii_is(name, "rt") || repeats_formula(reader, token);
+    const struct assay_bytes style = style_of(reader, token);
+    unsigned marks = is_aid ? ASSAY_MARK_AID : 0;
 
+    if (!innermost(reader)->is_hidden) {
+        reader->signs |= height & ASSAY_MARK_SIGNS;
+    }
     if (assay_ascii_is(name, "del") ||
         assay_ascii_find(style, 0, "line-through") < style.len) {
         marks |= ASSAY_MARK_STRUCK;
@@ -136,8 +152,10 @@ static bool read_token(struct reader *reader,
                        const struct assay_html_token *token)
 {
     if (token->type == ASSAY_HTML_TEXT && !innermost(reader)->is_hidden) {
-        reader->lines->marks = assay_open_elements_marks(&reader->open);
+        reader->lines->marks =
+            assay_open_elements_marks(&reader->open) | reader->signs;
         assay_lines_add(reader->lines, decode(reader, token));
+        reader->signs = reader->lines->marks & ASSAY_MARK_SIGNS;
         reader->lines->marks = 0;
     }
     if (token->type != ASSAY_HTML_START_TAG &&
@@ -150,6 +168,10 @@ static bool read_token(struct reader *reader,
         tag.marks =
             reader->lines->runs != NULL ? marks_of(reader, token, tag.name) : 0;
         return read_start_tag(reader, token, &tag, element);
+    }
+    if (!innermost(reader)->is_hidden &&
+        assay_open_elements_has_seams(tag.name)) {
+        reader->signs = ASSAY_MARK_SEAM;
     }
     if (!assay_open_elements_close(&reader->open, &tag)) {
         break_at(reader, &tag);

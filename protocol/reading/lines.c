@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "lines.h"
 
+#include "../text.h"
+#include "../utf8.h"
 #include "ascii.h"
+#include "markup.h"
 
 /* The bytes of the space or control character at pos; 0 for others. */
 static size_t gap_len(struct assay_bytes text, size_t pos)
@@ -13,20 +16,46 @@ static size_t gap_len(struct assay_bytes text, size_t pos)
                                                                           : 0;
 }
 
+static bool is_between_digits(struct assay_bytes text, size_t pos)
+{
+    if (pos == 0) {
+        return false;
+    }
+    size_t at = pos - 1;
+
+    while (assay_utf8_is_inside(text, at)) {
+        at--;
+    }
+    return assay_markup_is_digit(assay_text_next(text, &at)) &&
+           assay_markup_is_digit(assay_text_next(text, &pos));
+}
+
 /* The text has grown from old_len, by a word of len bytes and its gap. */
 static void note_run(struct assay_lines *lines, size_t old_len, size_t len)
 {
     struct assay_buffer *runs = lines->runs;
     struct assay_run run = {lines->text.len - len, lines->text.len,
-                            lines->marks};
-    struct assay_run last;
+                            lines->marks & ~(unsigned)ASSAY_MARK_SEAM};
+    struct assay_run last = {0, 0, 0};
 
     if (runs->len > 0) {
         memcpy(&last, runs->data + runs->len - sizeof(last), sizeof(last));
-        if (last.end == old_len && last.marks == run.marks) {
-            run.begin = last.begin;
-            runs->len -= sizeof(last);
-        }
+    }
+    const unsigned before =
+        last.end == old_len ? last.marks & ~(unsigned)ASSAY_MARK_SIGNS : 0;
+
+    if ((lines->marks & ASSAY_MARK_AID) != 0) {
+        run.marks = ASSAY_MARK_AID;
+    } else if (lines->marks == (before | ASSAY_MARK_SEAM) &&
+               is_between_digits(assay_buffer_bytes(&lines->text), run.begin)) {
+        run.marks = lines->marks;
+    }
+    if (run.marks == 0) {
+        return;
+    }
+    if (run.marks == before) {
+        run = (struct assay_run){last.begin, run.end, last.marks};
+        runs->len -= sizeof(last);
     }
     assay_buffer_add(runs,
                      (struct assay_bytes){(const uint8_t *)&run, sizeof(run)});
@@ -59,6 +88,7 @@ void assay_lines_add(struct assay_lines *lines, struct assay_bytes characters)
             !lines->text.has_failed) {
             note_run(lines, old_len, pos - begin);
         }
+        lines->marks &= ~(unsigned)ASSAY_MARK_SIGNS;
     }
 }
 

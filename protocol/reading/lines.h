@@ -13,7 +13,12 @@ enum assay_mark {
     ASSAY_MARK_STRUCK = 1 << 0,
     ASSAY_MARK_RAISED = 1 << 1,
     ASSAY_MARK_LOWERED = 1 << 2,
-    ASSAY_MARK_AID = 1 << 3 /* A reading aid; it has no other mark. */
+    ASSAY_MARK_AID = 1 << 3, /* A reading aid; it has no other mark. */
+    /* What a formula draws before them. Such a sign begins a run. */
+    ASSAY_MARK_BAR = 1 << 4,
+    ASSAY_MARK_ROOT = 1 << 5,
+    ASSAY_MARK_SEAM = 1 << 6, /* It only counts between two digits. */
+    ASSAY_MARK_SIGNS = ASSAY_MARK_BAR | ASSAY_MARK_ROOT | ASSAY_MARK_SEAM
 };
 
 /* Words in a row that have the same marks, with the gaps between them. */
@@ -30,7 +35,8 @@ struct assay_lines {
     /* Set it to get a form feed in place of the line feed between paragraphs.
      * No quote is signed in that form. */
     bool marks_paragraphs;
-    unsigned marks;            /* Of the characters that are added. */
+    /* Of the characters that are added. The first word takes the signs off. */
+    unsigned marks;
     struct assay_buffer *runs; /* Gets the runs that have marks; or NULL. */
 };
 

@@ -47,10 +47,28 @@ static const char *shifted(uint32_t code_point, unsigned marks)
     return (marks & ASSAY_MARK_RAISED) != 0 ? raised[index] : lowered[index];
 }
 
-static bool stays_indic(uint32_t code_point, unsigned marks)
+/* Each of these scripts has its dandas and digits at the same place. */
+static bool is_of_indic_word(uint32_t code_point)
 {
+    const uint32_t place = code_point & 0x7f;
+
     return code_point >= 0x900 && code_point <= 0xdff &&
-           shifted(code_point, marks) == NULL;
+           (place < 0x64 || place > 0x6f) &&
+           !assay_text_is_in(code_point, U"\u0970\u09f2\u09f3\u09fd\u0a76\u0af0"
+                                         U"\u0af1\u0bf9\u0c77\u0c84\u0df4");
+}
+
+static void write_signs(unsigned marks, struct assay_buffer *out)
+{
+    if ((marks & ASSAY_MARK_SEAM) != 0) {
+        assay_buffer_add_byte(out, ' ');
+    }
+    if ((marks & ASSAY_MARK_BAR) != 0) {
+        assay_buffer_add_byte(out, '/');
+    }
+    if ((marks & ASSAY_MARK_ROOT) != 0) {
+        assay_buffer_add(out, assay_bytes_of("√"));
+    }
 }
 
 /* A note's number in brackets joins nothing, so it needs no height. */
@@ -65,6 +83,7 @@ void assay_markup_write_run(struct assay_bytes text, struct assay_run run,
 {
     bool is_note = false;
 
+    write_signs(run.marks, out);
     for (size_t pos = run.begin; pos < end && run.marks != ASSAY_MARK_AID;) {
         const size_t begin = pos;
         const uint32_t code_point = assay_text_next(text, &pos);
@@ -74,8 +93,8 @@ void assay_markup_write_run(struct assay_bytes text, struct assay_run run,
         const char *other = shifted(code_point, height);
         size_t next = pos;
         const bool is_inside_word =
-            stays_indic(code_point, height) && pos < run.end &&
-            stays_indic(assay_text_next(text, &next), height);
+            is_of_indic_word(code_point) && pos < run.end &&
+            is_of_indic_word(assay_text_next(text, &next));
 
         assay_buffer_add(out, other != NULL
                                   ? assay_bytes_of(other)
@@ -107,7 +126,9 @@ static bool keeps_height(struct assay_bytes text, struct assay_run run)
 static struct assay_run settle(struct assay_bytes text, struct assay_run run)
 {
     if (run.marks != ASSAY_MARK_AID) {
-        run.marks &= keeps_height(text, run) ? run.marks : ASSAY_MARK_STRUCK;
+        if (!keeps_height(text, run)) {
+            run.marks &= ASSAY_MARK_STRUCK | ASSAY_MARK_SIGNS;
+        }
         return run;
     }
     const bool is_first = run.begin == 0;

@@ -139,6 +139,19 @@ unsigned assay_open_elements_marks(const struct assay_open_elements *open)
     return innermost->marks | (is_struck ? ASSAY_MARK_STRUCK : 0);
 }
 
+bool assay_open_elements_has_seams(struct assay_bytes name)
+{
+    static const char *const names[] = {"mfrac", "mmultiscripts", "mroot",
+                                        "msqrt", "mtr",           "munderover"};
+
+    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
+        if (assay_ascii_is(name, names[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 unsigned assay_open_elements_count_child(struct assay_open_elements *open)
 {
     struct assay_open_element *parent = &open->list[open->depth];
@@ -155,7 +168,13 @@ unsigned assay_open_elements_count_child(struct assay_open_elements *open)
         (number == 2 && assay_ascii_is(name, "msup"))) {
         return ASSAY_MARK_RAISED;
     }
-    return 0;
+    if (number == 2 && assay_ascii_is(name, "mfrac")) {
+        return ASSAY_MARK_BAR;
+    }
+    if (number == 1 && assay_ascii_is(name, "msqrt")) {
+        return ASSAY_MARK_ROOT;
+    }
+    return assay_open_elements_has_seams(name) ? ASSAY_MARK_SEAM : 0;
 }
 
 /* Of raised and lowered, the inner one counts. */

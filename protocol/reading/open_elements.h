@@ -52,8 +52,12 @@ bool assay_open_elements_push(struct assay_open_elements *open,
                               const struct assay_tag *tag, bool is_hidden);
 
 /* Counts a start tag as a child of the innermost element. Returns the height
- * that MathML gives to such a child, or 0. */
+ * or the sign that MathML gives to such a child, or 0. */
 unsigned assay_open_elements_count_child(struct assay_open_elements *open);
+
+/* Whether MathML draws the children of such an element apart from each other,
+ * and from what follows it. */
+bool assay_open_elements_has_seams(struct assay_bytes name);
 
 /* The marks of the present place. */
 unsigned assay_open_elements_marks(const struct assay_open_elements *open);

@@ -7,6 +7,8 @@ from pages import cite, flat, page_of, place_of, refuses, save, struck
 
 from driver import check, files_with, main, new_desk, same
 
+HALF = "<mfrac><mn>1</mn><mn>2</mn></mfrac>"
+
 
 def the_text_has_the_markup(folder, _):
     desk = new_desk(folder)
@@ -17,6 +19,13 @@ def the_text_has_the_markup(folder, _):
             ("<strike><p>a</strike><p>b", struck("a") + "\nb"),
             ("<table><td><s>a<td>b</table>", struck("a") + "\nb"),
             ("<del>नहीं है</del>", "नहीं\u0336 है\u0336"),
+            ("<del>दंड। रु॰ कर१०</del>", "दंड\u0336।\u0336 रु\u0336॰\u0336 कर\u0336१\u0336०\u0336"),
+            (f"About <math>{HALF}</math> died", "About 1/2 died"),
+            (f"<math><mn>2</mn>{HALF}<mn>3</mn><msqrt><mn>4</mn></msqrt></math>", "2 1/2 3√4"),
+            (f"<math><msup><mn>9</mn><mrow><mo>−</mo>{HALF}</mrow></msup></math>", "9⁻¹/²"),
+            ("<math><mtr><mtd>1</mtd><mtd>2</mtd></mtr></math>", "1 2"),
+            (f"<span><span><math>{HALF}</math></span><span class=katex-html>21</span></span>.", "1/2."),
+            ("<span><span class=katex-html>x=1</span></span>", "x=1"),
             ("10<sup>−3</sup> 1<sup>st</sup> 7<sup>[4]</sup> 11<sub>2</sub>", "10⁻³ 1st 7[4] 11₂"),
             ("a<sup>[b]</sup><p><sup>12</sup>40 days", "a[b]\n¹²40 days"),
             ("<math><msup><mn>10</mn><mrow><mo>−</mo><mn>6</mn></mrow></msup><mo>+</mo>"
@@ -51,6 +60,8 @@ def a_joined_number_is_refused(folder, _):
     desk = new_desk(folder)
     law = save(desk)
     check("10⁶" in refuses(desk, law, "The samples held 106 germs."), desk.said)
+    study = save(desk, f"Of all, <math>{HALF}</math> died.")
+    check("1/2" in refuses(desk, study, "all, 12 died."), desk.said)
     check("48¹" in refuses(desk, law, "Doctors saw 481 patients."), desk.said)
 
 

@@ -172,13 +172,15 @@ export function* documents(count) {
 }
 
 const MARKED_NAMES = words(`s strike del sup sub rt ruby p br table td span S svg template
-  math msup msub msubsup mn`);
-const MARKED_TEXTS = [" ", " ", "\0", "\u00a0", ...words("1 48 [2] [ ] - + − x 東 ٣ ७ कि 😀 \u0336 𐐁")];
+  math msup msub msubsup mn mfrac mfrac msqrt mtr`);
+const MARKED_TEXTS = [" ", " ", "\0", "\u00a0",
+  ...words("1 48 [2] [ ] - + − x 東 ٣ ७ कि । ॰ ৳ 😀 \u0336 𐐁")];
 const STYLES = ["text-decoration: LINE-through", "a:b;vertical-align: super", "vertical-align:sub"];
 
 /** Pages that are full of the markup of rule 3. */
 export function* markedPages(count) {
-  const style = () => maybe(` style="${pick(STYLES)}"`, 6) + maybe(" hidden", 30);
+  const style = () => maybe(` style="${pick(STYLES)}"`, 6) + maybe(" hidden", 30)
+    + maybe(" class=katex-html", 12);
   const start = () => `<${pick(MARKED_NAMES)}${style()}${maybe("/", 20)}>`;
   const end = () => `</${pick(MARKED_NAMES)}>`;
   const word = () => pick(MARKED_TEXTS);

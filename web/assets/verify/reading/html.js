@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Section 11.4: HTML and XHTML.
-import { AID, LOWERED, RAISED, STRUCK, withMarks } from "./markup.js";
+import {
+  AID, BAR, LOWERED, RAISED, ROOT, SEAM, STRUCK, WORD, drawnText, withMarks,
+} from "./markup.js";
 import { BREAK, characters, words } from "./syntax.js";
 import { Tokenizer, attribute } from "./tokenizer.js";
 
@@ -27,6 +29,7 @@ const ITEM_LIMIT = [...SCOPE, ...BLOCK].filter(
   (name) => !["address", "div", "p"].includes(name),
 );
 const STRIKE = words("s strike");
+const SEAMED = words("mfrac mmultiscripts mroot msqrt mtr munderover");
 const OPEN_MAX = 512;
 
 export const ELEMENTS = [VOID, UNSEEN, BLOCK, TABLE_PART, SCOPE, RUBY, FOREIGN];
@@ -44,9 +47,18 @@ function marksOf(tag, child) {
     /(^|[;/])vertical-align:super/i.test(style);
   const isLowered = name === "sub" || ["msub 2", "msubsup 2"].includes(child) ||
     /(^|[;/])vertical-align:sub/i.test(style);
-  return (name === "rt" ? AID : 0) |
+  const repeatsFormula = child.endsWith(" 2") &&
+    /^katex-html$/i.test(attribute(tag, "class") ?? "");
+  return (name === "rt" || repeatsFormula ? AID : 0) |
     (name === "del" || /line-through/i.test(style) ? STRUCK : 0) |
     (isRaised ? RAISED : 0) | (isLowered && !isRaised ? LOWERED : 0);
+}
+
+/** @param {string} child As above. */
+function drawnBefore(child) {
+  if (child === "mfrac 2") return BAR;
+  if (child === "msqrt 1") return ROOT;
+  return SEAMED.includes(child.split(" ")[0]) ? SEAM : 0;
 }
 
 /** @param {Tag} tag */
@@ -100,6 +112,7 @@ class Page {
   open = [];
   whole = { strikes: 0 };
   keepsMarks = false;
+  drawn = 0; // It waits for the next word.
   given = "";
 
   /**
@@ -140,9 +153,16 @@ class Page {
 
   /** @param {string} text */
   give(text) {
-    if (!this.isHidden) {
-      this.given += this.keepsMarks ? withMarks(text, this.marks) : text;
+    if (this.isHidden) return;
+    const at = text.search(WORD);
+    if (!this.keepsMarks || at < 0) {
+      this.given += text;
+      return;
     }
+    const { marks } = this;
+    this.given += text.slice(0, at) + drawnText(marks & AID ? 0 : this.drawn) +
+      withMarks(text.slice(at), marks);
+    this.drawn = 0;
   }
 
   /**
@@ -193,6 +213,7 @@ class Page {
     const name = tag.name;
     const parent = this.open.at(-1);
     const child = parent ? `${parent.name} ${++parent.children}` : "";
+    if (!this.isHidden) this.drawn |= drawnBefore(child);
     const element = {
       name,
       hides: hides(tag),
@@ -232,6 +253,7 @@ class Page {
   endTag(name) {
     const names = HEADING.includes(name) ? HEADING : [name];
     if (STRIKE.includes(name) && this.scope.strikes > 0) this.scope.strikes--;
+    if (SEAMED.includes(name) && !this.isHidden) this.drawn = SEAM;
     const matched = this.close(names, limitOfEndTag(name));
     if (BREAKING.includes(name) && !matched?.hides) {
       this.give(BREAK);
