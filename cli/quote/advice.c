@@ -9,6 +9,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/markup.h"
 #include "protocol/rules/nearest.h"
+#include "protocol/text.h"
 
 #include <stdio.h>
 #include <unictype.h>
@@ -215,13 +216,25 @@ void cli_advice_if_struck(const struct cli_quoter *quoter,
     }
 }
 
+static bool has_figure(struct assay_bytes words)
+{
+    for (size_t pos = 0; pos < words.len;) {
+        if (uc_decimal_value(assay_text_next(words, &pos)) >= 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A line that goes on in the next page ends with a space. */
 void cli_advice_if_across_rows(const struct cli_quoter *quoter,
                                struct assay_bytes words)
 {
-    for (size_t pos = 1; !quoter->is_trial && pos < words.len; pos++) {
-        if (words.data[pos] == '\n' && words.data[pos - 1] != ' ' &&
-            (is_digit_at(words, pos - 1) || is_digit_at(words, pos + 1))) {
+    if (quoter->is_trial || !has_figure(words)) {
+        return;
+    }
+    for (size_t pos = 1; pos < words.len; pos++) {
+        if (words.data[pos] == '\n' && words.data[pos - 1] != ' ') {
             cli_note("%s: the quote runs from one row or paragraph of the PDF "
                      "into the next. Check on the page that its figures belong "
                      "to its words.",

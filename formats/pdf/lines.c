@@ -338,6 +338,10 @@ static void widen(struct fmt_pdf_line *line, const struct word *word)
                              larger(line->box.bottom, word->box.bottom)};
     line->height = larger(line->height, height_of(word->box));
     line->is_row |= word->gap > CELL_GAP_MIN * line->height;
+    if (word->gap > line->gap_width) {
+        line->gap_width = word->gap;
+        line->gap_right = word->box.left;
+    }
 }
 
 static bool goes_left(const struct word *words, size_t count)

@@ -22,6 +22,8 @@ struct fmt_pdf_line {
     size_t len;
     struct fmt_pdf_box box;
     float height;      /* Of its highest word. */
+    float gap_width;   /* Of its widest gap between words. */
+    float gap_right;   /* Where that gap ends. */
     size_t page;       /* From 1. */
     bool is_rtl;       /* It is read from the right. */
     bool is_row;       /* It has a gap as between the cells of a table. */

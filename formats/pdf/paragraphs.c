@@ -24,6 +24,12 @@
 /* In heights of a line. A column of prose is wider. */
 #define CELL_WIDTH_MAX 7.0F
 
+/* In heights of a line: about two spaces. */
+#define CELL_SEAM_MIN 0.5F
+
+/* As in "USD 37.5 million". */
+#define FIGURE_WORDS_MAX 3
+
 /* Running heads and feet are drawn among this many first or last lines. */
 #define FURNITURE_MAX 4
 
@@ -88,6 +94,49 @@ static bool is_short(struct lines lines, size_t index,
            (pitch_at(lines, index) > 0 && filled < width_of(line - 1));
 }
 
+/* Where the words of a line have digits. */
+struct figures {
+    size_t word_count;
+    bool has_any;
+    bool has_first;
+    bool has_last;
+};
+
+static struct figures figures_of(struct assay_bytes text)
+{
+    struct figures figures = {.word_count = 1};
+
+    for (size_t pos = 0; pos < text.len;) {
+        const uint32_t next = assay_text_next(text, &pos);
+
+        if (next == ' ') {
+            figures.word_count++;
+            figures.has_last = false;
+        } else if (uc_decimal_value(next) >= 0) {
+            figures.has_any = figures.has_last = true;
+            figures.has_first |= figures.word_count == 1;
+        }
+    }
+    return figures;
+}
+
+/* The cells of a narrow table are hardly further apart than words. But its rows
+ * have their figures at the same end, or a gap in the same place. */
+static bool are_rows(struct lines lines, const struct fmt_pdf_line *line,
+                     const struct fmt_pdf_line *next)
+{
+    const struct figures a = figures_of(text_of(lines, line));
+    const struct figures b = figures_of(text_of(lines, next));
+    const bool share_gap =
+        line->gap_width > CELL_SEAM_MIN * line->height &&
+        next->gap_width > CELL_SEAM_MIN * next->height &&
+        line->gap_right - line->gap_width < next->gap_right &&
+        next->gap_right - next->gap_width < line->gap_right;
+
+    return (a.has_first && b.has_first) || (a.has_last && b.has_last) ||
+           (a.has_any && b.has_any && share_gap);
+}
+
 /* Whether next may be the rest of a line's paragraph, wherever it lies. */
 static bool may_follow(struct lines lines, size_t index,
                        const struct fmt_pdf_line *next)
@@ -102,7 +151,7 @@ static bool may_follow(struct lines lines, size_t index,
             !ends_sentence(text_of(lines, line))) &&
            line->height < next->height * HEIGHT_RATIO_MAX &&
            next->height < line->height * HEIGHT_RATIO_MAX &&
-           !is_short(lines, index, next);
+           !is_short(lines, index, next) && !are_rows(lines, line, next);
 }
 
 /* The same for the top of another column or page. */
@@ -113,11 +162,28 @@ static bool runs_over(struct lines lines, size_t index,
            may_follow(lines, index, next);
 }
 
-/* Whether two columns that follow each other are those of a table. */
-static bool are_cells(struct lines page, const struct fmt_pdf_line *line,
-                      const struct fmt_pdf_line *next)
+/* Whether two of three lines are only a figure. The third may be a heading. */
+static bool are_figures(struct lines page, size_t begin, size_t end)
 {
+    size_t count = 0;
+
+    for (size_t i = begin; i < end && i < page.count; i++) {
+        const struct figures figures = figures_of(text_of(page, &page.list[i]));
+
+        count += figures.has_any && figures.word_count <= FIGURE_WORDS_MAX;
+    }
+    return count >= 2;
+}
+
+/* Whether two columns that follow each other are those of a table. */
+static bool are_cells(struct lines page, size_t top)
+{
+    const struct fmt_pdf_line *line = &page.list[top - 1];
+    const struct fmt_pdf_line *next = &page.list[top];
+
     return width_of(line) < CELL_WIDTH_MAX * line->height ||
+           are_figures(page, top > 3 ? top - 3 : 0, top) ||
+           are_figures(page, top, top + 3) ||
            (width_of(next) < CELL_WIDTH_MAX * next->height &&
             !uc_is_property_alphabetic(first_char(text_of(page, next))));
 }
@@ -129,8 +195,7 @@ static bool continues(struct lines page, size_t index)
     const float pitch = pitch_at(page, index);
 
     if (pitch == 0) {
-        return line->box.top < line[-1].box.top &&
-               !are_cells(page, line - 1, line) &&
+        return line->box.top < line[-1].box.top && !are_cells(page, index) &&
                runs_over(page, index - 1, line);
     }
     for (size_t near = index - 1; near <= index + 1; near += 2) {

@@ -36,6 +36,28 @@ def a_quote_into_the_next_column_is_warned_of(folder, _):
     check("from one row" in flat(desk.said), desk.said)
 
 
+def a_figure_with_a_unit_or_in_a_wide_cell_is_warned_of(folder, _):
+    desk = new_desk(folder)
+    names = ["Department of Public Works", "Department of Social Care", "Department of Parks and Trees"]
+    for figure in ("$%d,500.00", "USD %d", "%d,500,000.00 USD", "about %d.5 millions"):
+        figures = [figure % number for number in (37, 21, 11)]
+        for left, right in ((names, figures), (figures, names)):
+            copy = save_pdf(desk, [(x, 700 - 12 * i, cell) for x, cells in ((72, left), (300, right))
+                                   for i, cell in enumerate(cells)])
+            cite(desk, copy, f"{left[2]} {right[0]}")
+            check("from one row" in flat(desk.said), f"{left[2]} {right[0]}: {desk.said}")
+
+
+def a_narrow_table_keeps_its_rows(folder, _):
+    desk = new_desk(folder)
+    table = [("5,500", "Carl Moe", "Oslo"), ("7,700", "Dina Fox", "Bern"), ("8,800", "Eli Gant", "Rome")]
+    for cells in ({0: 72, 1: 98}, {1: 72, 0: 112}, {1: 72, 0: 122, 2: 151}):
+        copy = save_pdf(desk, [(x, 700 - 14 * i, row[cell]) for i, row in enumerate(table)
+                               for cell, x in cells.items()])
+        same(desk.run("capture", "--text", copy).splitlines(),
+             [" ".join(row[cell] for cell in cells) for row in table])
+
+
 def a_black_out_keeps_a_quote_in_its_row(folder, _):
     desk = new_desk(folder)
     claim = cite(desk, save_pdf(desk, rows()), "BERG, TOM INTERN 1,260.00")
@@ -45,4 +67,5 @@ def a_black_out_keeps_a_quote_in_its_row(folder, _):
 
 main([any_order_of_cells_gives_the_same_rows, two_columns_of_prose_stay_apart,
       a_quote_into_the_next_row_is_warned_of, a_quote_into_the_next_column_is_warned_of,
+      a_figure_with_a_unit_or_in_a_wide_cell_is_warned_of, a_narrow_table_keeps_its_rows,
       a_black_out_keeps_a_quote_in_its_row])
