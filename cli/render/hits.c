@@ -8,6 +8,7 @@
 #include "protocol/utf8.h"
 #include "search/query/names.h"
 #include "search/similar/similar.h"
+#include "store/chain/markup.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
@@ -388,6 +389,10 @@ void cli_hit_write(struct cli_term *term, const struct search_hit *hit)
         }
     }
     write_field(term, &hit->snippet);
+    if (hit->chain != NULL) {
+        cli_page_words_write(term,
+                             store_chain_page_words(hit->chain, &hit->record));
+    }
     if (hit->snippet.field == SEARCH_FIELD_PICTURE) {
         write_picture(term, hit);
     }

@@ -181,8 +181,10 @@ static void look_at_place(const struct survey *survey,
                CLI_PROBLEM_UNCHECKED, item);
         return;
     }
-    add_if(survey, kind != CLI_PROBLEM_COUNT && !is_told(survey->told, item),
-           kind, item);
+    if (kind != CLI_PROBLEM_COUNT && !is_told(survey->told, item)) {
+        add(survey, kind,
+            (struct cli_problem){.item = item, .text = place->page_words});
+    }
     if (has_quote(place) &&
         item->row->record.payload.kind == ASSAY_KIND_CLAIM) {
         survey->problems->quote_count++;

@@ -5,6 +5,7 @@
 #include "../report.h"
 #include "protocol/proof/proof_receipts.h"
 #include "store/captures/file.h"
+#include "store/captures/page.h"
 #include "system/array.h"
 #include "system/tree.h"
 #include "verify.h"
@@ -15,6 +16,9 @@
 #include <unistd.h>
 
 #define STAMP_FILES 2
+
+/* The most that a page can have with its headers. */
+#define PAGE_LEN_MAX (ASSAY_CAPTURE_MAX + ASSAY_CAPTURE_MAX / 4)
 
 /* A token, and the message that it covers. Begins as zeros. */
 struct stamp {
@@ -278,4 +282,38 @@ struct cli_folder_counts cli_folder_check(int folder,
         }
     }
     return counts;
+}
+
+static bool load_sound(int folder, const struct web_folder_file *file,
+                       struct assay_buffer *bytes)
+{
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct stat status;
+    int fd = -1;
+    const bool is_loaded =
+        system_files_open(folder, file->path, &fd, &status) == ASSAY_OK &&
+        system_files_load(fd, PAGE_LEN_MAX, -1, bytes) == ASSAY_OK;
+
+    system_files_close(fd);
+    assay_hash(assay_buffer_bytes(bytes), hash);
+    return is_loaded && memcmp(hash, file->capture.sha256, sizeof(hash)) == 0;
+}
+
+void cli_folder_add_page_words(int folder, const struct assay_proof *proof,
+                               const struct assay_place *place,
+                               struct assay_buffer *words)
+{
+    struct assay_buffer bytes = {0};
+    struct web_folder_file file;
+
+    for (size_t cursor = 0; web_folder_next_file(proof, &cursor, &file);) {
+        if (assay_id_equal(&file.record->id, &place->capture) &&
+            store_page_may_differ(&file.capture, place) &&
+            load_sound(folder, &file, &bytes) &&
+            store_page_add_difference(&file.capture, assay_buffer_bytes(&bytes),
+                                      place, words) != ASSAY_OK) {
+            assay_buffer_clear(words);
+        }
+        assay_buffer_clear(&bytes);
+    }
 }

@@ -29,4 +29,10 @@ struct cli_folder_counts cli_folder_check(int folder,
                                           const struct assay_proof *proof,
                                           struct cli_term *term);
 
+/* Adds the words that a sound page in the folder shows for a quote that lacks
+ * their markup. A page that can't be read adds none. */
+void cli_folder_add_page_words(int folder, const struct assay_proof *proof,
+                               const struct assay_place *place,
+                               struct assay_buffer *words);
+
 #endif

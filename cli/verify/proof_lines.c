@@ -2,8 +2,10 @@
 #include "proof_lines.h"
 
 #include "../render/chain_words.h"
+#include "../render/claim_words.h"
 #include "../render/post_notes.h"
 #include "../render/render_tree.h"
+#include "folder.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
@@ -99,6 +101,22 @@ void cli_tell_says(struct cli_term *term, const char *label,
     }
 }
 
+/* A passage of rule 1 would give struck-out words as standing. */
+static void write_quote(const struct cli_telling *telling,
+                        const struct assay_place *place,
+                        const struct assay_passage *passage)
+{
+    struct assay_buffer words = {0};
+
+    if (telling->folder >= 0 && place->has_capture) {
+        cli_folder_add_page_words(telling->folder, telling->proof, place,
+                                  &words);
+    }
+    cli_passage_write(telling->term, place, words.len > 0 ? NULL : passage);
+    cli_page_words_write(telling->term, assay_buffer_bytes(&words));
+    assay_buffer_clear(&words);
+}
+
 void cli_tell_place(struct cli_telling *telling,
                     const struct assay_place *place,
                     const struct assay_id *quoting, size_t index)
@@ -119,8 +137,8 @@ void cli_tell_place(struct cli_telling *telling,
     cli_tell_says(term, "Address: ", url);
     (void)cli_post_notes_line(term, "The post", &capture, url);
     cli_place_details(term, place);
-    cli_passage_write(term, place,
-                      assay_passages_find(telling->passages, quoting, index));
+    write_quote(telling, place,
+                assay_passages_find(telling->passages, quoting, index));
 }
 
 static enum assay_err write_source(struct cli_telling *telling,

@@ -16,6 +16,7 @@ struct cli_telling {
     struct cli_term *term;
     const struct assay_proof *proof;
     const struct assay_passages *passages;
+    int folder; /* With the saved files; or -1. */
     const struct assay_log_view *view;
     struct assay_joined joined;
     struct assay_proof_verdict *verdicts; /* Of the claim at hand. */

@@ -574,9 +574,10 @@ static void write_lead_on(struct cli_term *term,
 
 enum assay_err cli_proof_tell(struct cli_term *term,
                               const struct assay_proof *proof,
-                              const struct assay_passages *passages)
+                              const struct assay_passages *passages, int folder)
 {
     struct cli_telling telling = {
+        .folder = folder,
         .term = term,
         .proof = proof,
         .passages = passages,

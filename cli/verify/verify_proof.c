@@ -187,7 +187,8 @@ static enum cli_exit tell_people(struct checking *checking)
         cli_end(&term);
         cli_gap_line(&term);
     }
-    err = cli_proof_tell(&term, judged(checking), &checking->passages);
+    err = cli_proof_tell(&term, judged(checking), &checking->passages,
+                         checking->folder);
     cli_receipts_write(&checking->receipts, &term);
     if (checking->folder >= 0 || checking->is_fetched ||
         checking->receipts.entries.len > 0) {

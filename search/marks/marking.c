@@ -3,6 +3,7 @@
 
 #include "../query/hits.h"
 #include "protocol/reading/ascii.h"
+#include "store/chain/markup.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
@@ -65,6 +66,7 @@ static struct search_marked_claim judge(struct search_marking *marking,
         !has_successor(hit.chain) &&
         !system_array_has_id(replaced->claims, replaced->count,
                              &claim->record.id)) {
+        store_chain_find_markup(marking->filter.view, hit.chain, NULL);
         judged.is_listed = true;
         judged.is_rated = store_state_is_rated(hit.chain);
         judged.words = (struct search_checked_words){

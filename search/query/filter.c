@@ -3,6 +3,7 @@
 
 #include "../index/listings.h"
 #include "store/chain/links.h"
+#include "store/chain/markup.h"
 #include "store/damaged.h"
 #include "store/fact_check/history.h"
 #include "store/fact_check/state.h"
@@ -574,10 +575,13 @@ uint64_t search_filter_pass(const struct search_filter *filter,
     return dating.lsn;
 }
 
-void search_filter_original(struct search_filter *filter,
+void search_filter_complete(struct search_filter *filter,
                             struct search_hit *hit)
 {
     if (hit->chain != NULL) {
+        store_chain_find_markup(
+            filter->view, hit->chain,
+            hit->snippet.field == SEARCH_FIELD_QUOTE ? &hit->record : NULL);
         (void)search_sql_ok(&filter->index->sql,
                             find_original(filter, hit->chain, &hit->original));
     }

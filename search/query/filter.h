@@ -82,8 +82,9 @@ enum assay_err search_hit_read(struct store_view *view,
                                const struct assay_id *claim,
                                struct search_hit *hit_out);
 
-/* Sets the original of a hit, if its claim is linked as a translation. */
-void search_filter_original(struct search_filter *filter,
+/* For a hit that will be shown: sets its original, if its claim is linked as a
+ * translation, and finds the markup that its quotes lack. */
+void search_filter_complete(struct search_filter *filter,
                             struct search_hit *hit);
 
 #endif

@@ -165,7 +165,7 @@ static bool visit(void *context, const struct search_candidate *candidate)
     if (!is_hit(search, candidate, &hit)) {
         search_hit_clear(&hit);
     } else if (hits->count < search->limit) {
-        search_filter_original(filter, &hit);
+        search_filter_complete(filter, &hit);
         write_cursor(search->matcher.sort, candidate->position, hit.cursor);
         hits->list[hits->count++] = hit;
     } else {

@@ -253,7 +253,7 @@ static void describe(struct search_scoring *scoring, size_t at)
 
     hit->snippet = (struct search_snippet){.field = SEARCH_FIELD_CLAIM,
                                            .text = hit->chain->claim.text};
-    search_filter_original(&scoring->filter, hit);
+    search_filter_complete(&scoring->filter, hit);
     if (hit->closeness != SEARCH_CLOSE) {
         return;
     }

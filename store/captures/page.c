@@ -3,6 +3,7 @@
 
 #include "file.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/document.h"
 #include "protocol/reading/reading.h"
 #include "protocol/text.h"
 #include "remote_marks.h"
@@ -26,10 +27,26 @@ static enum assay_err make_text(const struct store_cache_slot *slot,
     }
     assay_reading_root(assay_buffer_bytes(&open->kept), root);
     assay_buffer_add(&open->kept, (struct assay_bytes){root, sizeof(root)});
-    if (!open->kept.has_failed && open->markup.changes.len == 0) {
+    if (slot != NULL && !open->kept.has_failed &&
+        open->markup.changes.len == 0) {
         store_cache_put(slot, assay_buffer_bytes(&open->kept));
     }
     return assay_buffer_err(&open->kept);
+}
+
+static void set_texts(struct store_page *open)
+{
+    if (open->kept.len >= ASSAY_HASH_SIZE) {
+        size_t len = open->kept.len - ASSAY_HASH_SIZE;
+
+        open->page.text = (struct assay_bytes){open->kept.data, len};
+        memcpy(open->page.root, open->kept.data + len, ASSAY_HASH_SIZE);
+    }
+    open->marked = open->page;
+    if (open->markup.changes.len > 0) {
+        open->marked.text = assay_buffer_bytes(&open->markup.text);
+        assay_reading_root(open->marked.text, open->marked.root);
+    }
 }
 
 static enum assay_err read_bytes(struct store_ledger *ledger,
@@ -72,17 +89,7 @@ enum assay_err store_page_open(struct store_ledger *ledger,
         store_page_close(&open);
         return err;
     }
-    if (open.kept.len >= ASSAY_HASH_SIZE) {
-        size_t len = open.kept.len - ASSAY_HASH_SIZE;
-
-        open.page.text = (struct assay_bytes){open.kept.data, len};
-        memcpy(open.page.root, open.kept.data + len, ASSAY_HASH_SIZE);
-    }
-    open.marked = open.page;
-    if (open.markup.changes.len > 0) {
-        open.marked.text = assay_buffer_bytes(&open.markup.text);
-        assay_reading_root(open.marked.text, open.marked.root);
-    }
+    set_texts(&open);
     *page_out = open;
     return ASSAY_OK;
 }
@@ -156,9 +163,11 @@ static bool joins_number(struct assay_bytes text, struct assay_run run)
 static bool misleads(struct assay_bytes text, struct assay_run run,
                      struct assay_text_span quote)
 {
+    const unsigned always =
+        ASSAY_MARK_STRUCK | ASSAY_MARK_AID | ASSAY_MARK_BAR | ASSAY_MARK_ROOT;
+
     return run.begin < quote.end && run.end > quote.begin &&
-           ((run.marks & (ASSAY_MARK_STRUCK | ASSAY_MARK_AID)) != 0 ||
-            joins_number(text, run));
+           ((run.marks & always) != 0 || joins_number(text, run));
 }
 
 enum assay_err store_page_find_difference(const struct store_page *page,
@@ -184,6 +193,37 @@ enum assay_err store_page_find_difference(const struct store_page *page,
         }
     }
     return err;
+}
+
+bool store_page_may_differ(const struct assay_capture *capture,
+                           const struct assay_place *place)
+{
+    const enum assay_format format = assay_format_of(capture->media_type);
+
+    return (place->exact.len > 0 ||
+            place->text_quote.rule == ASSAY_READING_RULE) &&
+           (format == ASSAY_FORMAT_HTML || format == ASSAY_FORMAT_XHTML ||
+            format == ASSAY_FORMAT_MIME);
+}
+
+enum assay_err store_page_add_difference(const struct assay_capture *capture,
+                                         struct assay_bytes bytes,
+                                         const struct assay_place *place,
+                                         struct assay_buffer *words)
+{
+    struct store_page open = {
+        .page = {.media_type = capture->media_type, .bytes = bytes}};
+    struct assay_bytes found = ASSAY_BYTES_NONE;
+    enum assay_err err = make_text(NULL, &open);
+
+    if (err == ASSAY_OK) {
+        set_texts(&open);
+        err = store_page_find_difference(&open, place, &found);
+    }
+    assay_buffer_add(words, found);
+    open.page.bytes = ASSAY_BYTES_NONE;
+    store_page_close(&open);
+    return err == ASSAY_OK ? assay_buffer_err(words) : err;
 }
 
 struct store_cache_slot store_page_slot(struct store_ledger *ledger,

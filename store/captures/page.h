@@ -48,6 +48,17 @@ enum assay_err store_page_find_difference(const struct store_page *page,
                                           const struct assay_place *place,
                                           struct assay_bytes *words_out);
 
+/* Whether a quote can lack markup, by its rule and its page's media type. */
+bool store_page_may_differ(const struct assay_capture *capture,
+                           const struct assay_place *place);
+
+/* Adds what store_page_find_difference gives, for such a page's bytes. */
+ASSAY_MUST_CHECK
+enum assay_err store_page_add_difference(const struct assay_capture *capture,
+                                         struct assay_bytes bytes,
+                                         const struct assay_place *place,
+                                         struct assay_buffer *words);
+
 /* Where the cache keeps an answer about a quote; what names the question. */
 struct store_cache_slot store_page_slot(struct store_ledger *ledger,
                                         const char *what,

@@ -5,6 +5,7 @@
 #include "../teams/trust.h"
 #include "chain_walk.h"
 #include "links.h"
+#include "markup.h"
 #include "original.h"
 #include "protocol/check.h"
 #include "summary.h"
@@ -512,6 +513,11 @@ bool store_chain_share(struct store_chain *chain,
 
     memory->sharer_count += fits;
     return fits;
+}
+
+struct system_arena *store_chain_arena(struct store_chain *chain)
+{
+    return &((struct chain_memory *)chain)->arena;
 }
 
 void store_chain_free(struct store_chain *chain)

@@ -3,15 +3,18 @@
 
 #include "protocol/rules/trace.h"
 
-/* Lists look into no page. But a text quote was found when it was signed. */
+/* Lists look only for markup. But a text quote was found when it was signed. */
 static bool stands(const struct store_place *place)
 {
+    if (place->page_words.len > 0) {
+        return false;
+    }
     if (place->state == STORE_PLACE_UNCHECKED) {
         return place->place.text_quote.rule != 0;
     }
     return (place->state == STORE_PLACE_FOUND ||
             place->state == STORE_PLACE_AMBIGUOUS) &&
-           place->sight != ASSAY_UNSEEN && place->page_words.len == 0;
+           place->sight != ASSAY_UNSEEN;
 }
 
 bool store_claim_is_verbatim(const struct store_chain *chain)

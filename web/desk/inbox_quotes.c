@@ -5,18 +5,8 @@
 #include "inbox_sources.h"
 
 #include "inbox_scan.h"
-#include "protocol/reading/document.h"
-#include "protocol/reading/reading.h"
 #include "store/captures/page.h"
 #include "store/captures/remote_marks.h"
-
-static bool may_have_markup(struct assay_bytes media_type)
-{
-    const enum assay_format format = assay_format_of(media_type);
-
-    return format == ASSAY_FORMAT_HTML || format == ASSAY_FORMAT_XHTML ||
-           format == ASSAY_FORMAT_MIME;
-}
 
 static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
                                             const struct assay_place *place)
@@ -28,13 +18,11 @@ static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
     struct store_row row;
 
     if (!place->has_capture ||
-        (place->exact.len == 0 &&
-         place->text_quote.rule != ASSAY_READING_RULE) ||
         store_view_by_id(scan->call->unmasked, &place->capture, &row) !=
             ASSAY_OK ||
         row.record.body.data == NULL ||
         assay_capture_read(row.record.body, &capture, NULL) != ASSAY_OK ||
-        !may_have_markup(capture.media_type)) {
+        !store_page_may_differ(&capture, place)) {
         return WEB_INBOX_IS_FINE;
     }
     const struct store_cache_slot slot =

@@ -254,8 +254,9 @@ void web_finding_dissent(struct web_html *html,
                 web_rater_name(html, finding->visit, &other->verdict->item)));
 }
 
-bool web_claim_needs_quotes(const struct assay_claim *claim)
+bool web_claim_needs_quotes(const struct store_chain *chain)
 {
+    const struct assay_claim *claim = &chain->claim;
     struct assay_bytes words = claim->text;
 
     if (words.len > 0 && words.data[words.len - 1] == '.') {
@@ -264,6 +265,9 @@ bool web_claim_needs_quotes(const struct assay_claim *claim)
     for (size_t i = 0; words.len > 0 && i < claim->place_count; i++) {
         const struct assay_place *place = &claim->places[i];
 
+        if (i < chain->place_count && chain->places[i].page_words.len > 0) {
+            continue;
+        }
         if (contains(place->exact, words) ||
             contains(place->text_quote.exact, words)) {
             return !has_quotation_mark(words);
@@ -272,10 +276,11 @@ bool web_claim_needs_quotes(const struct assay_claim *claim)
     return false;
 }
 
-static void write_claim(struct web_html *html, const struct assay_claim *claim,
+static void write_claim(struct web_html *html, const struct store_chain *chain,
                         size_t len_max)
 {
-    const char *key = web_claim_needs_quotes(claim) ? "quoted" : "paraphrased";
+    const struct assay_claim *claim = &chain->claim;
+    const char *key = web_claim_needs_quotes(chain) ? "quoted" : "paraphrased";
 
     WEB_HTML(html, "{}",
              claim->text.len > 0
@@ -355,7 +360,7 @@ void web_finding_title(struct web_html *html, struct web_visit *visit,
     web_finding_words(&bare, &finding);
     web_finding_by(&bare, &finding);
     WEB_HTML(&bare, " – ");
-    write_claim(&bare, &chain->claim, TITLE_LEN_MAX);
+    write_claim(&bare, chain, TITLE_LEN_MAX);
     if (finding.lead.verdict != NULL) {
         web_rater_write_other_speaker(&bare, &finding.lead);
     } else {

@@ -69,8 +69,9 @@ void web_finding_dissent(struct web_html *html,
                          const struct web_finding *finding);
 
 /* Whether a claim is shown in quotation marks: one of its places quotes these
- * very words, and they bring no marks of their own. */
-bool web_claim_needs_quotes(const struct assay_claim *claim);
+ * very words, which bring no marks of their own, and the chain knows of no
+ * markup that they lack. */
+bool web_claim_needs_quotes(const struct store_chain *chain);
 
 /* The verdict whose words say what is true; or NULL. In a room of several
  * desks, none speaks for those that contradict it. */

@@ -16,6 +16,7 @@
 #include "saved.h"
 #include "search.h"
 #include "site_files.h"
+#include "store/chain/markup.h"
 #include "taken_down.h"
 #include "team.h"
 #include "thread.h"
@@ -139,6 +140,9 @@ static bool answer_claim(struct web_page *page, const struct path *path)
         find_chain(page, path->steps[1], web_entries_max(page));
     struct assay_id id;
     bool is_found = true;
+    if (chain != NULL) {
+        store_chain_find_markup(page->visit->view, chain, NULL);
+    }
     if (has_step(path, 0, "card")) {
         web_card_page(page, chain);
     } else if (chain == NULL && web_visit_lacks_checks(page->visit)) {

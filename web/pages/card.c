@@ -74,7 +74,7 @@ static void write_check(struct web_page *page, const struct store_chain *chain)
                                     .first = chain->summary.lead};
     size_t count = 0;
     WEB_HTML(html, "<h1 dir='auto'>");
-    web_part_rated(html, &finding, &chain->claim, CLAIM_LEN_MAX);
+    web_part_rated(html, &finding, chain, CLAIM_LEN_MAX);
     WEB_HTML(html, "</h1>\n<ul>");
     while (web_verdict_next_current(&walk)) {
         if (!web_verdict_is_unsettled(&walk) && count++ < DESKS_MAX) {

@@ -102,7 +102,7 @@ static void write_claim(struct web_page *page, const struct store_chain *chain)
              web_string(claim->text.len > LARGE_LEN_MAX ? "long" : ""),
              web_string(assay_standing_name(chain->standing.standing)));
     finding.is_named = false; /* The line above or the list below does that. */
-    web_part_rated(html, &finding, claim, SIZE_MAX);
+    web_part_rated(html, &finding, chain, SIZE_MAX);
     WEB_HTML(html, "</h1>\n<p class='said facts'>");
     if (claim->speaker.len > 0) {
         WEB_HTML(html, "<span>{claim.said-by} {}", web_name(claim->speaker));

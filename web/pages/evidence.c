@@ -49,7 +49,7 @@ static void write_by(struct web_html *html, const struct store_chain *whole,
     web_finding_desks(&bare, finding);
     WEB_HTML(html, "{} · ",
              web_text(has_desk ? ASSAY_BYTES_NONE : whole->item.team_name));
-    if (web_claim_needs_quotes(claim)) {
+    if (web_claim_needs_quotes(whole->shown)) {
         WEB_HTML(html, "“\u2068{}\u2069”", text);
     } else {
         WEB_HTML(html, "{}\u2068{}\u2069",

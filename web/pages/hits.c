@@ -13,6 +13,7 @@
 #include "formats/input/reasons.h"
 #include "parts.h"
 #include "places.h"
+#include "store/chain/markup.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/notice.h"
@@ -61,9 +62,9 @@ static bool write_link(struct web_page *page, const struct search_hit *hit,
         hit->snippet.mark_count > 0) {
         struct web_finding finding = web_finding_of(page->visit, chain);
         web_part_rating(html, &finding);
-        web_part_claim_begin(html, &chain->claim);
+        web_part_claim_begin(html, chain);
         write_marked(html, &hit->snippet);
-        web_part_claim_end(html, &chain->claim);
+        web_part_claim_end(html, chain);
         web_part_dissent(html, &finding);
     } else {
         web_part_headline(page, chain,
@@ -80,6 +81,14 @@ static void write_match(struct web_html *html, const struct search_hit *hit)
                  web_word("field", search_field_name(hit->snippet.field)));
         write_marked(html, &hit->snippet);
         WEB_HTML(html, "</bdi></p>");
+    }
+    const struct assay_bytes words =
+        store_chain_page_words(hit->chain, &hit->record);
+
+    if (words.len > 0) {
+        WEB_HTML(html,
+                 "<p class='small'><b>{quote.differs}</b> <bdi>{}</bdi></p>",
+                 web_text(words));
     }
 }
 

@@ -83,20 +83,20 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 }
 
 void web_part_claim_begin(struct web_html *html,
-                          const struct assay_claim *claim)
+                          const struct store_chain *chain)
 {
-    if (web_claim_needs_quotes(claim)) {
+    if (web_claim_needs_quotes(chain)) {
         WEB_HTML(html, "&nbsp;<q class='claim' lang='{}'>",
-                 web_text(claim->lang));
+                 web_text(chain->claim.lang));
     } else {
         WEB_HTML(html, "&nbsp;<span class='claim' lang='{}'>",
-                 web_text(claim->lang));
+                 web_text(chain->claim.lang));
     }
 }
 
-void web_part_claim_end(struct web_html *html, const struct assay_claim *claim)
+void web_part_claim_end(struct web_html *html, const struct store_chain *chain)
 {
-    if (web_claim_needs_quotes(claim)) {
+    if (web_claim_needs_quotes(chain)) {
         WEB_HTML(html, "</q>");
     } else {
         WEB_HTML(html, "</span>");
@@ -123,16 +123,16 @@ void web_part_rating(struct web_html *html, const struct web_finding *finding)
 }
 
 void web_part_rated(struct web_html *html, const struct web_finding *finding,
-                    const struct assay_claim *claim, size_t len_max)
+                    const struct store_chain *chain, size_t len_max)
 {
     web_part_rating(html, finding);
-    if (claim->text.len == 0) {
+    if (chain->claim.text.len == 0) {
         WEB_HTML(html, " <i>{text.gone}</i>");
         return;
     }
-    web_part_claim_begin(html, claim);
-    WEB_HTML(html, "{}", web_excerpt(claim->text, len_max));
-    web_part_claim_end(html, claim);
+    web_part_claim_begin(html, chain);
+    WEB_HTML(html, "{}", web_excerpt(chain->claim.text, len_max));
+    web_part_claim_end(html, chain);
 }
 
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
@@ -140,7 +140,7 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
 {
     const struct web_finding finding = web_finding_of(page->visit, chain);
 
-    web_part_rated(&page->html, &finding, &chain->claim, len_max);
+    web_part_rated(&page->html, &finding, chain, len_max);
     web_part_dissent(&page->html, &finding);
 }
 

@@ -40,7 +40,7 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
 
 /* The same without a desk that disagrees. */
 void web_part_rated(struct web_html *html, const struct web_finding *finding,
-                    const struct assay_claim *claim, size_t len_max);
+                    const struct store_chain *chain, size_t len_max);
 
 /* The headline of the verdict that web_finding_headline gives; it goes before
  * the claim. Returns false if there is none. */
@@ -58,8 +58,8 @@ void web_part_hidden_link(struct web_page *page,
 /* The pieces of a headline, for a claim with marked words. */
 void web_part_rating(struct web_html *html, const struct web_finding *finding);
 void web_part_claim_begin(struct web_html *html,
-                          const struct assay_claim *claim);
-void web_part_claim_end(struct web_html *html, const struct assay_claim *claim);
+                          const struct store_chain *chain);
+void web_part_claim_end(struct web_html *html, const struct store_chain *chain);
 void web_part_dissent(struct web_html *html, const struct web_finding *finding);
 
 /* A paragraph with a record's text, if there is one. */

@@ -19,7 +19,7 @@ static void write_headline(struct web_page *page,
     finding.is_named |= finding.lead.verdict != NULL;
     WEB_HTML(&page->html, "<li><a href='{~}claim/{}/' dir='auto'>",
              web_item_address(&chain->item));
-    web_part_rated(&page->html, &finding, &chain->claim, TEXT_LEN_MAX);
+    web_part_rated(&page->html, &finding, chain, TEXT_LEN_MAX);
     web_part_dissent(&page->html, &finding);
     WEB_HTML(&page->html, "</a>");
 }

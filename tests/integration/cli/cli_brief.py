@@ -382,7 +382,7 @@ def a_cited_source_shows_its_quote_and_state_once(folder, start):
         check(text.count("saved copy") == 1 and not OPEN_LINE.search(text), text)
 
 
-def long_quotes_are_cut(folder, _):
+def long_quotes_are_whole_or_left_out(folder, _):
     for number, words in enumerate(("word " * 150 + "end", "字" * 300, "x" * 300)):
         desk = new_desk(folder, f"desk{number}")
         claim = desk.add_claim(CLAIM)
@@ -391,8 +391,10 @@ def long_quotes_are_cut(folder, _):
                      "--capture", desk.write(f"{at}.txt", f"{at} {words}"))
         text = brief(desk, claim)
         fits(text, 24)
-        says(text, "6 sources · 3 shown")
-        same(len(re.findall(r"^  “.*\n  .*…”\s+✓ in the saved copy", text, re.M)), 3)
+        shown = int(re.search(r"6 sources · (\d) shown", text)[1])
+        whole = "".join(text.split()).count("".join(words.split()) + "”")
+        same([whole + text.count("long text left out"), text.count("✓ in the saved copy")],
+             [shown, shown])
 
 
 def a_joined_claims_sources_are_told(folder, _):
@@ -452,5 +454,5 @@ main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_tol
       a_proof_that_unfolds_is_told_in_full, drafts_are_marked, damage_is_told,
       a_source_from_a_file_tells_its_state, a_joined_claims_sources_are_told,
       the_copy_to_open_is_a_quoted_one,
-      a_cited_source_shows_its_quote_and_state_once, long_quotes_are_cut,
+      a_cited_source_shows_its_quote_and_state_once, long_quotes_are_whole_or_left_out,
       a_large_check_fits, a_desks_words_stay_its_own])

@@ -3,6 +3,8 @@
 // The desk app shows a page's markup, and signs the rule that a quote needs.
 import assert from "node:assert/strict";
 
+import { rootOf } from "../../../web/assets/verify/merkle.js";
+import { finderFor } from "../../../web/assets/verify/reading/sighting.js";
 import { allowFetching, check } from "../../driver/index.js";
 import { newDesk, servePage } from "../desk/support.js";
 
@@ -25,6 +27,15 @@ await check("each quote is found by the rule that it names", async () => {
     const [place] = ledger.json("chain", claim).claim.places;
     assert.deepEqual([place.text_quote, place.text_rule, place.state], [exact, rule, "found"]);
   }
+});
+
+await check("the verifier gives an old quote's context with its strokes", async () => {
+  const [old, now] = ["The fine is 900 euros.", "It is now 60 euros."];
+  const find = finderFor("text/html", Buffer.from(`<p><s>${old}</s> ${now}<p>Pay soon.`));
+  const root = rootOf(`${old} ${now}\nPay soon.`);
+  const contextOf = (exact) => find({ textQuote: { rule: 1, root, exact } }).context;
+  assert.equal(contextOf(old), `${struck(old)} ${now}\nPay soon.`);
+  assert.equal(contextOf("Pay soon."), "Pay soon.");
 });
 
 await check("a page that asks for consent is warned of", async () => {

@@ -40,6 +40,29 @@ def signed_words_stay_and_the_difference_is_told(folder, start):
     same(listed(desk), differing - {gone})
 
 
+def lists_and_folders_tell_the_difference(folder, start):
+    desk, words = new_desk(folder, programs=RELEASED), "The fine is 900 euros."
+    law = save(desk)
+    claim = desk.run("claim", "add", "--text", words, "--capture", law, "--quote", words)
+    desk.add_verdict(claim, "true", "Yes.", "--publish")
+    cite(desk, law, "held 106 germs")
+    desk.programs = TODAY
+    desk.run("prove", claim, "--folder", "-o", f"{folder}/court")
+    for command in [("search", "fine"), ("search", "fine"), ("similar", words),
+                    ("chain", claim, "--brief"), ("verify", f"{folder}/court")]:
+        text = flat(desk.run(*command, code=(0, 1)))
+        check(struck(words) in text and "“The" not in text and "hash was signed" not in text, text)
+    text = desk.run("thread", desk.write("post.txt", words + "\n"))
+    check(f"Claim: {words}" in text, text)
+    check("differently: held 10⁶ germs" in flat(desk.run("search", "germs")), "The search has 106.")
+    check("10⁶" not in str(desk.json("search", "106")["hits"][0]["match"]), "Signed words have changed.")
+    node = start(desk, "--http", "127.0.0.1:0")
+    check(f"Claim: {words}" in page_of(node, claim), "title")
+    check(b"<q " not in node.get(f"/claim/{claim}/")[1], "The heading has quotation marks.")
+    found = node.get("/search/?q=germs")[1].decode()
+    check("held 10⁶ germs" in found, found)
+
+
 def a_released_verifier_calls_no_quote_forged(folder, start):
     desk, reader = new_desk(folder), new_desk(folder, "reader", RELEASED)
     node, law = start(desk, "--http", "127.0.0.1:0"), save(desk)
@@ -89,9 +112,10 @@ def a_quote_from_two_rows_or_in_other_digits_is_marked(folder, _):
     for form in ("--brief", "--full"):
         text = flat(desk.run("chain", mixed, form, code=(0, 1)))
         check("these words in different rows" in text, text)
+    same([place_of(desk, claim)["is_across_rows"] for claim in (mixed, million)], [True, False])
     same([place_of(desk, million)["page_quote"] for _ in range(2)], ["has १०⁶ cells"] * 2)
 
 
 main([a_black_out_takes_words_as_they_were_signed, a_quote_from_two_rows_or_in_other_digits_is_marked,
       signed_words_stay_and_the_difference_is_told, a_released_verifier_calls_no_quote_forged,
-      a_row_that_was_signed_as_drawn_is_found_and_blacked_out])
+      lists_and_folders_tell_the_difference, a_row_that_was_signed_as_drawn_is_found_and_blacked_out])

@@ -23,15 +23,20 @@ const wordsOf = ({ prefix = "", exact, suffix = "" }) =>
   prefix + exact + suffix;
 
 /**
- * A page leaves out the lines beside a quote of rule 1 that have markup.
+ * A page leaves out the lines beside a quote of rule 1 that have markup. If
+ * its own lines have some, its context is the text of rule 3.
  * @type {(found: Sighting, marked: string) => Sighting}
  */
 function withoutMarkup(found, marked) {
-  if (!found?.span || !found.context) return found;
+  if (!found?.context) return found;
+  const inMarked = { ...found, context: marked, span: undefined };
+  if (!found.span) return inMarked;
   const { context, span: [start, end] } = found;
   const lines = new Set(marked.split("\n"));
   const [before, after] =
     [context.slice(0, start).split("\n"), context.slice(end).split("\n")];
+  const own = before[before.length - 1] + context.slice(start, end) + after[0];
+  if (!own.split("\n").every((line) => lines.has(line))) return inMarked;
   const from = lines.has(before.at(-2) ?? "")
     ? 0
     : start - before[before.length - 1].length;
