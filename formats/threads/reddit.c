@@ -136,6 +136,25 @@ static size_t count_media(const struct fmt_tree *data)
                            fmt_tree_says(data, "post_hint", "image");
 }
 
+/* A post that is no link has its own address there. */
+static bool is_link(const char *url)
+{
+    return fmt_url_begins(assay_bytes_of(url), 0) &&
+           strstr(url, "/comments/") == NULL;
+}
+
+/* A picture or a video is the post's link, too. */
+static size_t count_attachments(struct fmt_collector *collector,
+                                const struct fmt_tree *data)
+{
+    const size_t count = count_media(data);
+    const bool has_link = fmt_tree_get(data, "is_self") == NULL &&
+                          is_link(fmt_value_json(collector, data, "url"));
+
+    return (count > 0 ? count : has_link) +
+           (fmt_tree_get(data, "poll_data") != NULL);
+}
+
 static void read_thing(struct fmt_collector *collector,
                        const struct fmt_tree *data, bool is_comment)
 {
@@ -150,7 +169,7 @@ static void read_thing(struct fmt_collector *collector,
         .author = fmt_value_json(collector, data, "author"),
         .time = fmt_value_json(collector, data, "created_utc"),
         .url = fmt_value_json(collector, data, "permalink"),
-        .attachment_count = count_media(data),
+        .attachment_count = count_attachments(collector, data),
         .edited_at = fmt_value_json(collector, data, "edited"),
         .is_edited = fmt_tree_get(data, "edited") != NULL,
         .is_cut = data->is_cut};
@@ -302,8 +321,10 @@ static void read_old(struct fmt_collector *collector,
     }
     if (fmt_tree_is(thing, ".link")) {
         add_title(collector, fmt_value_text(collector, find_title(entry)));
-        facts.attachment_count = fmt_tree_is(thing, "data-domain=.redd.it") ||
-                                 fmt_tree_is(thing, "data-is-gallery=true");
+        facts.attachment_count =
+            fmt_tree_is(thing, "data-domain=.redd.it") ||
+            fmt_tree_is(thing, "data-is-gallery=true") ||
+            is_link(fmt_value_attribute(collector, thing, "data-url"));
         collector->stated_count =
             1 +
             fmt_value_number(fmt_tree_attribute(thing, "data-comments-count"));
@@ -350,7 +371,9 @@ static void read_new(struct fmt_collector *collector,
                   fmt_value_attribute(collector, post, "post-title"));
         facts.attachment_count = fmt_tree_is(post, "post-type=image") ||
                                  fmt_tree_is(post, "post-type=video") ||
-                                 fmt_tree_is(post, "post-type=gallery");
+                                 fmt_tree_is(post, "post-type=gallery") ||
+                                 fmt_tree_is(post, "post-type=link") ||
+                                 fmt_tree_is(post, "post-type=poll");
         collector->stated_count =
             1 + fmt_value_number(fmt_tree_attribute(post, "comment-count"));
     }

@@ -107,6 +107,25 @@ static size_t end_of_label(struct assay_bytes text, size_t pos,
     return pos;
 }
 
+/* Whether a text begins with a line such as "Chapter 2: Jobs". */
+static bool is_chapter(struct assay_bytes text)
+{
+    static const char *const words[] = {"chapter",  "kapitel",  "capítulo",
+                                        "chapitre", "capitolo", "hoofdstuk",
+                                        "अध्याय"};
+    size_t pos = 0;
+
+    for (size_t i = 0; pos == 0 && i < sizeof(words) / sizeof(words[0]); i++) {
+        (void)take_word(text, &pos, words[i]);
+    }
+    if (pos == 0) {
+        return false;
+    }
+    pos = skip_spaces(text, pos);
+    return take_number(text, &pos) > 0 &&
+           assay_ascii_at(text, skip_spaces(text, pos)) == ':';
+}
+
 /* Returns the bytes of all labels. out may be NULL. */
 static size_t remove_labels(struct assay_bytes text,
                             const struct language *language, size_t *count_out,
@@ -114,6 +133,7 @@ static size_t remove_labels(struct assay_bytes text,
 {
     int values[UNIT_COUNT];
     size_t label_len = 0;
+    bool is_speech = false; /* It follows a label. */
 
     *count_out = 0;
     while (text.len > 0) {
@@ -124,11 +144,12 @@ static size_t remove_labels(struct assay_bytes text,
 
         *count_out += end > 0;
         label_len += end;
-        if (out != NULL) {
+        if (out != NULL && (is_speech || !is_chapter(text))) {
             assay_buffer_add(
                 out, assay_ascii_slice(text, 0, end > 0 ? time_len : line_end));
             assay_buffer_add(out, assay_bytes_of(end > 0 ? "\n" : ""));
         }
+        is_speech = end > 0;
         text = assay_ascii_slice(
             text, end > 0 ? assay_ascii_skip_space(text, end) : line_end,
             text.len);

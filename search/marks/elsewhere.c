@@ -8,8 +8,8 @@
  *
  * No rating from elsewhere goes on a question, a part of a longer sentence or
  * number, a sentence with an emoji, or one that is quoted within a paragraph or
- * follows a colon or an ellipsis. None goes on another person's sentence with
- * "I", nor in a forum or chat if the claim has no speaker. These are not
+ * follows a colon or an ellipsis, or has struck-out words. A sentence with "I"
+ * gets one only if its author is known to be the claim's speaker. These are not
  * noticed: irony, an emoji after the full stop, a denial in the next sentence,
  * and the middle of a long quotation. A rare abbreviation can pass for the end
  * of a sentence.
@@ -19,6 +19,7 @@
 #include "../similar/sentence.h"
 #include "formats/threads/turn_survey.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/markup.h"
 #include "protocol/text.h"
 #include "system/array.h"
 
@@ -137,47 +138,68 @@ bool search_elsewhere_may_be_speaker(const struct search_marking *marking,
             is_same_name(author, claim->speaker));
 }
 
-static bool is_in_first_person(struct assay_bytes text)
+static bool may_be_in(struct assay_bytes lang, const char *code)
 {
+    return lang.len == 0 || assay_ascii_has(lang, 0, code);
+}
+
+/* In Italian, "i" is an article, and in Spanish, "mes" a month. */
+static bool means_i(struct assay_bytes lang, const struct search_word *word)
+{
+    return (may_be_in(lang, "en") && search_word_is_in(word, " i ")) ||
+           (may_be_in(lang, "fr") && search_word_is_in(word, " je mes ")) ||
+           search_word_is_in(word, " me my myself ich mich mir mein meine "
+                                   "meinen meinem meiner yo mi meu meus minha "
+                                   "minhas mio mia ik mijn ") ||
+           search_word_is_written_in(
+               word, " eu Eu io Io j J mon Mon mis Mis मैं मैंने मुझे मेरा मेरी मेरे "
+                     "أنا انا وأنا إني إنني أنني لي я Я мой Мой моя Моя ");
+}
+
+static bool means_we(const struct search_word *word)
+{
+    return search_word_is_in(word, " we our wir uns unser unsere nous notre "
+                                   "nosotros nuestro nuestra nosso nossa noi "
+                                   "wij ") ||
+           search_word_is_written_in(word,
+                                     " nós Nós हम हमने हमें हमारा हमारी "
+                                     "हमारे نحن ونحن إننا أننا لنا мы Мы ");
+}
+
+/* Whether words are about their author, who may not be the claim's speaker. In
+ * a speech, "we" is mostly a country or a town, whoever says it. */
+static bool may_mean_another_person(const struct search_marking *marking,
+                                    const struct assay_claim *claim,
+                                    struct assay_bytes text)
+{
+    const bool has_author = marking->post->author.len > 0;
+    const bool is_speech = !has_author || marking->marks->thread->is_transcript;
+    const bool we_counts = claim->speaker.len > 0 || !is_speech;
     struct search_word word = {.end = 0};
 
+    if (has_author && claim->speaker.len > 0 &&
+        search_elsewhere_may_be_speaker(marking, claim)) {
+        return false;
+    }
     while (search_word_next(text, &word)) {
-        if (search_word_is_in(&word,
-                              " i me my myself we our ich mich mir mein meine "
-                              "meinen meinem meiner wir uns unser unsere "
-                              "je nous notre yo mi nosotros nuestro nuestra "
-                              "meu meus minha minhas nosso nossa "
-                              "mio mia noi ik mijn wij ") ||
-            search_word_is_written_in(
-                &word, " eu Eu nós Nós io Io j J mon Mon mes Mes mis Mis "
-                       "मैं मैंने मुझे मेरा मेरी मेरे हम हमने हमें हमारा हमारी हमारे "
-                       "أنا انا وأنا إني إنني أنني نحن ونحن إننا أننا لي لنا я "
-                       "Я мы Мы мой Мой моя Моя ")) {
+        if (means_i(claim->lang, &word) || (we_counts && means_we(&word))) {
             return true;
         }
     }
     return false;
 }
 
-/* In a forum or chat, "I" and "we" hardly mean a speaker whom nobody noted. */
-static bool may_mean_another_person(const struct search_marking *marking,
-                                    const struct assay_claim *claim)
-{
-    if (claim->speaker.len > 0) {
-        return !search_elsewhere_may_be_speaker(marking, claim);
-    }
-    return marking->post->author.len > 0 &&
-           !marking->marks->thread->is_transcript;
-}
-
 enum search_degree search_elsewhere_degree(const struct search_marking *marking,
                                            const struct assay_claim *claim,
-                                           struct search_span span)
+                                           struct search_span span,
+                                           struct fmt_range words)
 {
     if (marking->sentences.list[span.first].is_introduced ||
-        (may_mean_another_person(marking, claim) &&
-         is_in_first_person(
-             search_marking_text(marking, span.first, span.last)))) {
+        assay_markup_has_stroke(
+            search_marking_text(marking, span.first, span.last)) ||
+        may_mean_another_person(
+            marking, claim,
+            assay_ascii_slice(marking->post->text, words.begin, words.end))) {
         return SEARCH_DEGREE_RELATED;
     }
     return search_elsewhere_may_be_speaker(marking, claim)

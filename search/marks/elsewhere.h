@@ -21,10 +21,12 @@ bool search_elsewhere_is_bounded(struct search_marking *marking,
                                  const struct assay_claim *claim,
                                  struct search_span span, bool has_own_marks);
 
-/* The degree of such sentences: same, earlier or related. */
+/* The degree of such sentences, which have the checked words at a range of the
+ * post: same, earlier or related. */
 enum search_degree search_elsewhere_degree(const struct search_marking *marking,
                                            const struct assay_claim *claim,
-                                           struct search_span span);
+                                           struct search_span span,
+                                           struct fmt_range words);
 
 /* False if the post's author and the claim's speaker are known, and differ. */
 bool search_elsewhere_may_be_speaker(const struct search_marking *marking,

@@ -63,27 +63,44 @@ static bool is_small_word_at(struct assay_bytes text, size_t pos)
            !assay_ascii_has(text, pos, "http");
 }
 
-/* An initial, or a title that always has a name behind it. Those of the second
- * list are other words, or none, if they are written otherwise. */
+/* The Italian title, which is a common word in English. */
+static bool is_elided_on(struct assay_bytes run)
+{
+    return assay_ascii_find(run, 0, "l'on.") < run.len ||
+           assay_ascii_find(run, 0, "l\u2019on.") < run.len;
+}
+
+/* An initial, or a title that always has a name behind it, also as the end of
+ * "l'avv." or "Dipl.-Ing.". Those of the second list are other words, or none,
+ * if they are written otherwise. */
 static bool is_abbreviation(struct assay_bytes run)
 {
     struct search_word word = {.end = 0};
+    size_t count = 0;
 
-    if (run.data[run.len - 1] != '.' || !search_word_next(run, &word) ||
-        word.end + 1 != run.len) {
+    while (word.end + 1 < run.len && search_word_next(run, &word)) {
+        count++;
+    }
+    if (run.data[run.len - 1] != '.' || count == 0 || word.end + 1 != run.len) {
         return false;
     }
-    return (word.len == 1 && uc_is_upper(char_at(run, word.begin))) ||
+    return (count == 1 && word.len == 1 &&
+            uc_is_upper(char_at(run, word.begin))) ||
+           is_elided_on(run) ||
            search_word_is_in(
-               &word, " dr dra dres dott exma exmo gov mlle mme mr mrs ms prof "
-                      "profa rep sen smt sr sra sras sres srta srs st vs ") ||
+               &word,
+               " avv dipl dr dra dres dott exma exmo gov ing mlle mme mr "
+               "mrs ms prof profa rep sen sig sigg smt sr sra sras sres "
+               "srta srs st vs ") ||
            search_word_is_written_in(
-               &word, " Adm Adv Amb Arq Atty Av Avv Bpk Brig Capt Cdr Cel Cllr "
-                      "Cmdr Col Cpl Dep Des Det Dhr Doç Dña Insp Pvt Supt Eng "
-                      "Fr Gen Gral Hj Hon Hr Ing Ir Lic Lt Mag Maj Me Mevr Mgr "
-                      "Min Mons Pe Pr Pres Rev Sgt Sh Sig Sn Sta Sto Ten Ver "
-                      "डॉ डा प्रो पं श्री स्व मो ए बी सी डी एम एन एस आर पी जे वी د "
-                      "أ م ذ проф акад тов ");
+               &word,
+               " Abg Adm Adv Amb Arq Atty Av Bpk Brig Capt Cdr Cel Cllr "
+               "Cmdr Col Cpl Dep Des Det Dhr Dip Doç Dña Eng Fr Gen Gral "
+               "Hj Hon Hr Insp Ir Lic Lt Mag Maj Me Mevr Mgr Min Mons On "
+               "Pdte Pe Pr Pres Pvt Rev Sec Sgt Sh Sn Sta Sto Supt Ten "
+               "Ver habil jur med nat phil rer "
+               "डॉ डा प्रो पं श्री स्व मो ए बी सी डी एम एन एस आर पी जे वी د "
+               "أ م ذ проф акад тов ");
 }
 
 static bool is_question_mark(uint32_t code)
@@ -223,6 +240,7 @@ static enum search_ending ending_of_word(struct assay_bytes run, uint32_t next)
         return SEARCH_ENDING_OPEN;
     }
     const bool may_be_short_form =
+        assay_ascii_is(run, "on.") ||
         (run.len <= ABBREVIATION_MAX && !uc_is_lower(first)) ||
         (run.len <= TITLE_MAX && uc_is_upper(first)) ||
         (run.len <= BEFORE_NUMBER_MAX && uc_is_digit(next));

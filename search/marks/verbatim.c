@@ -164,10 +164,12 @@ mark_of_span(const struct search_marking *marking,
              const struct assay_claim *claim, struct search_span span)
 {
     const struct search_sentence *list = marking->sentences.list;
+    const struct fmt_range range = {list[span.first].range.begin,
+                                    list[span.last].range.end};
 
     return (struct search_claim_mark){
-        .range = {list[span.first].range.begin, list[span.last].range.end},
-        .degree = search_elsewhere_degree(marking, claim, span)};
+        .range = range,
+        .degree = search_elsewhere_degree(marking, claim, span, range)};
 }
 
 /* Finds a signed quote in a part of a post. The words around it may be missing
@@ -280,7 +282,7 @@ static enum search_degree degree_of_quote(struct search_marking *marking,
     }
     return is_this_place
                ? SEARCH_DEGREE_HERE
-               : search_elsewhere_degree(marking, origin->claim, span);
+               : search_elsewhere_degree(marking, origin->claim, span, quote);
 }
 
 /* Looks for a signed quote that touches a range of the post. */

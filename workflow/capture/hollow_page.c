@@ -8,8 +8,8 @@
  * "Loading" or a request to enable JavaScript.
  *
  * A consent page has a form or button, no article or menu, and a short text
- * that speaks of cookies from its start into its second half, or whose form
- * goes to an address for consent. A redirect gives it away, too.
+ * that is mostly about cookies, or whose form goes to an address for consent.
+ * A redirect gives it away, too.
  *
  * A gate is a page for a login or a verification, or one that says that you are
  * leaving the site. It has less than 600 bytes of text, with a form, a script
@@ -162,6 +162,22 @@ static bool asks_for_scripts(struct assay_bytes text)
            assay_ascii_find(text, 0, "javascript") < text.len;
 }
 
+/* An article has them only in a banner or a footer. */
+static bool is_mostly_about_cookies(struct assay_bytes text)
+{
+    size_t len = 0;
+
+    for (size_t pos = 0; pos < text.len;) {
+        const size_t end = assay_ascii_until(text, pos, "\n");
+
+        if (mentions(assay_ascii_slice(text, pos, end), "cookie")) {
+            len += end - pos;
+        }
+        pos = end + 1;
+    }
+    return len > text.len / 2;
+}
+
 static bool asks_for_consent(const struct assay_page *page)
 {
     const struct assay_bytes text = page->text;
@@ -171,15 +187,17 @@ static bool asks_for_consent(const struct assay_page *page)
         !mentions(text, "cookie")) {
         return false;
     }
-    const bool is_all_about_cookies =
-        mentions(assay_ascii_slice(text, 0, NOTICE_LEN_MAX / 2), "cookie") &&
-        (text.len <= NOTICE_LEN_MAX / 2 ||
-         mentions(assay_ascii_slice(text, text.len / 2, text.len), "cookie"));
-
     read_signs(page->bytes, &signs);
     assay_buffer_clear(&signs.target);
     return !signs.has_content && signs.has_button &&
-           (signs.has_consent_form || is_all_about_cookies);
+           (signs.has_consent_form || is_mostly_about_cookies(text));
+}
+
+/* These pages keep the way back in a cookie, a session or their path. */
+static bool is_known_consent_path(struct assay_bytes path)
+{
+    return mentions(path, "action/cookieabsent") ||
+           mentions(path, "consent/tcf/") || mentions(path, "collectconsent");
 }
 
 static bool names_consent(struct assay_bytes text)
@@ -206,7 +224,7 @@ bool capture_is_consent_address(struct assay_bytes asked,
         return !assay_bytes_equal(from.host, to.host);
     }
     return names_consent(to.path) && !assay_bytes_equal(from.path, to.path) &&
-           has_way_back;
+           (has_way_back || is_known_consent_path(to.path));
 }
 
 static enum capture_hollow judge(const struct assay_page *page)

@@ -207,16 +207,13 @@ static void describe(struct saving *saving, const struct assay_capture *said)
 }
 
 /* A page that asks for consent is not where anything was said. So the copy
- * keeps the last address before it, and not its title. Returns whether it is
- * one. */
+ * keeps the last address before it, and not its title. Its text is too weak a
+ * sign for that. Returns whether it seems to be one. */
 static bool keep_asked_address(struct saving *saving)
 {
     const struct capture_web_page *page = saving->page;
     struct assay_capture *parts = saving->saved.parts;
     const struct assay_bytes last = parts[CAPTURE_DOCUMENT].url;
-    const bool has_such_text =
-        capture_hollow_of(saving->job->ledger, &parts[CAPTURE_DOCUMENT]) ==
-        CAPTURE_CONSENT;
     struct assay_bytes asked = ASSAY_BYTES_NONE;
 
     for (size_t i = 0; i < page->answer_count; i++) {
@@ -228,9 +225,9 @@ static bool keep_asked_address(struct saving *saving)
         }
         asked = assay_bytes_equal(url, last) ? asked : url;
     }
-    if (asked.len == 0 ||
-        !(has_such_text || capture_is_consent_address(asked, last))) {
-        return has_such_text;
+    if (asked.len == 0 || !capture_is_consent_address(asked, last)) {
+        return capture_hollow_of(saving->job->ledger,
+                                 &parts[CAPTURE_DOCUMENT]) == CAPTURE_CONSENT;
     }
     for (size_t part = 0; part < CAPTURE_PART_COUNT; part++) {
         parts[part].url = part == CAPTURE_WARC ? parts[part].url : asked;

@@ -185,5 +185,17 @@ await step("a link keeps its page when it is fetched", async () => {
   assert.deepEqual(positions(), [12]);
 });
 
+await step("a footnote's mark stays with its own sentence", async () => {
+  PAGES["/study"] = "<meta charset=utf-8><p>No child died in 2020.<sup>3</sup> Measles killed twelve.";
+  await ann.fill({ "source.url": `${site}study` });
+  await ann.press("source.refutes", "passage.do");
+  const saved = ann.page.locator("dialog .saved-page");
+  await saved.press("ArrowDown");
+  await saved.press("ArrowDown");
+  await ann.page.getByText(ann.t("passage.do")).click();
+  await row("Measles").locator("blockquote").waitFor();
+  assert.equal((await row("Measles").locator("blockquote").innerText()).includes("³"), false);
+});
+
 await browser.close();
 await harbor.node.stop();

@@ -29,6 +29,10 @@ const PAGE_BREAK = " \n";
 const ABBREVIATION =
   /(?<=(?:^|[\s.(])(?:\p{L}|Dra?|Mrs?|Ms|Prof|St|Sra?|Gov|Sen|Rep|Gen))\. /gu;
 
+// It would give a footnote's mark behind a full stop to the next sentence.
+const FOOTNOTE =
+  /([.!?]["”’»)]?)((?:[⁰¹²³⁴-⁹]+(?:[,⁻][⁰¹²³⁴-⁹]+)*|\[\d+\])+)(?=\s)/gu;
+
 const segmenter = new Intl.Segmenter(undefined, { granularity: "sentence" });
 
 class Picker {
@@ -54,7 +58,8 @@ class Picker {
     this.text = text;
     this.onPick = onPick;
     this.sentences = segmenter.segment(
-      text.replace(ABBREVIATION, ", ").replaceAll(PAGE_BREAK, "  "),
+      text.replace(ABBREVIATION, ", ").replace(FOOTNOTE, "$2$1")
+        .replaceAll(PAGE_BREAK, "  "),
     );
     this.page = h("div", {
       class: "saved-page",
