@@ -166,6 +166,20 @@ static bool means_we(const struct search_word *word)
                                      "हमारे نحن ونحن إننا أننا لنا мы Мы ");
 }
 
+/* Whether the word after a gap is in a quotation that began within the text. A
+ * gap without a space has at most an apostrophe. */
+static bool is_quoted_after(struct assay_bytes gap, bool is_quoted)
+{
+    const size_t space = assay_ascii_until(gap, 0, " \n");
+
+    for (size_t pos = 0; space < gap.len && pos < gap.len;) {
+        if (uc_is_property_quotation_mark(assay_text_next(gap, &pos))) {
+            is_quoted = pos > space && pos == gap.len;
+        }
+    }
+    return is_quoted;
+}
+
 /* Whether words are about their author, who may not be the claim's speaker. In
  * a speech, "we" is mostly a country or a town, whoever says it. */
 static bool may_mean_another_person(const struct search_marking *marking,
@@ -176,13 +190,17 @@ static bool may_mean_another_person(const struct search_marking *marking,
     const bool is_speech = !has_author || marking->marks->thread->is_transcript;
     const bool we_counts = claim->speaker.len > 0 || !is_speech;
     struct search_word word = {.end = 0};
+    bool is_quoted = false;
 
     if (has_author && claim->speaker.len > 0 &&
         search_elsewhere_may_be_speaker(marking, claim)) {
         return false;
     }
-    while (search_word_next(text, &word)) {
-        if (means_i(claim->lang, &word) || (we_counts && means_we(&word))) {
+    for (size_t end = 0; search_word_next(text, &word); end = word.end) {
+        is_quoted = is_quoted_after(assay_ascii_slice(text, end, word.begin),
+                                    is_quoted);
+        if (!is_quoted &&
+            (means_i(claim->lang, &word) || (we_counts && means_we(&word)))) {
             return true;
         }
     }

@@ -143,6 +143,15 @@ def we_is_not_rated_for_an_unknown_speaker(folder, _):
     check("FALSE" not in text and "Perhaps related" in text, text)
 
 
+def a_quoted_first_person_is_not_the_author(folder, _):
+    desk = new_desk(folder)
+    for claim, is_rated in (("Birch said “I don't pay my taxes” in May.", True),
+                            ("The “safe” ferry has killed my dog.", False)):
+        desk.add_verdict(desk.add_claim(claim), "false", "No.")
+        text = desk.run("thread", desk.write("text.txt", claim + "\n"), code=(0, 1))
+        same([claim, "FALSE" in text], [claim, is_rated])
+
+
 def struck_words_get_no_rating(folder, _):
     desk = new_desk(folder)
     desk.add_verdict(desk.add_claim("The harbor ferry is not safe for children."), "false", "No.")
@@ -156,4 +165,4 @@ def struck_words_get_no_rating(folder, _):
 main([a_reaction_is_no_edit, a_lost_poll_or_link_is_counted, labels_of_times_are_no_speech,
       a_consent_page_is_warned_of_and_keeps_the_address, only_a_statement_gets_the_rating,
       the_first_person_is_rated_only_for_the_speaker, we_is_not_rated_for_an_unknown_speaker,
-      struck_words_get_no_rating])
+      a_quoted_first_person_is_not_the_author, struck_words_get_no_rating])
