@@ -3,6 +3,7 @@
 
 #include "../rules/decisions.h"
 #include "../rules/edits.h"
+#include "../rules/names.h"
 #include "../rules/publication.h"
 #include "../rules/retraction.h"
 #include "../rules/supersedes.h"
@@ -84,6 +85,34 @@ static bool is_minor_edit(const struct search *search,
            publication.is_moved;
 }
 
+/* A record may have been withdrawn before, and a member record can only be
+ * erased. */
+static void find_erasures(const struct search *search,
+                          const struct assay_record *version)
+{
+    const struct assay_authority *of = judge(search->proof, version).authority;
+    struct assay_record retraction;
+    uint64_t cursor = 0;
+
+    while (search->logs->next_naming(search->logs->context, &version->id,
+                                     ASSAY_KIND_RETRACT, &cursor,
+                                     &retraction) == ASSAY_OK) {
+        const struct assay_validity_result by =
+            judge(search->proof, &retraction);
+        bool reaches = false;
+
+        if (assay_record_names(&retraction, ASSAY_REL_ERASES, &version->id) &&
+            by.state == ASSAY_STANDS &&
+            assay_may_erase(by.authority, version, of) &&
+            assay_retraction_reaches(search->logs, search->validity,
+                                     &retraction, version,
+                                     &reaches) == ASSAY_OK &&
+            reaches) {
+            add(search, ASSAY_PROVED_REMOVED, &retraction.id);
+        }
+    }
+}
+
 static void find_retraction(const struct search *search,
                             const struct assay_record *version)
 {
@@ -91,14 +120,9 @@ static void find_retraction(const struct search *search,
 
     if (assay_retraction_find(search->logs, search->validity, version,
                               judge(search->proof, version).authority,
-                              &retraction) != ASSAY_OK) {
-        return;
+                              &retraction) == ASSAY_OK) {
+        add(search, ASSAY_PROVED_REPLACED, &retraction.id);
     }
-    const bool erases =
-        assay_record_names(&retraction, ASSAY_REL_ERASES, &version->id);
-
-    add(search, erases ? ASSAY_PROVED_REMOVED : ASSAY_PROVED_REPLACED,
-        &retraction.id);
 }
 
 /* 0 without a body. */
@@ -235,6 +259,7 @@ void assay_proof_changes(const struct assay_proof *proof,
     for (size_t i = 0; i < search.version_count; i++) {
         const struct assay_record *version = search.versions[i];
 
+        find_erasures(&search, version);
         find_retraction(&search, version);
         find_takedowns_of_subject(&search, version);
         if (version->payload.kind == ASSAY_KIND_VERDICT) {

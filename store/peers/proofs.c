@@ -6,7 +6,6 @@
 #include "../teams/awaited.h"
 #include "../teams/own_teams_cache.h"
 #include "../write/batch_end.h"
-#include "protocol/kind_row.h"
 #include "protocol/messages/desk.h"
 #include "system/array.h"
 
@@ -35,13 +34,6 @@ static struct assay_validity_result judge(struct taking *taking,
     is_ok(taking, assay_validity_of(assay_proof_validity(taking->proof), record,
                                     &result));
     return result;
-}
-
-static bool has_words(uint64_t kind)
-{
-    return kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_VERDICT ||
-           kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_CAPTURE ||
-           assay_kind_is_objection(kind);
 }
 
 /* A record also seems to fall if the proof only lacks a path, but not if it is
@@ -226,7 +218,7 @@ static void take_record(struct taking *taking,
     const struct assay_authority *of = judge(taking, record).authority;
     struct store_row row;
 
-    if (of == NULL || !has_words(record->payload.kind) ||
+    if (of == NULL || !store_awaited_fits(record->payload.kind) ||
         store_teams_have(&taking->own, &of->team) ||
         !is_ok(taking, store_view_by_id(taking->view, &record->id, &row))) {
         return;

@@ -5,10 +5,12 @@
 #include "../handle.h"
 #include "../log.h"
 #include "../refs.h"
+#include "../teams/awaited.h"
 #include "../teams/choices.h"
 #include "../teams/own_teams_cache.h"
 #include "../teams/trust.h"
 #include "system/array.h"
+#include "visibility.h"
 
 #define UNPUBLISHED (STORE_IS_DRAFT | STORE_IS_UNAPPROVED)
 
@@ -21,6 +23,7 @@ struct search {
     struct store_teams followed;
     const struct assay_buffer *formers;
     struct assay_buffer *records;
+    struct assay_buffer names;
     struct store_use *use;
 };
 
@@ -64,7 +67,7 @@ static bool is_used_by_others(const struct search *search,
         ASSAY_KIND_VERDICT, ASSAY_KIND_SOURCE, ASSAY_KIND_LINK,
         ASSAY_KIND_CLAIM,   ASSAY_KIND_CARRY,  ASSAY_KIND_CHALLENGE};
     struct store_row row;
-    bool is_used = false;
+    bool is_named = false;
 
     for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
         for (uint64_t lsn = 0; store_refs_next(search->view, id, kinds[i], &lsn,
@@ -79,12 +82,12 @@ static bool is_used_by_others(const struct search *search,
             if (!assay_id_equal(&team, search->team) &&
                 store_why_withheld(search->view, &row.record, UNPUBLISHED) ==
                     0) {
-                is_used = true;
+                is_named = true;
                 search->use->via = is_own ? search->use->via : team;
             }
         }
     }
-    return is_used;
+    return is_named;
 }
 
 static void add_files(const struct search *search,
@@ -103,26 +106,66 @@ static void add_files(const struct search *search,
     }
 }
 
-static void add_if_used(const struct search *search,
+/* Zeros for a record that belongs to no claim. */
+static struct assay_id claim_of(const struct search *search,
+                                const struct assay_record *record)
+{
+    struct store_row row;
+
+    for (int depth = 0; depth < STORE_REPLY_DEPTH_MAX; depth++) {
+        const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+
+        if (record->payload.kind == ASSAY_KIND_CLAIM) {
+            return record->id;
+        }
+        if (on == NULL) {
+            break;
+        }
+        const struct assay_id subject = *on;
+
+        if (store_view_by_id(search->view, &subject, &row) != ASSAY_OK) {
+            return subject;
+        }
+        record = &row.record;
+    }
+    return (struct assay_id){{0}};
+}
+
+static bool is_used(const struct search *search,
+                    const struct assay_record *record)
+{
+    if (search->takes_all) {
+        /* A file comes with the claim or source that names it. */
+        return record->payload.kind != ASSAY_KIND_CAPTURE;
+    }
+    return is_used_by_others(search, &record->id);
+}
+
+static void add_if_used(struct search *search,
                         const struct assay_record *record)
 {
     const uint64_t kind = record->payload.kind;
-    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
     struct store_in_use used = {.id = record->id};
 
-    if (kind == ASSAY_KIND_CLAIM) {
-        used.claim = record->id;
-    } else if (on != NULL &&
-               (kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_SOURCE)) {
-        used.claim = *on;
-    } else if (kind != ASSAY_KIND_CAPTURE || search->takes_all) {
-        return;
-    }
-    if ((search->takes_all || is_used_by_others(search, &record->id)) &&
-        store_why_withheld(search->view, record, UNPUBLISHED) == 0) {
+    if (kind == ASSAY_KIND_MEMBER || kind == ASSAY_KIND_BYLINE) {
+        if (record->body.data != NULL) {
+            SYSTEM_ARRAY_ADD(&search->names, used);
+        }
+    } else if (store_awaited_fits(kind) && is_used(search, record) &&
+               store_why_withheld(search->view, record, UNPUBLISHED) == 0) {
+        used.claim = claim_of(search, record);
         SYSTEM_ARRAY_ADD(search->records, used);
         add_files(search, record);
     }
+}
+
+/* Any member may have signed, approved or published what is in use. */
+static void add_names(struct search *search)
+{
+    if (search->records->len > 0) {
+        assay_buffer_add(search->records, assay_buffer_bytes(&search->names));
+    }
+    assay_buffer_clear_for(&search->names, search->records);
 }
 
 static bool is_chosen(struct store_view *view, const struct assay_id *team)
@@ -182,6 +225,7 @@ enum assay_err store_in_use_list(struct store_view *view,
         }
         err = assay_allow_not_found(err);
     }
+    add_names(&search);
     store_teams_clear(&search.own);
     store_teams_clear(&search.followed);
     (void)system_array_unique(records, sizeof(struct store_in_use),

@@ -9,7 +9,7 @@
 #include "../teams/former.h"
 
 struct store_in_use {
-    struct assay_id claim; /* That it is, or is on; zeros for a saved file. */
+    struct assay_id claim; /* That it belongs to; zeros for a file or name. */
     struct assay_id id;
 };
 
@@ -18,12 +18,12 @@ struct store_use {
     struct assay_id via; /* Of a team that had no tie: a team that names it. */
 };
 
-/* Fills an empty array, sorted by claim, with the team's claims, verdicts and
- * sources, and their files. Unless the team still counts here, it takes only
- * those that another team's published record names, so that asking about them
- * gives no draft away. Of a team that had no tie, it leaves out those that a
- * partner names which is not among the formers. Reads all of the team's
- * records. The view's errors; ASSAY_E_NOMEM. */
+/* Fills an empty array, sorted by claim, with the team's records that have
+ * words, their files, and its members' names. Unless the team still counts
+ * here, it takes only those that another team's published record names, so that
+ * asking about them gives no draft away. Of a team that had no tie, it leaves
+ * out those that a partner names which is not among the formers. Reads all of
+ * the team's records. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_in_use_list(struct store_view *view,
                                  const struct store_former *former,

@@ -2,6 +2,7 @@
 #include "awaited.h"
 
 #include "../view_rules.h"
+#include "protocol/kind_row.h"
 #include "protocol/record/grant.h"
 #include "room_notes.h"
 #include "system/array.h"
@@ -56,6 +57,24 @@ static enum assay_err find_end(struct store_view *view,
         if (err != ASSAY_E_NOT_FOUND) {
             return err;
         }
+    }
+}
+
+bool store_awaited_fits(uint64_t kind)
+{
+    switch (kind) {
+    case ASSAY_KIND_CLAIM:
+    case ASSAY_KIND_VERDICT:
+    case ASSAY_KIND_SOURCE:
+    case ASSAY_KIND_CAPTURE:
+    case ASSAY_KIND_ENDORSE:
+    case ASSAY_KIND_LINK:
+    case ASSAY_KIND_CARRY:
+    case ASSAY_KIND_MEMBER:
+    case ASSAY_KIND_BYLINE:
+        return true;
+    default:
+        return assay_kind_is_objection(kind);
     }
 }
 

@@ -33,6 +33,9 @@ struct store_awaited {
     size_t record_count;
 };
 
+/* Whether rooms show the words of records of a kind. Only these get entries. */
+bool store_awaited_fits(uint64_t kind);
+
 /* Fills in the entry with this on and is_takedown, also one that has ended.
  * ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK

@@ -103,8 +103,9 @@ static bool changes(struct gathering *all, const struct assay_record *record,
         return assay_record_about(record, ASSAY_REL_REPLACES) != NULL ||
                assay_record_about(record, ASSAY_REL_APART) != NULL;
     case ASSAY_KIND_RETRACT:
-        return assay_record_is_on(record, id) &&
-               find_ending(all, record, &(struct store_row){0});
+        return assay_record_names(record, ASSAY_REL_ERASES, id) ||
+               (assay_record_is_on(record, id) &&
+                find_ending(all, record, &(struct store_row){0}));
     case ASSAY_KIND_VERDICT:
         return assay_names_earlier(record, id);
     case ASSAY_KIND_SOURCE:
@@ -138,13 +139,14 @@ static void take_neighbours(struct gathering *all,
     take_naming(all, &record->id, ASSAY_KIND_RETRACT);
     take_naming(all, &record->id, ASSAY_KIND_TAKEDOWN);
     take(all, on);
+    if (on != NULL) {
+        take_naming(all, on, ASSAY_KIND_TAKEDOWN);
+    }
     if (kind == ASSAY_KIND_CLAIM) {
         take_naming(all, &record->id, ASSAY_KIND_LINK);
     } else if (kind == ASSAY_KIND_LINK) {
         take(all, assay_record_about(record, ASSAY_REL_REPLACES));
-    } else if (on != NULL &&
-               (kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_SOURCE)) {
-        take_naming(all, on, ASSAY_KIND_TAKEDOWN);
+    } else if (kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_SOURCE) {
         take_naming(all, &record->id, ASSAY_KIND_ENDORSE);
         take_naming(all, &record->id, (enum assay_kind)kind);
         take(all, assay_record_about(record, ASSAY_REL_MINOR_EDIT_OF));

@@ -143,6 +143,66 @@ def copied_reasons_and_cited_sources_go_with_their_original(folder, start):
     check(not inland.shows(copied, "Ulmar"), "The copy stays.")
 
 
+def objections_and_notes_go_too(folder, start):
+    harbor, inland = scene(folder, start)
+    names = (NAME, "Ulmar Reed", "Zorba Quill")
+    checks = [inland.check(f"Bell {number} is gone.") for number in range(4)]
+    until(lambda: all(harbor.ledger.has_record(verdict) for _, verdict in checks), "the checks")
+    erased, down = (harbor.by_root("challenge", verdict, "--reason", f"{name} says no.").split()[0]
+                    for name, (_, verdict) in zip(names[:2], checks))
+    note = harbor.by_root("link", checks[2][0], "contradicts", checks[3][0], "--note",
+                          f"{names[2]} says so.").split()[0]
+
+    def shown():
+        return [inland.shows(claim, name) for name, (claim, _) in zip(names, checks)]
+    until(lambda: all(shown()), "the remarks")
+    leave(harbor, inland)
+    inland.sync()
+    same(shown(), [True] * 3)
+    for record in (erased, note):
+        harbor.by_root("retract", record, "--erase", "--reason", "A minor.")
+    harbor.by_root("takedown", down, "--reason", "A minor.")
+    inland.sync()
+    same(shown(), [False] * 3)
+    check(all(inland.is_rated(claim) for claim, _ in checks), "Our own checks have changed.")
+
+
+def an_erasure_after_a_withdrawal_arrives(folder, start):
+    """Of a record's retractions, the one with the smallest id counts, so it takes several."""
+    harbor, inland = scene(folder, start)
+    claims = [lend(harbor, inland)[0] for _ in range(6)]
+    inland.part_from(harbor)
+    for words in ((), ("--erase",)):
+        for claim in claims:
+            harbor.by_root("retract", claim, *words, "--reason", "A minor.")
+        inland.sync()
+    check(not any(inland.shows(claim, NAME) for claim in claims), "The name stays.")
+
+
+def a_members_name_goes(folder, start):
+    harbor, inland = scene(folder, start)
+    coast = Newsroom(folder, start, "coast", "ask-former-partners = no")
+    coast.partner(inland)
+    harbor.ledger.add_member("eve", "editor", by="harbor")
+    harbor.ledger.by("eve", "name", "set", NAME)
+    claim, verdict = harbor.check("The bell is gone.", by="eve")
+    inland.borrow(claim, verdict)
+    until(lambda: coast.shows(claim, NAME), "the name")
+    leave(harbor, inland)
+    inland.sync()
+    check(inland.shows(claim, NAME), "The parting has cost the name.")
+    harbor.ledger.by("eve", "name", "remove")
+    inland.sync()
+    check(not inland.shows(claim, NAME), "The name stays.")
+    until(lambda: not coast.shows(claim, NAME), "Inland's partner hears")
+    for room in (inland, coast):
+        check(room.is_rated(claim) and AWAITED not in room.page(claim), "The check has changed.")
+        check("by an editor" in room.page(claim), "The member record's name is shown.")
+    proof = inland.ledger.folder / "claim.proof"
+    proof.write_bytes(inland.node.get(f"/api/v1/claims/{claim}/proof")[1])
+    inland.run("verify", proof)
+
+
 def a_third_desks_check_is_corrected_after_both_partings(folder, start):
     harbor, inland = scene(folder, start)
     coast = Newsroom(folder, start, "coast")
@@ -272,7 +332,8 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       copied_reasons_and_cited_sources_go_with_their_original, a_page_says_when_no_path_is_left,
       the_desk_that_was_left_learns_of_a_third_desks_takedown,
       a_third_desks_check_is_corrected_after_both_partings,
-      a_thiefs_changes_end_with_the_revocation,
+      a_thiefs_changes_end_with_the_revocation, objections_and_notes_go_too,
+      an_erasure_after_a_withdrawal_arrives, a_members_name_goes,
       the_side_that_was_left_says_when_the_author_is_gone,
       a_restored_ledger_asks_about_everything_again,
       one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
