@@ -75,6 +75,7 @@ static void add_version(struct search *search, const struct assay_id *id)
     }
 }
 
+/* A black-out is a change by its retraction, and not by its copy. */
 static bool is_minor_edit(const struct search *search,
                           const struct assay_record *record)
 {
@@ -82,7 +83,7 @@ static bool is_minor_edit(const struct search *search,
 
     return assay_publication_find(search->logs, search->validity, record,
                                   &publication) == ASSAY_OK &&
-           publication.is_moved;
+           (publication.is_moved || publication.is_copy);
 }
 
 /* A record may have been withdrawn before, and a member record can only be

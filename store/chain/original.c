@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "original.h"
 
+#include "../teams/awaited.h"
 #include "../view_memo.h"
 #include "links.h"
 #include "protocol/proof/proof.h"
@@ -219,6 +220,28 @@ static bool says_the_same(struct search *search, const struct store_item *then,
     return false;
 }
 
+/* Whether the ledger has only the proof of a verdict's change. */
+static bool is_awaited(struct search *search, const struct assay_id *id)
+{
+    return search->proof == NULL &&
+           is_ok(search, store_awaited_reaches(store_view_lowest(search->view),
+                                               id, ASSAY_PROVED_AMENDED));
+}
+
+/* A room withholds a version whose change is awaited. It is still compared, so
+ * that the borrower's own words stay. */
+static bool load_basis(struct search *search, const struct assay_basis *basis,
+                       struct version *out)
+{
+    if (!is_awaited(search, &basis->newest)) {
+        return load(search, &basis->id, out);
+    }
+    struct search unmasked = {.view = store_view_lowest(search->view)};
+    const bool is_loaded = load(&unmasked, &basis->id, out);
+
+    return is_ok(search, unmasked.err) && is_loaded;
+}
+
 /* Marks the outdated texts. Counts the changed bases that concern the verdict,
  * and lists them, the nearest first. */
 static size_t compare(struct search *search, const struct store_item *verdict,
@@ -240,11 +263,12 @@ static size_t compare(struct search *search, const struct store_item *verdict,
     }
     for (int step = 0;
          step < ASSAY_BASIS_STEPS_MAX && basis.state > ASSAY_BASIS_UNKNOWN &&
-         load(search, &basis.id, &then);
+         load_basis(search, &basis, &then);
          step++, basis = then.item.basis) {
         now.item = (struct store_item){.rating = 0};
         repeats &= basis.is_repeat;
         if (!assay_basis_has_changed(&basis) &&
+            !is_awaited(search, &basis.newest) &&
             (assay_id_equal(&basis.newest, &then.item.id) ||
              !load(search, &basis.newest, &now) ||
              says_the_same(search, &then.item, &now.item))) {
@@ -313,6 +337,7 @@ static bool find_current(struct search *search, struct store_original *original)
     if (!load(search, &original->basis, &now) ||
         !is_ok(search, store_version_current(search->view, &now.row.record,
                                              &original->current)) ||
+        is_awaited(search, &original->current) ||
         !load(search, &original->current, &now) ||
         !is_ok(search, store_version_fill(search->view, &now.item)) ||
         !store_item_is_live(&now.item) || now.item.is_concurrent) {

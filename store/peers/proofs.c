@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "proofs.h"
 
+#include "../chain/stale_copy.h"
 #include "../chain/withheld.h"
 #include "../local.h"
 #include "../teams/awaited.h"
 #include "../teams/own_teams_cache.h"
 #include "../write/batch_end.h"
 #include "protocol/messages/desk.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/rules/publication.h"
+#include "protocol/rules/retraction.h"
 #include "system/array.h"
 
 struct taking {
@@ -105,6 +109,26 @@ static bool make_entry(struct taking *taking,
     return is_ok(taking, store_awaited_check(taking->view, entry));
 }
 
+/* The black-out of a claim also replaces the verdicts on it by copies. Only a
+ * copy's body shows that it has lost no words. */
+static bool spares(struct taking *taking, const struct assay_record *cause,
+                   const struct assay_record *record)
+{
+    struct assay_record copy = *record;
+    struct store_row held;
+
+    return record->payload.kind == ASSAY_KIND_VERDICT &&
+           assay_record_is_on(cause, &record->id) &&
+           assay_retraction_blacks_out(cause) &&
+           is_ok(taking, assay_publication_follow(
+                             assay_proof_view(taking->proof),
+                             assay_proof_validity(taking->proof), &copy)) &&
+           !assay_id_equal(&copy.id, &record->id) && copy.body.data != NULL &&
+           is_ok(taking, store_view_by_id(taking->view, &record->id, &held)) &&
+           copy.body.len == held.record.body.len &&
+           assay_ascii_find(copy.body, 0, STORE_BAR) >= copy.body.len;
+}
+
 /* The level stays NONE if there is none. old has been undone if its is NONE. */
 static struct store_awaited find_strongest(struct taking *taking,
                                            const struct assay_record *record,
@@ -127,6 +151,7 @@ static struct store_awaited find_strongest(struct taking *taking,
              !assay_id_equal(&change->cause->id, &old->cause)) &&
             (!assay_kind_is_authority(change->cause->payload.kind) ||
              has_fallen(taking, record)) &&
+            !spares(taking, change->cause, record) &&
             make_entry(taking, change, &entry)) {
             best = entry;
         }
@@ -162,9 +187,10 @@ static bool is_outdated(struct taking *taking,
     const struct assay_record *cause =
         assay_proof_find(taking->proof, &entry->cause);
 
-    return cause != NULL && (assay_proof_undoes(taking->proof, &cause->id) ||
-                             has_fallen(taking, cause) ||
-                             was_only_amended(taking, record, entry));
+    return cause != NULL &&
+           (assay_proof_undoes(taking->proof, &cause->id) ||
+            has_fallen(taking, cause) || spares(taking, cause, record) ||
+            was_only_amended(taking, record, entry));
 }
 
 /* Without bodies, a proof would make an amended verdict a replaced one. */

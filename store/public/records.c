@@ -155,6 +155,25 @@ static bool brings_along(struct store_visibility *visibility,
            store_visibility_withholds(visibility, record, NOT_PUBLIC) == 0;
 }
 
+/* The room's own verdict that is withheld only because it copies removed words
+ * keeps its page. */
+static bool is_own_withheld_copy(struct store_visibility *visibility,
+                                 const struct assay_record *verdict)
+{
+    struct store_cover cover;
+    struct assay_id team;
+
+    return is_chosen(visibility, verdict) &&
+           store_cover_find(visibility, verdict, &cover) && cover.is_borrowed &&
+           !cover.is_late && !cover.is_taken_down &&
+           !store_visibility_has(visibility, STORE_CHOICE_HIDDEN,
+                                 &verdict->id) &&
+           store_visibility_find_team(visibility, verdict, &team) &&
+           store_visibility_is_room_of(visibility, &team) &&
+           store_visibility_withholds(
+               visibility, verdict, STORE_IS_DRAFT | STORE_IS_UNAPPROVED) == 0;
+}
+
 static bool is_cited(struct store_visibility *visibility,
                      const struct assay_id *source)
 {
@@ -179,7 +198,9 @@ static bool is_needed(struct store_visibility *visibility,
     case ASSAY_KIND_CLAIM:
         return is_named(visibility, id, ASSAY_KIND_VERDICT, brings_along) ||
                is_named(visibility, id, ASSAY_KIND_SOURCE, brings_along) ||
-               is_named(visibility, id, ASSAY_KIND_LINK, brings_along);
+               is_named(visibility, id, ASSAY_KIND_LINK, brings_along) ||
+               is_named(visibility, id, ASSAY_KIND_VERDICT,
+                        is_own_withheld_copy);
     case ASSAY_KIND_SOURCE:
         return is_cited(visibility, id);
     default:
@@ -385,6 +406,7 @@ static bool has_lost_only_words(struct store_visibility *visibility,
 static bool is_kept_by_verdict(struct store_visibility *visibility,
                                const struct assay_record *record)
 {
+    struct store_cover cover;
     struct store_row verdict;
     uint64_t lsn = 0;
 
@@ -400,7 +422,10 @@ static bool is_kept_by_verdict(struct store_visibility *visibility,
             return true;
         }
     }
-    return false;
+    return store_cover_find(visibility, record, &cover) &&
+           cover.takedown.is_awaited &&
+           is_named(visibility, &record->id, ASSAY_KIND_VERDICT,
+                    is_own_withheld_copy);
 }
 
 bool store_visibility_shows(struct store_visibility *visibility,

@@ -4,6 +4,7 @@
 #include "parts.h"
 #include "store/log.h"
 #include "store/public/cover.h"
+#include "store/refs.h"
 #include "store/teams/former.h"
 #include "system/array.h"
 
@@ -63,6 +64,27 @@ static void look_at_verdict(struct web_page *page,
     }
 }
 
+/* The chain lacks a verdict that is withheld as a copy of removed words. */
+static void look_at_copies(struct web_page *page, const struct assay_id *claim,
+                           struct assay_buffer *notices)
+{
+    struct store_visibility *room = page->visit->visibility;
+    struct store_cover cover;
+    struct store_row row;
+    struct assay_id team;
+    uint64_t lsn = 0;
+
+    while (
+        web_page_is_ok(page, store_refs_next(room->view, claim,
+                                             ASSAY_KIND_VERDICT, &lsn, &row))) {
+        if (store_cover_find(room, &row.record, &cover) && cover.is_borrowed &&
+            store_visibility_find_team(room, &row.record, &team) &&
+            store_visibility_is_room_of(room, &team)) {
+            look_at(page, &cover.hidden, notices);
+        }
+    }
+}
+
 void web_other_desks_link(struct web_page *page, const struct assay_id *team,
                           const struct assay_id *claim)
 {
@@ -109,6 +131,9 @@ void web_other_desks_notices(struct web_page *page,
     struct assay_buffer notices = {0};
 
     look_at(page, &chain->item.id, &notices);
+    if (chain->state != STORE_STATE_RATED) {
+        look_at_copies(page, &chain->item.id, &notices);
+    }
     for (size_t i = 0; i <= chain->joined_count; i++) {
         const struct store_chain *claim = store_chain_at(chain, i);
 

@@ -39,6 +39,16 @@ struct round {
     enum assay_err err;
 };
 
+/* proof may be NULL. */
+static void take_in(struct round *round, const struct assay_proof *proof)
+{
+    if (proof != NULL && round->err == ASSAY_OK) {
+        round->err = store_proofs_take(round->asking->ledger, proof,
+                                       round->asking->now_s,
+                                       &round->asking->change_count);
+    }
+}
+
 /* Returns a proof that it has taken in, or NULL. */
 static struct assay_proof *take(struct round *round, const char *list,
                                 const char *id, const char *what,
@@ -47,11 +57,7 @@ static struct assay_proof *take(struct round *round, const char *list,
     struct assay_proof *proof =
         partners_reader_proof(&round->reader, list, id, what, file);
 
-    if (proof != NULL && round->err == ASSAY_OK) {
-        round->err = store_proofs_take(round->asking->ledger, proof,
-                                       round->asking->now_s,
-                                       &round->asking->change_count);
-    }
+    take_in(round, proof);
     return proof;
 }
 
@@ -119,6 +125,7 @@ static void ask_about_check(struct round *round,
     struct assay_buffer file = {0};
     struct assay_proof *proof =
         has_claim ? ask_about_claim(round, &records->claim, &file) : NULL;
+    const size_t change_count = round->asking->change_count;
 
     for (size_t i = 0; i < count; i++) {
         const struct assay_id *id = &records[i].id;
@@ -128,6 +135,10 @@ static void ask_about_check(struct round *round,
         if (given == NULL || given->body.data == NULL) {
             ask_about_record(round, id);
         }
+    }
+    /* Its bodies may show that less has changed than it seems without them. */
+    if (round->asking->change_count > change_count) {
+        take_in(round, proof);
     }
     assay_proof_free(proof);
     assay_buffer_clear(&file);

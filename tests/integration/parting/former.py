@@ -143,6 +143,57 @@ def copied_reasons_and_cited_sources_go_with_their_original(folder, start):
     check(not inland.shows(copied, "Ulmar"), "The copy stays.")
 
 
+def copied_reasons_dont_cost_our_page(folder, start):
+    harbor, inland = scene(folder, start)
+    ways = {"before": ("blackout", "--words", "Ulmar before"),
+            "after": ("blackout", "--words", "Ulmar after"),
+            "erase": ("retract", "--erase", "--all", "--reason", "A minor."),
+            "take down": ("takedown", "--reason", "A minor."),
+            "claim": ("blackout", "--words", NAME)}
+    claims = {}
+    for way in ways:
+        reasons = f"A neighbour says that Ulmar {way} was there at night."
+        claims[way], verdict = harbor.check(f"{NAME} stole bell {len(claims)}.", reasons)
+        inland.borrow(claims[way], verdict, reasons)
+    for way, (command, *words) in ways.items():
+        harbor.by_root(command, claims[way], *words)
+        if way == "before":
+            until(lambda: not inland.shows(claims[way], "Ulmar before"), "the black-out")
+            inland.part_from(harbor)
+    inland.sync()
+    inland.run("site", inland.ledger.folder / "site")
+    for way, claim in claims.items():
+        page = inland.page(claim)
+        same([way, inland.node.get(f"/claim/{claim}/")[0], AWAITED in page, harbor.link in page,
+              inland.shows(claim, f"Ulmar {way}"), NAME in page, inland.is_rated(claim),
+              (inland.ledger.folder / "site" / "claim" / claim).exists()],
+             [way, 200, way != "before", way != "before", way == "claim",
+              way in ("before", "after"), way == "claim", True])
+    harbor.by_root("edit", claims["claim"], "--rating", "true", "--correction", "No.", "--publish")
+    inland.sync()
+    check(not inland.is_rated(claims["claim"]), "The correction of the copy is lost.")
+    inland.run("hide", claims["after"], "--reason", "A court's order.")
+    same(inland.node.get(f"/claim/{claims['after']}/")[0], 404)
+
+
+def copied_reasons_are_outdated_by_an_update(folder, start):
+    harbor, inland = scene(folder, start)
+    reasons = "A neighbour says that the bell was there at night."
+    copied, verdict = harbor.check("The gate is broken.", reasons)
+    inland.borrow(copied, verdict, reasons)
+    own, _ = lend(harbor, inland, reasons)
+    inland.part_from(harbor)
+    inland.sync()
+    check("Unnamed desk" not in inland.page(own), "The former partner has lost its credit.")
+    for claim in (copied, own):
+        harbor.by_root("edit", claim, "--rationale", "We asked another.", "--correction",
+                       "Wrong witness.", "--publish")
+    inland.sync()
+    same([("The text from before that change" in inland.page(claim), inland.is_rated(claim))
+          for claim in (copied, own)], [(True, True), (False, True)])
+    check(b"neighbour" not in inland.node.get("/feed.atom")[1], "The feed has the old reasons.")
+
+
 def objections_and_notes_go_too(folder, start):
     harbor, inland = scene(folder, start)
     names = (NAME, "Ulmar Reed", "Zorba Quill")
@@ -334,6 +385,7 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       a_third_desks_check_is_corrected_after_both_partings,
       a_thiefs_changes_end_with_the_revocation, objections_and_notes_go_too,
       an_erasure_after_a_withdrawal_arrives, a_members_name_goes,
+      copied_reasons_dont_cost_our_page, copied_reasons_are_outdated_by_an_update,
       the_side_that_was_left_says_when_the_author_is_gone,
       a_restored_ledger_asks_about_everything_again,
       one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
