@@ -54,8 +54,8 @@ enum cli_exit cli_restored_mark_if_new(struct cli_context *context)
 {
     const bool is_running = has_running_node(context->ledger);
     struct store_batch *batch = NULL;
-    /* The file lacks what former partners' rooms had told, so they are asked.
-     */
+    /* The file doesn't tell which partings need a yes, and a correction matters
+     * more. So its former partners are asked. */
     enum cli_exit code = cli_context_err(
         context, store_former_begin(context->ledger, context->now_s, NULL));
 

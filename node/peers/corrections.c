@@ -6,7 +6,7 @@
 #include "proving.h"
 #include "pump.h"
 #include "store/peers/corrections.h"
-#include "store/peers/proofs.h"
+#include "store/transfer/proofs.h"
 #include "system/array.h"
 #include "waits.h"
 

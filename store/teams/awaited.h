@@ -7,7 +7,7 @@
  * An entry erases nothing. It ends by itself when the records that it awaits
  * have arrived, or when a revocation shows that they never will. A record can
  * have one entry for a takedown, which can be undone, and one for its strongest
- * other change. ../peers/proofs.h writes them. Errors are the view's and the
+ * other change. ../transfer/proofs.h writes them. Errors are the view's and the
  * batch's. Not installed.
  */
 #ifndef ASSAY_STORE_TEAMS_AWAITED_H

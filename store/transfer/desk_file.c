@@ -7,10 +7,13 @@
 #include "../desk/decisions.h"
 #include "../desk/files.h"
 #include "../desk/move.h"
+#include "../teams/awaited.h"
 #include "../write/batch_internal.h"
 #include "desk_items.h"
 #include "desk_records.h"
 #include "evidence.h"
+#include "proofs.h"
+#include "protocol/record/envelope.h"
 #include "system/array.h"
 
 #include <unistd.h>
@@ -29,6 +32,7 @@ struct writing {
     struct store_desk_file *file;
     int fd;
     struct assay_buffer out;
+    struct store_lsn_set records; /* Those that are in the file. */
 };
 
 static struct assay_bytes item_head(enum store_desk_item type, uint64_t len,
@@ -135,7 +139,7 @@ static enum assay_err write_records(struct writing *writing)
 {
     struct store_view *view = writing->view;
     struct store_lsn_set evidence = {.count = 0};
-    struct store_lsn_set wanted = {.count = 0};
+    struct store_lsn_set *wanted = &writing->records;
     enum assay_err err =
         store_lsn_set_init(&evidence, store_view_last_lsn(view));
 
@@ -145,15 +149,14 @@ static enum assay_err write_records(struct writing *writing)
     if (err == ASSAY_OK) {
         err = evidence.count == 0
                   ? ASSAY_E_NOT_FOUND
-                  : store_evidence_complete(view, &evidence, &wanted);
+                  : store_evidence_complete(view, &evidence, wanted);
     }
-    for (size_t at = 0; err == ASSAY_OK && at < wanted.count; at++) {
-        err = write_record(writing, wanted.list[at],
-                           store_lsn_set_has(&evidence, wanted.list[at]));
+    for (size_t at = 0; err == ASSAY_OK && at < wanted->count; at++) {
+        err = write_record(writing, wanted->list[at],
+                           store_lsn_set_has(&evidence, wanted->list[at]));
     }
-    writing->file->record_count = wanted.count;
+    writing->file->record_count = wanted->count;
     store_lsn_set_clear(&evidence);
-    store_lsn_set_clear(&wanted);
     return err;
 }
 
@@ -187,6 +190,39 @@ static enum assay_err write_alliances(struct writing *writing)
                          assay_buffer_bytes(&piece));
     }
     assay_buffer_clear(&piece);
+    return err;
+}
+
+/* Releases refuse a new type of item, but skip a page that no capture names. */
+static enum assay_err write_proof(struct writing *writing,
+                                  const struct assay_id *id, bool is_takedown)
+{
+    struct assay_bytes proof;
+    struct store_row row;
+    enum assay_err err = store_view_by_id(writing->view, id, &row);
+
+    if (err == ASSAY_OK && store_lsn_set_has(&writing->records, row.lsn) &&
+        (err = store_proofs_find(writing->view, id, is_takedown, &proof)) ==
+            ASSAY_OK) {
+        err = write_item(writing, STORE_DESK_PAGE, proof);
+    }
+    return assay_allow_not_found(err);
+}
+
+/* Without them, the new ledger would show what other teams have removed. */
+static enum assay_err write_proofs(struct writing *writing)
+{
+    struct assay_buffer awaited = {0};
+    enum assay_err err = store_awaited_list(writing->view, &awaited);
+    const size_t count = system_array_unique(&awaited, ASSAY_ID_SIZE,
+                                             assay_envelope_compare_ids);
+    const struct assay_id *ids = system_array_items(&awaited);
+
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        err = write_proof(writing, &ids[i], false);
+        err = err == ASSAY_OK ? write_proof(writing, &ids[i], true) : err;
+    }
+    assay_buffer_clear(&awaited);
     return err;
 }
 
@@ -225,6 +261,9 @@ enum assay_err store_desk_file_begin(struct store_view *view,
         err = write_decisions(&writing, true);
     }
     if (err == ASSAY_OK) {
+        err = write_proofs(&writing);
+    }
+    if (err == ASSAY_OK) {
         err = flush(&writing);
     }
     if (err == ASSAY_OK) {
@@ -232,6 +271,7 @@ enum assay_err store_desk_file_begin(struct store_view *view,
     }
     measure(file);
     assay_buffer_clear(&writing.out);
+    store_lsn_set_clear(&writing.records);
     return err;
 }
 

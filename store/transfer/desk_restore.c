@@ -8,6 +8,7 @@
 #include "../teams/restored.h"
 #include "../write/batch_end.h"
 #include "desk_items.h"
+#include "proofs.h"
 #include "protocol/rules/holding.h"
 
 #include <errno.h>
@@ -254,12 +255,33 @@ static enum assay_err find_capture(struct store_ledger *ledger,
     return err;
 }
 
+/* The proof of an awaited change comes in the place of a page. */
+static enum assay_err take_if_proof(struct taking *taking,
+                                    const struct item *item)
+{
+    struct assay_proof *proof = NULL;
+    size_t count = 0;
+    enum assay_err err = item->left == 0
+                             ? assay_proof_open_any(item->bytes, &proof)
+                             : ASSAY_E_LIMIT;
+
+    if (err != ASSAY_OK) {
+        return err == ASSAY_E_NOMEM ? err : ASSAY_OK;
+    }
+    err = store_proofs_take(taking->ledger, proof, taking->now_s, &count);
+    assay_proof_free(proof);
+    return err;
+}
+
 static enum assay_err take_page(struct taking *taking, struct item *item)
 {
     struct store_capture_stage stage = STORE_CAPTURE_STAGE_NONE;
     struct store_capture_info info;
-    enum assay_err err = store_capture_stage_begin(taking->ledger, &stage);
+    enum assay_err err = take_if_proof(taking, item);
 
+    if (err == ASSAY_OK) {
+        err = store_capture_stage_begin(taking->ledger, &stage);
+    }
     if (err == ASSAY_OK) {
         err = store_capture_stage_add(&stage, item->bytes);
     }

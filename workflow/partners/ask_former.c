@@ -5,10 +5,10 @@
 #include "protocol/record/envelope.h"
 #include "room_reader.h"
 #include "store/memo.h"
-#include "store/peers/proofs.h"
 #include "store/public/in_use.h"
 #include "store/teams/awaited.h"
 #include "store/teams/restored.h"
+#include "store/transfer/proofs.h"
 #include "system/array.h"
 
 #include <poll.h>

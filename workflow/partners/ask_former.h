@@ -2,7 +2,7 @@
 /*
  * ask_former.h - asks a former partner's room whether it has corrected or
  * removed any record that is still in use here (PROTOCOL 5.9). The answers are
- * proofs, so they bring no records and no trust: store/peers/proofs.h only
+ * proofs, so they bring no records and no trust: store/transfer/proofs.h only
  * withholds.
  *
  * The room's list of changes tells which claims to ask about. That list is not

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """After a parting, a room learns of corrections by asking the author's public room."""
 
+import shutil
+
 from newsroom import (AWAITED, NAME, WAYS, Newsroom, has_heard, lend_one_for_each_way,
                       take_all_back)
 
@@ -102,6 +104,29 @@ def a_restored_ledger_asks_about_everything_again(folder, start):
     same(files_with(inland.ledger.folder / "site", NAME), [])
     inland.start()
     until(lambda: AWAITED in inland.page(claim), "the takedown")
+
+
+def a_desks_file_has_the_proofs(folder, start):
+    harbor, inland = scene(folder, start)
+    checks = lend_one_for_each_way(harbor, inland)
+    inland.part_from(harbor)
+    take_all_back(harbor, checks)
+    inland.sync()
+    file = inland.ledger.folder / "inland.desk"
+    inland.run("desk", "backup", file)
+    harbor.node.end()
+    inland.node.end()
+    shutil.rmtree(inland.ledger.path)
+    inland.run("desk", "restore", file)
+    inland.run("resume")
+    inland.start()
+    for way, (claim, _, words) in checks.items():
+        check(has_heard(inland, way, claim, words), f"The file has lost it: {way}")
+    harbor.start()
+    claim, _, words = checks["take down"]
+    harbor.by_root("takedown", claim, "--undo")
+    inland.sync()
+    check(inland.shows(claim, words), "The file has lost the words.")
 
 
 def an_update_with_the_same_rating_keeps_ours(folder, start):
@@ -387,7 +412,7 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       an_erasure_after_a_withdrawal_arrives, a_members_name_goes,
       copied_reasons_dont_cost_our_page, copied_reasons_are_outdated_by_an_update,
       the_side_that_was_left_says_when_the_author_is_gone,
-      a_restored_ledger_asks_about_everything_again,
+      a_restored_ledger_asks_about_everything_again, a_desks_file_has_the_proofs,
       one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
       the_author_sees_a_former_partner_as_unknown, partners_again_get_the_correction_itself,
       the_proof_of_changes_has_no_words_and_no_draft])

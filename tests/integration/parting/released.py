@@ -3,7 +3,7 @@
 
 from newsroom import NAME, Newsroom, has_heard, lend_one_for_each_way, take_all_back
 
-from driver import RELEASED, TODAY, check, files_with, main, until
+from driver import RELEASED, TODAY, check, files_with, main, new_ledger, until
 
 
 def a_released_room_can_be_asked(folder, start):
@@ -45,6 +45,21 @@ def an_earlier_parting_needs_a_yes(folder, start):
     check(("former", None) not in inland.rows(), "The question stays.")
 
 
+def a_release_reads_a_desks_file_with_proofs(folder, start):
+    harbor, inland = (Newsroom(folder, start, name) for name in ("harbor", "inland"))
+    inland.partner(harbor)
+    claim, verdict = harbor.check(f"{NAME} stole the bell.")
+    ours = inland.borrow(claim, verdict)
+    inland.part_from(harbor)
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    inland.sync()
+    inland.run("desk", "backup", inland.ledger.folder / "inland.desk")
+    old = new_ledger(folder, "old", RELEASED)
+    old.run("desk", "restore", inland.ledger.folder / "inland.desk")
+    check(old.has_record(ours), "The desk is not restored.")
+    old.run("check")
+
+
 def an_earlier_order_leaves_later_edits(folder, start):
     harbor = Newsroom(folder, start, "harbor")
     inland = Newsroom(folder, start, "inland", programs=RELEASED)
@@ -60,4 +75,4 @@ def an_earlier_order_leaves_later_edits(folder, start):
 
 
 main([a_released_room_can_be_asked, an_earlier_parting_needs_a_yes,
-      an_earlier_order_leaves_later_edits])
+      a_release_reads_a_desks_file_with_proofs, an_earlier_order_leaves_later_edits])

@@ -193,6 +193,14 @@ static bool is_outdated(struct taking *taking,
             was_only_amended(taking, record, entry));
 }
 
+static struct assay_bytes key_of(const struct store_awaited *entry,
+                                 uint8_t space[ASSAY_ID_SIZE + 1])
+{
+    memcpy(space, entry->on.hash, ASSAY_ID_SIZE);
+    space[ASSAY_ID_SIZE] = entry->is_takedown;
+    return (struct assay_bytes){space, ASSAY_ID_SIZE + 1};
+}
+
 /* Without bodies, a proof would make an amended verdict a replaced one. */
 static enum assay_err keep_proof(const struct taking *taking,
                                  const struct assay_record *record,
@@ -205,12 +213,9 @@ static enum assay_err keep_proof(const struct taking *taking,
                              : assay_proof_strip(taking->proof, record,
                                                  ASSAY_DESK_DATA_MAX, &file);
 
-    memcpy(key, entry->on.hash, ASSAY_ID_SIZE);
-    key[ASSAY_ID_SIZE] = entry->is_takedown;
     if (err == ASSAY_OK) {
         err = store_local_put(taking->view, STORE_LOCAL_PROOFS,
-                              (struct assay_bytes){key, sizeof(key)},
-                              assay_buffer_bytes(&file));
+                              key_of(entry, key), assay_buffer_bytes(&file));
     }
     assay_buffer_clear(&file);
     return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
@@ -288,4 +293,19 @@ enum assay_err store_proofs_take(struct store_ledger *ledger,
     store_teams_clear(&taking.own);
     *count += err == ASSAY_OK ? taking.count : 0;
     return err;
+}
+
+enum assay_err store_proofs_find(struct store_view *view,
+                                 const struct assay_id *on, bool is_takedown,
+                                 struct assay_bytes *file_out)
+{
+    struct store_awaited entry = {.on = *on, .is_takedown = is_takedown};
+    uint8_t key[ASSAY_ID_SIZE + 1];
+    const enum assay_err err = store_awaited_find(view, &entry);
+
+    if (err != ASSAY_OK || entry.level == ASSAY_PROVED_AMENDED) {
+        return err != ASSAY_OK ? err : ASSAY_E_NOT_FOUND;
+    }
+    return store_local_get(view, STORE_LOCAL_PROOFS, key_of(&entry, key),
+                           file_out);
 }
