@@ -76,7 +76,8 @@ static bool is_used_by_others(const struct search *search,
             const bool is_own = store_teams_have(&search->own, &team);
 
             /* A partner holds the record, and passes its corrections on. */
-            if (!is_own && is_partner(search, &team)) {
+            if (!is_own && is_partner(search, &team) &&
+                !store_former_have_parted(search->view, &team, search->team)) {
                 return false;
             }
             if (!assay_id_equal(&team, search->team) &&

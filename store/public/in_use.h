@@ -22,8 +22,9 @@ struct store_use {
  * words, their files, and its members' names. Unless the team still counts
  * here, it takes only those that another team's published record names, so that
  * asking about them gives no draft away. Of a team that had no tie, it leaves
- * out those that a partner names which is not among the formers. Reads all of
- * the team's records. The view's errors; ASSAY_E_NOMEM. */
+ * out those that a partner names which is not among the formers, and has not
+ * parted from it. Reads all of the team's records. The view's errors;
+ * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_in_use_list(struct store_view *view,
                                  const struct store_former *former,

@@ -224,6 +224,18 @@ enum assay_err store_former_list(struct store_view *view,
     return err == ASSAY_OK ? assay_buffer_err(formers) : err;
 }
 
+bool store_former_have_parted(struct store_view *view,
+                              const struct assay_id *one,
+                              const struct assay_id *other)
+{
+    const struct store_partner ties[] = {
+        {.desk = *one, .sort = STORE_PARTNER, .team = *other},
+        {.desk = *other, .sort = STORE_PARTNER, .team = *one}};
+
+    return store_separation_ends(view, &ties[0]) ||
+           store_separation_ends(view, &ties[1]);
+}
+
 /* The team's own records are newer than its link. */
 void store_former_room(struct store_view *view,
                        const struct store_former *former,

@@ -39,6 +39,11 @@ enum assay_err store_former_list(struct store_view *view,
                                  const struct store_peer_states *peers,
                                  struct assay_buffer *formers);
 
+/* Whether the ledger holds the signed end of two teams' partnership. */
+bool store_former_have_parted(struct store_view *view,
+                              const struct assay_id *one,
+                              const struct assay_id *other);
+
 /* Its room, with a final slash; empty if none is known. */
 void store_former_room(struct store_view *view,
                        const struct store_former *former,

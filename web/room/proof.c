@@ -10,6 +10,7 @@
 #include "store/peers/proof_queue.h"
 #include "store/public/visibility.h"
 #include "store/refs.h"
+#include "store/teams/former.h"
 #include "store/transfer/prove.h"
 #include "takedowns.h"
 
@@ -381,6 +382,21 @@ enum assay_err web_proof_make_takedown(struct web_visit *visit,
     return hand_over(err, &proof, out);
 }
 
+/* The answer about a founding record tells the room's own partners whether it
+ * still learns of that team's corrections. */
+static bool gives_change(struct store_visibility *room,
+                         const struct assay_record *record)
+{
+    struct store_former_state state = {.team = record->id};
+
+    if (record->payload.kind == ASSAY_KIND_FOUND &&
+        store_visibility_is_ok(room,
+                               store_former_state_get(room->view, &state))) {
+        return state.is_shown && state.cut_off_s == 0;
+    }
+    return store_visibility_may_have_shown(room, record);
+}
+
 enum assay_err web_proof_make_change(struct web_visit *visit,
                                      const struct assay_id *id,
                                      struct assay_buffer *out)
@@ -395,8 +411,7 @@ enum assay_err web_proof_make_change(struct web_visit *visit,
     struct store_row row;
     enum assay_err err = store_view_by_id(view, id, &row);
 
-    if (err == ASSAY_OK &&
-        !store_visibility_may_have_shown(&uncovered, &row.record)) {
+    if (err == ASSAY_OK && !gives_change(&uncovered, &row.record)) {
         err = uncovered.err != ASSAY_OK ? uncovered.err : ASSAY_E_NOT_FOUND;
     }
     store_visibility_clear(&uncovered);

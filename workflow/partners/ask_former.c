@@ -7,6 +7,7 @@
 #include "store/memo.h"
 #include "store/public/in_use.h"
 #include "store/teams/awaited.h"
+#include "store/teams/known_nodes.h"
 #include "store/teams/restored.h"
 #include "store/transfer/proofs.h"
 #include "system/array.h"
@@ -30,6 +31,7 @@ struct round {
     struct store_former_settings settings;
     struct store_former_state state;
     bool has_state;
+    bool is_current; /* The room has answered, and hears from the author. */
     struct assay_buffer in_use;
     uint64_t copy;
     struct store_use use;
@@ -175,6 +177,25 @@ static void ask_about_changed(struct round *round,
     }
 }
 
+/* Another team's room may itself no longer hear from the author. */
+static bool room_hears_author(struct round *round)
+{
+    struct assay_buffer file = {0};
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (round->state.room[0] != '\0') {
+        return true;
+    }
+    assay_id_format(ASSAY_ID_RECORD, round->state.team.hash, id);
+    struct assay_proof *proof =
+        partners_reader_proof(&round->reader, "records", id, "changes", &file);
+    const bool hears = proof != NULL;
+
+    assay_proof_free(proof);
+    assay_buffer_clear(&file);
+    return hears;
+}
+
 static void ask(struct round *round)
 {
     const uint64_t now_s = round->asking->now_s;
@@ -191,8 +212,9 @@ static void ask(struct round *round)
                               assay_envelope_compare_ids);
     ask_about_changed(round, knows_changes ? &changed : NULL);
     assay_buffer_clear(&changed);
+    round->is_current = room_hears_author(round) && !round->reader.has_failed;
     memo.copy = round->copy;
-    memo.heard_s = now_s;
+    memo.heard_s = round->is_current ? now_s : memo.heard_s;
     memo.whole_s = knows_changes ? memo.whole_s : now_s;
     if (round->reader.has_failed) {
         memo = (struct memo){.heard_s = round->memo.heard_s};
@@ -219,28 +241,31 @@ static void load_memo(struct round *round)
     assay_buffer_clear(&stored);
 }
 
-/* A team that had no tie may have signed no address. Then the former partner
- * that brought its records is asked, which passes on what it knows. */
+/* The address of a team that had no tie is seldom held. Then the partner or
+ * former partner that brought its records is asked, which passes on what it
+ * knows. */
 static void choose_room(struct round *round, struct store_view *view,
                         const struct store_former *former)
 {
     const struct assay_buffer *all = round->asking->formers;
     const struct store_former *list = system_array_items(all);
-    struct store_former_state via = {.team = round->use.via};
+    struct store_former_state state = {.team = round->use.via};
+    struct store_former via = {
+        .team = state.team,
+        .allows_private = store_known_nodes_is_private(view, &state.team)};
 
     store_former_room(view, former, round->state.room);
     memcpy(round->room, round->state.room, sizeof(round->room));
     round->settings.allows_private |= former->allows_private;
     if (round->room[0] != '\0' || !former->is_indirect ||
-        (store_former_state_get(view, &via) == ASSAY_OK && via.needs_yes)) {
+        (store_former_state_get(view, &state) == ASSAY_OK && state.needs_yes)) {
         return;
     }
     for (size_t i = 0; i < all->len / sizeof(*list); i++) {
-        if (assay_id_equal(&list[i].team, &via.team)) {
-            store_former_room(view, &list[i], round->room);
-            round->settings.allows_private |= list[i].allows_private;
-        }
+        via = assay_id_equal(&list[i].team, &via.team) ? list[i] : via;
     }
+    store_former_room(view, &via, round->room);
+    round->settings.allows_private |= via.allows_private;
 }
 
 static enum assay_err begin(struct round *round,
@@ -304,7 +329,7 @@ enum assay_err partners_former_ask(struct partners_asking *asking,
     if (!state->is_shown && !round.has_state) {
         return ASSAY_OK;
     }
-    if (!state->is_shown || (asks && !asking->has_failed)) {
+    if (!state->is_shown || round.is_current) {
         state->cut_off_s = 0;
     } else if (state->cut_off_s == 0) {
         state->cut_off_s = round.memo.heard_s > round.use.last_s

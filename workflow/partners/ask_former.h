@@ -18,8 +18,9 @@
 #include "store/watch.h"
 
 /* Fills an empty array with the ledger's former partners and allies and,
- * if there are any, the other teams that it doesn't follow. Forgets what is
- * noted of the rest. A member's laptop has none. (find_former.c) */
+ * if there are any, the other teams that it doesn't follow; else those of them
+ * that have parted from a followed one. Forgets what is noted of the rest. A
+ * member's laptop has none. (find_former.c) */
 ASSAY_MUST_CHECK
 enum assay_err partners_former_find(struct store_ledger *ledger, uint64_t now_s,
                                     struct assay_buffer *formers);

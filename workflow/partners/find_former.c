@@ -8,6 +8,7 @@
 #include "store/lists.h"
 #include "store/teams/hosted.h"
 #include "store/teams/own_teams_cache.h"
+#include "store/teams/separations.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 
@@ -51,7 +52,8 @@ static bool has_server_elsewhere(struct store_view *view,
 
 static enum assay_err find_former(struct store_ledger *ledger,
                                   struct store_view *view,
-                                  struct assay_buffer *formers)
+                                  struct assay_buffer *formers,
+                                  bool *is_laptop_out)
 {
     struct store_peer_states peers = {.is_running = false};
     struct store_teams own = {NULL, 0};
@@ -69,6 +71,7 @@ static enum assay_err find_former(struct store_ledger *ledger,
     }
     store_peer_states_clear(&peers);
     store_teams_clear(&own);
+    *is_laptop_out = is_laptop;
     return err;
 }
 
@@ -119,15 +122,46 @@ static enum assay_err add_indirect(struct store_ledger *ledger,
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(formers) : err;
 }
 
+/* A partner may not ask its own former partners, or be too old to. */
+static enum assay_err add_parted(struct store_ledger *ledger,
+                                 struct store_view *view,
+                                 struct assay_buffer *formers)
+{
+    struct store_separation at = {.lsn = 0};
+    struct store_teams followed = {NULL, 0};
+    enum assay_err err = store_separation_next(view, NULL, &at);
+
+    if (err == ASSAY_OK) {
+        err = store_followed_teams(ledger, view, &(struct store_teams){0}, 0,
+                                   &followed);
+    }
+    for (; err == ASSAY_OK; err = store_separation_next(view, NULL, &at)) {
+        const bool has_desk = store_teams_have(&followed, &at.ends.desk);
+        const struct store_former other = {.team = has_desk ? at.ends.team
+                                                            : at.ends.desk,
+                                           .is_indirect = true};
+
+        if (at.ends.sort == STORE_PARTNER &&
+            has_desk != store_teams_have(&followed, &at.ends.team) &&
+            !is_listed(formers, &other.team)) {
+            SYSTEM_ARRAY_ADD(formers, other);
+        }
+    }
+    store_teams_clear(&followed);
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(formers) : err;
+}
+
 static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
                            struct assay_buffer *formers,
                            struct assay_buffer *others)
 {
     struct store_former_state state = {.needs_yes = false};
-    enum assay_err err = find_former(ledger, view, formers);
+    bool is_laptop = true;
+    enum assay_err err = find_former(ledger, view, formers, &is_laptop);
 
-    if (err == ASSAY_OK && is_any_asked(view, formers)) {
-        err = add_indirect(ledger, view, formers);
+    if (err == ASSAY_OK && !is_laptop) {
+        err = is_any_asked(view, formers) ? add_indirect(ledger, view, formers)
+                                          : add_parted(ledger, view, formers);
     }
     while (err == ASSAY_OK &&
            (err = store_former_state_next(view, &state)) == ASSAY_OK) {

@@ -26,7 +26,7 @@ def lend(harbor, inland, reasons="We looked it up."):
 
 def every_way_of_taking_back_arrives_and_nothing_else(folder, start):
     harbor, inland = scene(folder, start)
-    coast = Newsroom(folder, start, "coast")
+    coast = Newsroom(folder, start, "coast", "ask-former-partners = no")
     coast.partner(inland)
     checks = lend_one_for_each_way(harbor, inland)
     until(lambda: all(coast.is_rated(each[0]) for each in checks.values()), "the checks")
@@ -316,9 +316,33 @@ def the_desk_that_was_left_learns_of_a_third_desks_takedown(folder, start):
     check(not coast.shows(claim, NAME), "The name stays.")
 
 
+def a_third_desk_says_when_its_partner_does_not_ask(folder, start):
+    harbor, inland = scene(folder, start, "ask-former-partners = no")
+    coast = Newsroom(folder, start, "coast")
+    coast.partner(inland)
+    claim, _ = lend(harbor, inland)
+    until(lambda: coast.is_rated(claim), "the check")
+
+    def has_notice():
+        inland.sync()
+        coast.sync()
+        return CUT_OFF in coast.page(claim)
+    check(not has_notice(), "Nobody has parted yet.")
+    inland.part_from(harbor)
+    until(has_notice, "the notice")
+    inland.node.end()
+    inland.start()
+    until(lambda: not has_notice(), "Inland asks")
+    coast.part_from(inland)
+    coast.by_root("verdict", "add", claim, "--rating", "false", "--rationale", "Our own.")
+    check(not has_notice(), "Inland still hears from Harbor.")
+    harbor.node.end()
+    until(has_notice, "Harbor is gone")
+
+
 def a_thiefs_changes_end_with_the_revocation(folder, start):
     harbor, inland = scene(folder, start)
-    coast = Newsroom(folder, start, "coast")
+    coast = Newsroom(folder, start, "coast", "ask-former-partners = no")
     coast.partner(inland)
     harbor.ledger.add_member("eve", "editor", by="harbor")
     good = harbor.ledger.add_claim("Eve's own work.", by="eve")
@@ -408,6 +432,7 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       copied_reasons_and_cited_sources_go_with_their_original, a_page_says_when_no_path_is_left,
       the_desk_that_was_left_learns_of_a_third_desks_takedown,
       a_third_desks_check_is_corrected_after_both_partings,
+      a_third_desk_says_when_its_partner_does_not_ask,
       a_thiefs_changes_end_with_the_revocation, objections_and_notes_go_too,
       an_erasure_after_a_withdrawal_arrives, a_members_name_goes,
       copied_reasons_dont_cost_our_page, copied_reasons_are_outdated_by_an_update,
