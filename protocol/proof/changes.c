@@ -114,12 +114,66 @@ static void find_erasures(const struct search *search,
     }
 }
 
-static void find_retraction(const struct search *search,
+/* Whether a minor edit of the team is the verdict that began to cite a source.
+ */
+static bool came_with_minor_edit(const struct search *search,
+                                 const struct assay_id *source)
+{
+    struct assay_publication publication;
+    struct assay_record verdict;
+    uint64_t cursor = 0;
+
+    while (search->logs->next_naming(search->logs->context, source,
+                                     ASSAY_KIND_VERDICT, &cursor,
+                                     &verdict) == ASSAY_OK) {
+        if (!assay_record_names(&verdict, ASSAY_REL_CITES, source) ||
+            !is_public_word(search, &verdict) ||
+            assay_publication_find(search->logs, search->validity, &verdict,
+                                   &publication) != ASSAY_OK ||
+            !publication.is_minor_edit) {
+            continue;
+        }
+        const struct assay_record *before =
+            assay_proof_find(search->proof, &publication.moved_from);
+
+        if (before != NULL &&
+            !assay_record_names(before, ASSAY_REL_CITES, source)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds a source's next version if that came with a minor edit. */
+static bool add_mended_source(struct search *search,
+                              const struct assay_record *version)
+{
+    struct assay_record next;
+    uint64_t cursor = 0;
+
+    while (search->logs->next_naming(search->logs->context, &version->id,
+                                     ASSAY_KIND_SOURCE, &cursor,
+                                     &next) == ASSAY_OK) {
+        if (assay_record_names(&next, ASSAY_REL_EDIT_OF, &version->id) &&
+            is_public_word(search, &next) &&
+            came_with_minor_edit(search, &next.id)) {
+            add_version(search, &next.id);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Each edit of a source retracts the version before it. */
+static void find_retraction(struct search *search,
                             const struct assay_record *version)
 {
+    const bool is_mended = version->payload.kind == ASSAY_KIND_SOURCE &&
+                           add_mended_source(search, version);
     struct assay_record retraction;
 
-    if (assay_retraction_find(search->logs, search->validity, version,
+    if (!is_mended &&
+        assay_retraction_find(search->logs, search->validity, version,
                               judge(search->proof, version).authority,
                               &retraction) == ASSAY_OK) {
         add(search, ASSAY_PROVED_REPLACED, &retraction.id);
@@ -263,8 +317,10 @@ void assay_proof_changes(const struct assay_proof *proof,
         find_erasures(&search, version);
         find_retraction(&search, version);
         find_takedowns_of_subject(&search, version);
-        if (version->payload.kind == ASSAY_KIND_VERDICT) {
+        if (assay_edits_fit(version->payload.kind)) {
             find_takedowns_on(&search, &version->id, NULL);
+        }
+        if (version->payload.kind == ASSAY_KIND_VERDICT) {
             find_later_verdicts(&search, version);
         } else if (version->payload.kind == ASSAY_KIND_CLAIM) {
             find_later_wordings(&search, version);

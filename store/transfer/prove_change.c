@@ -107,7 +107,9 @@ static bool changes(struct gathering *all, const struct assay_record *record,
                (assay_record_is_on(record, id) &&
                 find_ending(all, record, &(struct store_row){0}));
     case ASSAY_KIND_VERDICT:
-        return assay_names_earlier(record, id);
+        return assay_names_earlier(record, id) ||
+               (assay_record_names(record, ASSAY_REL_CITES, id) &&
+                assay_record_about(record, ASSAY_REL_MINOR_EDIT_OF) != NULL);
     case ASSAY_KIND_SOURCE:
         return assay_record_names(record, ASSAY_REL_EDIT_OF, id) ||
                assay_record_names(record, ASSAY_REL_EDITED_FROM, id);
@@ -151,6 +153,9 @@ static void take_neighbours(struct gathering *all,
         take_naming(all, &record->id, (enum assay_kind)kind);
         take(all, assay_record_about(record, ASSAY_REL_MINOR_EDIT_OF));
         take(all, assay_record_about(record, ASSAY_REL_EDIT_OF));
+    }
+    if (assay_record_about(record, ASSAY_REL_EDIT_OF) != NULL) {
+        take_naming(all, &record->id, ASSAY_KIND_VERDICT);
     }
 }
 

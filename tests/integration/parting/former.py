@@ -168,6 +168,38 @@ def copied_reasons_and_cited_sources_go_with_their_original(folder, start):
     check(not inland.shows(copied, "Ulmar"), "The copy stays.")
 
 
+def a_sources_minor_edit_is_no_change(folder, start):
+    harbor, inland = scene(folder, start)
+    cited = {}
+    for way in ("correct", "withdraw", "take down"):
+        claim = harbor.ledger.add_claim(f"Bell {len(cited)} is gone.", by="harbor")
+        source = harbor.by_root("source", "add", claim, "--stance", "refutes", "--title", "Reprot",
+                                "--url", "https://port.example/").split()[0]
+        for room in (harbor, inland):
+            until(lambda: room.ledger.has_record(source), "the source")
+            room.by_root("verdict", "add", claim, "--rating", "false", "--rationale", "See there.",
+                         "--cite", source, "--publish")
+        cited[way] = claim, source
+    inland.part_from(harbor)
+
+    def edit(claim, source, *words):
+        harbor.by_root("edit", claim, "--source", source, "--title", *words, "--publish")
+        return next(each["id"] for each in harbor.json("log")["records"] if each["kind"] == "source")
+
+    def pages():
+        inland.sync()
+        return [("Reprot" in inland.page(claim), AWAITED in inland.page(claim))
+                for claim, _ in cited.values()]
+    for title in ("Report", "The report"):
+        cited = {way: (claim, edit(claim, source, title, "--minor"))
+                 for way, (claim, source) in cited.items()}
+        same(pages(), [(True, False)] * 3)
+    edit(*cited["correct"], "A witness", "--correction", "It was misnamed.")
+    harbor.by_root("retract", cited["withdraw"][1], "--reason", "Wrong.")
+    harbor.by_root("takedown", cited["take down"][1], "--reason", "A minor.")
+    same(pages(), [(False, True)] * 3)
+
+
 def copied_reasons_dont_cost_our_page(folder, start):
     harbor, inland = scene(folder, start)
     ways = {"before": ("blackout", "--words", "Ulmar before"),
@@ -436,6 +468,7 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       a_thiefs_changes_end_with_the_revocation, objections_and_notes_go_too,
       an_erasure_after_a_withdrawal_arrives, a_members_name_goes,
       copied_reasons_dont_cost_our_page, copied_reasons_are_outdated_by_an_update,
+      a_sources_minor_edit_is_no_change,
       the_side_that_was_left_says_when_the_author_is_gone,
       a_restored_ledger_asks_about_everything_again, a_desks_file_has_the_proofs,
       one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
