@@ -256,7 +256,7 @@ static enum cli_exit follow(struct site *site, uint64_t commits,
 {
     struct web_update *update = &site->update;
 
-    update->is_full = false;
+    update->is_full &= err != ASSAY_OK;
     while (wait_for_change(site, commits,
                            err == ASSAY_OK ? FOLLOW_FILES_MS : RETRY_MS)) {
         const enum assay_err last = err;
@@ -339,7 +339,8 @@ static enum cli_exit write_site(struct site *site)
     code = report(site, err);
     const bool has_missed = cli_bucket_tell_missed(ledger);
 
-    if (site->follows && (err == ASSAY_OK || err == ASSAY_E_FULL)) {
+    /* Only a folder with other files is wrong for good. */
+    if (site->follows && err != ASSAY_E_EXISTS && err != ASSAY_E_STOPPED) {
         return follow(site, commits, err);
     }
     return code == CLI_DONE && has_missed ? CLI_ENVIRONMENT : code;

@@ -14,6 +14,14 @@ def restore(desk, backup):
     desk.run("restore", backup)
 
 
+def lacks(site, words):
+    """The follower may delete a folder while it is read."""
+    try:
+        return not files_with(site, words)
+    except FileNotFoundError:
+        return False
+
+
 def a_ledger_that_is_behind_only_deletes(folder, start):
     harbor, inland = (Newsroom(folder, start, name) for name in ("harbor", "inland"))
     site, backup = harbor.ledger.folder / "site", harbor.ledger.folder / "backup"
@@ -63,7 +71,7 @@ def following_outlasts_a_restore_and_an_error(folder, _):
         os.rename(desk.path / "db", desk.folder / "old-db")
         desk.run("restore", desk.folder / "backup")
         desk.run("takedown", claim, "--reason", "A minor.")
-        until(lambda: not files_with(site, NAME), "the takedown")
+        until(lambda: lacks(site, NAME), "the takedown")
 
         os.rename(site, away)
         site.write_text("In the way.")
@@ -77,5 +85,20 @@ def following_outlasts_a_restore_and_an_error(folder, _):
         follower.communicate()
 
 
+def following_outlasts_an_error_at_its_start(folder, _):
+    desk = new_desk(folder)
+    desk.add_verdict(desk.add_claim("The mill has burnt."), "false", "It stands.")
+    disk = desk.folder / "disk"
+    follower = desk.spawn("site", disk / "site", "--follow")
+    try:
+        check("can't be made" in follower.stderr.readline(), "It doesn't tell.")
+        disk.mkdir()
+        check(follower.stdout.readline().startswith("files:"), "It has ended.")
+    finally:
+        follower.kill()
+        follower.communicate()
+    desk.refuses("has files", "site", disk, "--follow", code=3)
+
+
 main([a_ledger_that_is_behind_only_deletes, without_peers_it_only_warns,
-      following_outlasts_a_restore_and_an_error])
+      following_outlasts_a_restore_and_an_error, following_outlasts_an_error_at_its_start])
