@@ -29,6 +29,7 @@ struct outcome {
     struct cli_node_names names;
     struct assay_buffer reached; /* Of struct assay_key. */
     struct assay_control_progress worst;
+    bool has_waiting_records;
 };
 
 static enum cli_exit print_json(const struct assay_control_progress *progress)
@@ -153,16 +154,19 @@ static bool was_reached(const struct outcome *outcome,
 
 static void note_absent(void *context, const struct assay_control_peer *peer)
 {
+    struct outcome *outcome = context;
     struct cli_term term;
 
+    outcome->has_waiting_records |= assay_bytes_equal(
+        peer->reason, assay_bytes_of(ASSAY_CONTROL_RECORDS_WAIT));
     const bool is_absent =
         peer->is_static && (peer->state == ASSAY_CONTROL_PEER_AWAY ||
                             peer->state == ASSAY_CONTROL_PEER_DIALLING);
 
-    if (!is_absent || was_reached(context, &peer->node)) {
+    if (!is_absent || was_reached(outcome, &peer->node)) {
         return;
     }
-    begin_note(&term, context, &peer->node);
+    begin_note(&term, outcome, &peer->node);
     cli_put(&term, CLI_WARN, " could not be reached");
     if (peer->heard_s > 0) {
         cli_put(&term, CLI_PLAIN, ", and was last heard on ");
@@ -213,6 +217,10 @@ static enum cli_exit sync_through_node(struct cli_context *context,
 
     if (address == NULL && (code == CLI_DONE || code == CLI_NO)) {
         (void)cli_peers_each(client, note_absent, &outcome);
+    }
+    if (outcome.has_waiting_records) {
+        (void)fflush(stdout);
+        cli_note("Other teams' records still wait. See: assay peers");
     }
     if (code == CLI_DONE || code == CLI_NO) {
         cli_absent_tell(context, client, address != NULL);

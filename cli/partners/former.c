@@ -38,23 +38,30 @@ void cli_former_tell(const struct cli_context *context)
     store_view_end(view);
 }
 
+static const char *outcome_words(const struct partners_asking *asking)
+{
+    if (asking->has_failed) {
+        return " could not be asked for corrections. Pages that use its checks "
+               "say so.";
+    }
+    return asking->change_count > 0
+               ? " has changed checks that are in use here. See: assay inbox"
+               : ": no new corrections were found.";
+}
+
 static void tell_outcome(const struct partners_asking *asking,
                          const struct assay_id *team)
 {
     struct store_view *view = NULL;
     struct cli_term term;
 
-    if ((!asking->has_failed && asking->change_count == 0) ||
+    if (!asking->has_asked ||
         store_view_begin(asking->ledger, STORE_NOW, &view) != ASSAY_OK) {
         return;
     }
     cli_term_open(&term, stderr, NULL);
     cli_put_text(&term, CLI_PLAIN, store_team_name(view, team), CLI_LINE);
-    cli_put(&term, CLI_PLAIN,
-            asking->has_failed
-                ? " could not be asked for corrections. Pages that use its "
-                  "checks say so."
-                : " has changed checks that are in use here. See: assay inbox");
+    cli_put(&term, CLI_PLAIN, outcome_words(asking));
     cli_end(&term);
     cli_term_close(&term);
     store_view_end(view);

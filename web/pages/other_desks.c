@@ -64,9 +64,11 @@ static void look_at_verdict(struct web_page *page,
     }
 }
 
-/* The chain lacks a verdict that is withheld as a copy of removed words. */
-static void look_at_copies(struct web_page *page, const struct assay_id *claim,
-                           struct assay_buffer *notices)
+/* The chain lacks a verdict whose change is awaited, and one that is withheld
+ * as a copy of removed words. */
+static void look_at_withheld(struct web_page *page,
+                             const struct assay_id *claim,
+                             struct assay_buffer *notices)
 {
     struct store_visibility *room = page->visit->visibility;
     struct store_cover cover;
@@ -77,10 +79,15 @@ static void look_at_copies(struct web_page *page, const struct assay_id *claim,
     while (
         web_page_is_ok(page, store_refs_next(room->view, claim,
                                              ASSAY_KIND_VERDICT, &lsn, &row))) {
-        if (store_cover_find(room, &row.record, &cover) && cover.is_borrowed &&
-            store_visibility_find_team(room, &row.record, &team) &&
-            store_visibility_is_room_of(room, &team)) {
+        if (!store_cover_find(room, &row.record, &cover) ||
+            !store_visibility_find_team(room, &row.record, &team)) {
+            continue;
+        }
+        if (cover.is_borrowed && store_visibility_is_room_of(room, &team)) {
             look_at(page, &cover.hidden, notices);
+        } else if (cover.takedown.is_awaited && !cover.is_hidden &&
+                   web_visit_shows_team(page->visit, &team)) {
+            look_at(page, &row.record.id, notices);
         }
     }
 }
@@ -131,8 +138,9 @@ void web_other_desks_notices(struct web_page *page,
     struct assay_buffer notices = {0};
 
     look_at(page, &chain->item.id, &notices);
-    if (chain->state != STORE_STATE_RATED) {
-        look_at_copies(page, &chain->item.id, &notices);
+    if (chain->state != STORE_STATE_RATED ||
+        page->visit->visibility->has_awaited) {
+        look_at_withheld(page, &chain->item.id, &notices);
     }
     for (size_t i = 0; i <= chain->joined_count; i++) {
         const struct store_chain *claim = store_chain_at(chain, i);

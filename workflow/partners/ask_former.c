@@ -321,6 +321,7 @@ enum assay_err partners_former_ask(struct partners_asking *asking,
     if (asks) {
         ask(&round);
     }
+    asking->has_asked = asks;
     asking->has_failed = asks && round.reader.has_failed;
     assay_buffer_clear(&round.in_use);
     if (round.err != ASSAY_OK || is_stopping(asking->watch)) {

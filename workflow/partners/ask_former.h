@@ -32,6 +32,7 @@ struct partners_asking {
     const struct assay_buffer *formers; /* All that were found. */
     bool has_yes; /* An editor has agreed, if that was needed. */
     /* Out: */
+    bool has_asked;
     bool has_failed;     /* Its room was to be asked, and gave no answer. */
     size_t change_count; /* Of records that are withheld, or shown again. */
 };

@@ -48,6 +48,7 @@ def every_way_of_taking_back_overtakes_the_log(folder, start):
     check(coast.json("stats")["records"] <= before + 2 * 60, "The two quotas are passed.")
     check(files_with(coast.ledger, checks["erase"][2]), "A proof has erased something.")
     check(not is_in_step(coast) and "records wait" in coast.run("peers"), "It says it is in step.")
+    check("records still wait" in coast.sync(), "The sync doesn't tell.")
 
     coast.node.end()
     coast.start()

@@ -78,6 +78,18 @@ def the_side_that_was_left_asks_too(folder, start):
     check(AWAITED in inland.page(claim) and harbor.link in inland.page(claim), "No notice.")
 
 
+def the_side_that_was_left_tells_of_a_second_verdicts_change(folder, start):
+    harbor, inland = scene(folder, start)
+    claim, verdict = harbor.check("The bell is gone.")
+    until(lambda: inland.ledger.has_record(verdict), "the check")
+    inland.by_root("verdict", "add", claim, "--rating", "false", "--rationale", "Our own.")
+    leave(harbor, inland)
+    check("no new corrections" in inland.sync(), "The command doesn't tell.")
+    harbor.by_root("edit", claim, "--rating", "true", "--correction", "No.", "--publish")
+    inland.sync()
+    check(AWAITED in inland.page(claim) and harbor.link in inland.page(claim), "No notice.")
+
+
 def the_side_that_was_left_says_when_the_author_is_gone(folder, start):
     harbor, inland = scene(folder, start)
     claim, _ = lend(harbor, inland)
@@ -468,7 +480,7 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       a_thiefs_changes_end_with_the_revocation, objections_and_notes_go_too,
       an_erasure_after_a_withdrawal_arrives, a_members_name_goes,
       copied_reasons_dont_cost_our_page, copied_reasons_are_outdated_by_an_update,
-      a_sources_minor_edit_is_no_change,
+      a_sources_minor_edit_is_no_change, the_side_that_was_left_tells_of_a_second_verdicts_change,
       the_side_that_was_left_says_when_the_author_is_gone,
       a_restored_ledger_asks_about_everything_again, a_desks_file_has_the_proofs,
       one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
