@@ -418,10 +418,15 @@ static void write_related(struct cli_term *term,
                             .is_verbatim = store_claim_is_verbatim(chain),
                             .label = "the claim: ",
                             .line_count = RELATED_LINES_MAX});
-    cli_put(term, CLI_PLAIN, claim->speaker.len > 0 ? ", said by " : "");
+    if (claim->speaker.len + claim->said.len > 0) {
+        cli_dot(term);
+    }
+    cli_put(term, CLI_PLAIN, claim->speaker.len > 0 ? "said by " : "");
     cli_put_text(term, CLI_PLAIN, claim->speaker, CLI_LINE);
     cli_speaker_correction(term, chain);
-    cli_put(term, CLI_PLAIN, claim->said.len > 0 ? ", " : "");
+    if (claim->speaker.len > 0 && claim->said.len > 0) {
+        cli_put(term, CLI_PLAIN, ", ");
+    }
     cli_put_text(term, CLI_PLAIN, claim->said, CLI_LINE);
     cli_end(term);
 }

@@ -230,7 +230,7 @@ def no_rating_is_lent(folder, _):
     desk.run("link", part, "same-as", theirs)
     text = desk.run("chain", whole, "--full", env=os.environ | ENV)
     says(text.replace("│", ""),
-         "Related check: FALSE · Valley, of the claim: The town has no debts., said by Ada Roe")
+         "Related check: FALSE · Valley, of the claim: The town has no debts. · said by Ada Roe")
     check("Valley: false" not in text, text)
     says(desk.run("chain", part, "--dot"), "Overall: no verdict counts yet")
     namesake.run("import", valley.export())
