@@ -7,6 +7,7 @@
 #include "store/acts/merge.h"
 #include "store/acts/publish.h"
 #include "web/desk/reported.h"
+#include "workflow/import/fields.h"
 #include "workflow/stored_check.h"
 
 #define NOTE "The desk that checked this claim has corrected its check."
@@ -68,29 +69,36 @@ static void take_finding(struct cli_edit_request *request,
     source->note = assay_buffer_bytes(note);
 }
 
-/* The team's own check of the claim stays as it is, so the report gets a claim
- * of its own if the two no longer agree on it. */
-static void take_claim(struct cli_edit_request *request,
+static bool fits_claim(const struct assay_claim *ours,
+                       const struct assay_claim *theirs)
+{
+    return assay_same_words(ours->text, theirs->text) &&
+           (ours->speaker.len == 0 ||
+            assay_same_words(ours->speaker, theirs->speaker));
+}
+
+/* A partner's correction changes no claim that the team has rated itself, or
+ * blacked out. False if the report would then be on the wrong words. */
+static bool take_claim(struct cli_edit_request *request,
                        const struct assay_claim *reported,
                        const struct assay_claim *theirs)
 {
-    const bool has_verdict = request->edit.from_verdict != NULL;
     struct assay_claim *ours = &request->after.claim;
+    const bool has_verdict = request->edit.from_verdict != NULL;
 
-    request->moves_report =
-        has_verdict || !assay_same_words(reported->text, theirs->text);
-    if (has_verdict && assay_same_words(ours->text, theirs->text) &&
-        assay_same_words(ours->speaker, theirs->speaker)) {
-        return;
+    request->moves_report = !assay_same_words(reported->text, theirs->text);
+    if (!has_verdict && !import_text_has_bar(ours->text) &&
+        !import_text_has_bar(ours->speaker)) {
+        ours->text = keep(&request->taken[2], theirs->text);
+        ours->speaker = keep(&request->taken[3], theirs->speaker);
     }
-    ours = has_verdict ? &request->report_claim : ours;
-    ours->text = keep(&request->taken[2], theirs->text);
-    ours->speaker = keep(&request->taken[3], theirs->speaker);
     if (request->edit.cause == STORE_EDIT_UNSTATED &&
-        store_claims_differ(&request->before.claim, &request->after.claim)) {
-        request->edit.cause = STORE_EDIT_CORRECTION;
+        (has_verdict || store_claims_differ(&request->before.claim, ours))) {
+        request->edit.cause =
+            has_verdict ? STORE_EDIT_UPDATE : STORE_EDIT_CORRECTION;
         request->edit.note = assay_bytes_of(NOTE);
     }
+    return fits_claim(ours, theirs) || fits_claim(reported, theirs);
 }
 
 enum cli_exit cli_edit_update_report(const struct cli_statement *statement,
@@ -99,6 +107,7 @@ enum cli_exit cli_edit_update_report(const struct cli_statement *statement,
     struct web_reported wanted = {.report = request->source.from};
     struct workflow_check ours = {.row.lsn = 0};
     struct workflow_check theirs = {.row.lsn = 0};
+    bool fits = true;
     enum assay_err err = web_reported_each(
         statement->view, &statement->signer.team, keep_if_wanted, &wanted);
 
@@ -110,7 +119,7 @@ enum cli_exit cli_edit_update_report(const struct cli_statement *statement,
     }
     if (err == ASSAY_OK) {
         take_finding(request, &ours.check, &theirs);
-        take_claim(request, &ours.claim, &theirs.claim);
+        fits = take_claim(request, &ours.claim, &theirs.claim);
     }
     for (size_t i = 0; err == ASSAY_OK && i < CLI_EDIT_TAKEN_COUNT; i++) {
         err = assay_buffer_err(&request->taken[i]);
@@ -122,28 +131,14 @@ enum cli_exit cli_edit_update_report(const struct cli_statement *statement,
                    "source reports. See: assay inbox");
         return CLI_REFUSED;
     }
+    if (!fits) {
+        cli_report("--take-over: that desk has other words or another speaker "
+                   "than your claim, which you have rated or blacked out. "
+                   "Import that desk's changed row, or withdraw the report: "
+                   "assay retract SOURCE --reason TEXT");
+        return CLI_REFUSED;
+    }
     return cli_context_err(statement->context, err);
-}
-
-/* Returns the wording on which the moved report stands. */
-static struct assay_id plan_claim(struct store_act *act,
-                                  struct cli_edit_request *request)
-{
-    struct store_wordings wordings = {.current = request->edit.claim};
-
-    if (store_claims_differ(&request->before.claim, &request->after.claim) ||
-        store_verdicts_differ(&request->before.verdict,
-                              &request->after.verdict)) {
-        store_act_edit(act, &request->edit);
-    }
-    if (request->report_claim.text.len > 0) {
-        store_act_claim(act, &request->report_claim);
-        return act->outcome.id;
-    }
-    (void)store_act_ok(act, store_wordings_find(store_act_view(act),
-                                                &request->edit.claim,
-                                                STORE_FOR_DESK, &wordings));
-    return wordings.current;
 }
 
 /* A source's next version would stay with the words that it was given for. */
@@ -152,6 +147,7 @@ void cli_edit_move_report(struct store_act *act,
 {
     struct store_draft retraction =
         store_draft_on(ASSAY_KIND_RETRACT, &request->source.from);
+    struct store_wordings wordings;
     struct store_target old;
 
     if (!store_act_find(act, &request->source.from, ASSAY_KIND_SOURCE, &old) ||
@@ -160,9 +156,15 @@ void cli_edit_move_report(struct store_act *act,
         return;
     }
     request->edit.source_count = 0;
-    const struct assay_id claim = plan_claim(act, request);
-
-    store_act_source(act, &claim, &request->after.source);
+    if (store_claims_differ(&request->before.claim, &request->after.claim)) {
+        store_act_edit(act, &request->edit);
+    }
+    if (!store_act_ok(act, store_wordings_find(store_act_view(act),
+                                               &request->edit.claim,
+                                               STORE_FOR_DESK, &wordings))) {
+        return;
+    }
+    store_act_source(act, &wordings.current, &request->after.source);
     const struct assay_id report = act->outcome.id;
 
     store_act_publish_new(act, &report);

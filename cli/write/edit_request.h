@@ -32,8 +32,7 @@ struct cli_edit_request {
     struct store_original original;
     struct store_again again;
     struct assay_buffer taken[CLI_EDIT_TAKEN_COUNT]; /* A partner's texts. */
-    bool moves_report;               /* It is withdrawn, and signed anew. */
-    struct assay_claim report_claim; /* If it leaves its claim. */
+    bool moves_report; /* To another wording of its claim. */
 };
 
 #define CLI_EDIT_TEXT_COUNT 12

@@ -54,9 +54,11 @@ static unsigned agreeing_reasons(struct import_job *job,
     const unsigned stated = import_fields_stated(entry) & IMPORT_REASONS;
     const struct assay_bytes lead =
         entry->states_headline ? entry->headline : entry->title;
-    const bool is_title_alone = is_strict && entry->check.is_verdict &&
-                                stated == IMPORT_TITLE &&
-                                !entry->states_headline;
+    /* Formats differ in their titles, but the old one may tell the old rating.
+     */
+    const bool is_title_alone =
+        entry->check.is_verdict && stated == IMPORT_TITLE &&
+        !entry->states_headline && (is_strict || !rating_agrees(job, entry));
     unsigned fields = 0;
 
     if (!import_reasons_are_new(job, entry, is_strict) &&

@@ -4,6 +4,7 @@
 #include "identity.h"
 #include "known_checks.h"
 #include "last_signed.h"
+#include "protocol/record/earlier.h"
 
 /* Checks without an address share one key, and each costs a comparison. */
 #define CANDIDATES_MAX 1000
@@ -57,8 +58,20 @@ static bool repeats(struct import_job *job, const struct import_entry *entry,
             entry->change->changed) != 0;
 }
 
-/* An article may have several checks, and another file's import says nothing
- * about this row. There, the row has to repeat what was taken back. */
+/* An article may have several checks. */
+static bool is_version_of_known(struct import_job *job,
+                                const struct import_entry *entry, uint64_t lsn)
+{
+    struct store_row row;
+
+    return import_job_has_found(job,
+                                store_view_by_lsn(job->room.view, lsn, &row)) &&
+           (assay_names_earlier(&row.record, &entry->first) ||
+            assay_names_earlier(&row.record, &entry->record));
+}
+
+/* Another file's import says nothing about this row. After one, the row has to
+ * repeat what was taken back, or bring only links. */
 static bool would_return(struct import_job *job,
                          const struct import_entry *entry, enum import_key key,
                          const struct import_undone *undone)
@@ -74,14 +87,13 @@ static bool would_return(struct import_job *job,
     if (entry->known == NULL) {
         return true;
     }
-    const bool is_same_check =
-        key == IMPORT_KEY_WORDING || (change->changed & IMPORT_CLAIM) != 0;
-
-    if (!has_later_import(change, undone->lsn)) {
-        return is_same_check || repeats(job, entry, undone->lsn);
+    if (key == IMPORT_KEY_ADDRESS && (change->changed & IMPORT_CLAIM) == 0 &&
+        !is_version_of_known(job, entry, undone->lsn)) {
+        return false;
     }
-    return !change->is_strict && ((is_same_check && change->changed == 0) ||
-                                  repeats(job, entry, undone->lsn));
+    return !has_later_import(change, undone->lsn) ||
+           (!change->is_strict &&
+            (change->changed == 0 || repeats(job, entry, undone->lsn)));
 }
 
 static uint64_t find_under(struct import_job *job,

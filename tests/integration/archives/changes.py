@@ -378,12 +378,14 @@ def no_other_file_ends_the_reasons_unasked(folder, _):
 
 
 def a_new_title_and_a_rating_of_the_same_side_keep_the_reasons(folder, _):
-    desk = desk_with_site(folder)
-    takes(desk, sheet([row(1, Title="No, it costs")], [*HEADER, "Title"]), new=1)
-    takes(desk, "Claim,Rating,URL,Title\n{Claim},Mostly false,{URL},It mostly costs\n"
-          .format(**row(1)), changed=1)
-    same([(cells["assay-headline"], cells["rationale"]) for cells in exported_rows(desk)],
-         [("It mostly costs", row(1)["Explanation"])])
+    for name in "checks", "copy":
+        desk = desk_with_site(folder, f"desk-{name}")
+        takes(desk, sheet([row(1, Title="No, it costs")], [*HEADER, "Title"]), "--own", new=1)
+        text = "Claim,Rating,URL,Title\n{Claim},Mostly false,{URL},It mostly costs".format(**row(1))
+        takes(desk, text, "--own", name=name, changed=1)
+        same([(cells["assay-headline"], cells["rationale"]) for cells in exported_rows(desk)],
+             [("It mostly costs", row(1)["Explanation"])])
+        takes(desk, text, "--own", name=name, unchanged=1)
 
 
 def a_renamed_sheet_without_reasons_asks_about_a_lost_link(folder, _):
@@ -424,7 +426,7 @@ def a_rejected_row_without_an_address_is_known_by_its_words(folder, _):
 
 
 def a_rejection_holds_up_no_other_claim_of_the_article(folder, _):
-    second = row(2, URL=row(1)["URL"], Claim="The town closed 12 schools.")
+    second = row(2, URL=row(1)["URL"], Claim="The town closed 12 schools.", Rating="Mostly false")
     desk = rejected(folder, [row(1)], [row(1), second])
     takes(desk, sheet([row(1, Rating="Mostly false")]), *BY_EDITOR, changed=1)
 
@@ -442,27 +444,48 @@ def a_blacked_out_check_follows_its_row_to_a_new_address(folder, _):
           for cells in exported_rows(desk)], [(moved["URL"], "mostly-false", False)])
 
 
-def updating_a_report_leaves_our_own_check_alone(folder, _):
-    for number, change in enumerate(({"Speaker": "Bob Stone"}, {"Rating": "Misleading"},
-                                     {"Claim": "Ferry 1 is nearly free of charge."})):
-        harbor, hill = desk_with_site(folder, f"harbor{number}"), desk_with_site(folder, f"h{number}")
-        theirs = row(1, URL=f"https://www.h{number}.example/1")
-        takes(hill, sheet([theirs]), "--own", new=1)
+def offer_to_update(folder, number, change, is_rated=True):
+    """A desk whose report a partner has corrected, and the inbox's command for that."""
+    harbor, hill = desk_with_site(folder, f"harbor{number}"), desk_with_site(folder, f"h{number}")
+    theirs = row(1, URL=f"https://www.h{number}.example/1")
+    takes(hill, sheet([theirs]), "--own", new=1)
+    if is_rated:
         takes(harbor, sheet([row(1)]), "--own", new=1)
-        (ours,) = exported_rows(harbor)
-        takes(harbor, sheet([theirs]), name="hill", new=1)
-        harbor.trust(hill.team)
-        theirs |= change
-        takes(hill, sheet([theirs]), "--own", "--force", changed=1)
-        harbor.run("import", hill.export())
-        (offer,) = harbor.json("inbox")["desks"][0]["waiting"]
-        (step,) = (each for each in offer["steps"] if each["purpose"].startswith("to update"))
-        harbor.run(*shlex.split(step["command"])[3:])
-        rows = {cells["url"]: cells for cells in exported_rows(harbor)}
-        same(rows[ours["url"]], ours)
-        same([rows[theirs["URL"]][name] for name in ("claim", "speaker", "assay-rating")],
-             [theirs["Claim"], theirs["Speaker"], theirs["Rating"].lower()])
-        same(harbor.json("inbox")["desks"][0]["waiting"], [])
+    takes(harbor, sheet([theirs]), name="hill", new=1)
+    claim = newest(harbor, "claim")
+    harbor.trust(hill.team)
+    takes(hill, sheet([theirs | change]), "--own", "--force", changed=1)
+    harbor.run("import", hill.export())
+    if not is_rated:
+        harbor.run("blackout", claim, "--words=Zoë Marsh")
+    (offer,) = (each for each in harbor.json("inbox")["desks"][0]["waiting"]
+                if each["kind"] == "reported")
+    (step,) = (each for each in offer["steps"] if each["purpose"].startswith("to update"))
+    return harbor, shlex.split(step["command"])[3:]
+
+
+def updating_a_report_changes_no_claim_that_we_have_rated_or_blacked_out(folder, _):
+    for number, (change, is_rated) in enumerate((
+            ({"Speaker": "Bob Stone"}, True), ({"Claim": "Ferry 1 is nearly free."}, True),
+            ({"Rating": "Misleading"}, False))):
+        harbor, command = offer_to_update(folder, number, change, is_rated)
+        before = exported_rows(harbor)
+        harbor.refuses("withdraw the report", *command, code=3)
+        same(exported_rows(harbor), before)
+
+
+def updating_a_report_is_no_error_of_ours(folder, _):
+    harbor, command = offer_to_update(folder, 1, {"Rating": "Misleading"})
+    harbor.run(*command)
+    rows = {cells["assay-rating"]: cells for cells in exported_rows(harbor)}
+    same([rows["false"]["url"], rows["false"]["assay-notice"], rows["misleading"]["url"]],
+         [row(1)["URL"], "new-facts", "https://www.h1.example/1"])
+
+
+def a_rejected_link_stays_out_when_the_wording_is_put_back(folder, _):
+    links = row(1)["Sources"] + " https://draft.example/"
+    desk = rejected(folder, [row(1)], [row(1, Claim="Ferry 1 is free of charges.", Sources=links)])
+    only_question(takes(desk, sheet([row(1, Sources=links)]), *BY_EDITOR, waiting=1), "undone")
 
 
 main([no_other_file_ends_the_reasons_unasked,
@@ -471,7 +494,8 @@ main([no_other_file_ends_the_reasons_unasked,
       a_rejected_row_without_an_address_is_known_by_its_words,
       a_rejection_holds_up_no_other_claim_of_the_article,
       a_blacked_out_check_follows_its_row_to_a_new_address,
-      updating_a_report_leaves_our_own_check_alone,
+      updating_a_report_changes_no_claim_that_we_have_rated_or_blacked_out,
+      updating_a_report_is_no_error_of_ours, a_rejected_link_stays_out_when_the_wording_is_put_back,
       stray_quotation_marks_keep_tabbed_rows_apart, a_quoted_cell_of_a_tabbed_file_keeps_its_lines,
       two_mended_claims_of_one_article_replace_their_checks,
       a_removal_needs_an_answer, force_removes_an_emptied_speaker,
