@@ -12,6 +12,7 @@ import re
 import model
 
 RATING = r"(?:mostly[ -])?(?:true|false)"
+PAST = 'class="past'  # An id can have these four letters, too.
 STATES = {"Verdict retracted": "retracted", "Claim withdrawn": "withdrawn",
           "Withdrawn": "withdrawn"}
 
@@ -83,10 +84,10 @@ def page(markup):
     seen = {**entry(header), "notices": notices(header),
             "part_notices": notices(first(r'(id="parts".*)', main).split('id="history"')[0])
             or [(None, None)] if 'href="#parts">In a part' in header else [],
-            "reasons": reasons("".join(text for tag, text in articles if "past" not in tag))}
+            "reasons": reasons("".join(text for tag, text in articles if PAST not in tag))}
     if seen["state"] != "withdrawn":
         seen["ratings"] = {rating_of(plain(label)) for tag, label in verdicts
-                           if "past" not in tag}
+                           if PAST not in tag}
     return seen
 
 
