@@ -279,19 +279,20 @@ static void weigh(struct check *check)
     }
 }
 
-static struct store_chain_source *find_listed(const struct check *check,
-                                              const struct assay_id *id)
+static bool find_listed(const struct check *check, const struct assay_id *id,
+                        struct store_chain_source **source_out)
 {
     for (size_t at = 0; at < check->joined.count; at++) {
         const struct store_chain *chain = chain_at(check, at);
 
         for (size_t i = 0; i < chain->source_count; i++) {
             if (assay_id_equal(&chain->sources[i].item.id, id)) {
-                return &chain->sources[i];
+                *source_out = &chain->sources[i];
+                return true;
             }
         }
     }
-    return NULL;
+    return false;
 }
 
 /* False if the graph is full, and after an error. */
@@ -316,8 +317,7 @@ static bool add_node(struct check *check, const struct assay_record *source,
     if (node == NULL || outside == NULL) {
         return false;
     }
-    node->source = find_listed(check, &source->id);
-    node->is_outside = node->source == NULL;
+    node->is_outside = !find_listed(check, &source->id, &node->source);
     if (node->is_outside) {
         node->source = outside;
         cli_proof_source(check->reader, source, outside);
