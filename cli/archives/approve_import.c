@@ -39,11 +39,17 @@ static enum assay_err name_gone(const struct cli_context *context,
     struct assay_buffer command = {0};
     char id[ASSAY_ID_TEXT_MAX];
 
-    cli_note("Warning: the article %.*s is gone from the website, but this "
-             "import would publish its check. To withdraw the check first:",
-             (int)article->url.len, (const char *)article->url.data);
     fmt_id_short(assay_id_type_of_kind(article->kind), article->check.hash, 0,
                  id);
+    if (article->url.len > 0) {
+        cli_note("Warning: the article %.*s is gone from the website, but this "
+                 "import would publish its check. To withdraw the check first:",
+                 (int)article->url.len, (const char *)article->url.data);
+    } else {
+        cli_note("Warning: the source of %s has withdrawn that check, but this "
+                 "import would publish it. To withdraw the check first:",
+                 id);
+    }
     cli_shell_begin(&command, context->ledger_option);
     cli_shell_add(&command, " retract ", assay_bytes_of(id));
     cli_shell_add(&command, " --reason ",

@@ -3,6 +3,7 @@
 
 #include "../signed_article.h"
 #include "../stored_check.h"
+#include "../waiting_changes.h"
 #include "../website/tidy.h"
 #include "formats/url/compare.h"
 #include "store/desk/imports.h"
@@ -14,6 +15,19 @@ static int compare_ids(const void *a, const void *b)
     return memcmp(a, b, ASSAY_ID_SIZE);
 }
 
+static enum assay_err
+add_withdrawn_row(void *keys, const struct assay_id *source,
+                  const struct workflow_waiting_change *change)
+{
+    (void)source;
+    if (strcmp(change->cause, "gone") == 0) {
+        SYSTEM_ARRAY_ADD(keys, change->record);
+    }
+    return ASSAY_OK;
+}
+
+/* keys has those of the gone pages, and the ids of the withdrawn rows' checks.
+ */
 static enum assay_err add_if_gone(struct store_view *view,
                                   struct workflow_check *held,
                                   const struct assay_buffer *keys,
@@ -26,13 +40,16 @@ static enum assay_err add_if_gone(struct store_view *view,
         held->has_newer) {
         return assay_allow_not_found(err);
     }
-    const struct publish_gone_article article = {
+    struct publish_gone_article article = {
         record->id, record->payload.kind,
         held->check.is_verdict ? workflow_article_of(view, record).url
                                : held->check.texts[FMT_CHECK_URL]};
     const struct assay_id key = fmt_url_key(article.url, FMT_URL_PAGE);
 
     if (system_array_has(keys, &key, sizeof(key), compare_ids)) {
+        SYSTEM_ARRAY_ADD(gone, article);
+    } else if (system_array_has(keys, &record->id, sizeof(key), compare_ids)) {
+        article.url = ASSAY_BYTES_NONE;
         SYSTEM_ARRAY_ADD(gone, article);
     }
     return assay_buffer_err(gone);
@@ -53,8 +70,10 @@ enum assay_err publish_gone_articles(struct store_ledger *ledger,
         return err;
     }
     website_list_gone(ledger, &stage.author->team, &keys);
+    err = workflow_waiting_changes_each(ledger, &stage.author->team,
+                                        add_withdrawn_row, &keys);
     (void)system_array_unique(&keys, sizeof(*import), compare_ids);
-    err = assay_buffer_err(&keys);
+    err = err == ASSAY_OK ? assay_buffer_err(&keys) : err;
     held.row = last;
     while (err == ASSAY_OK && keys.len > 0 &&
            (err = store_import_step(view, &last.record, &held.row)) ==

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * gone_articles.h - the waiting checks of an import whose articles have left
- * the website since, as far as this ledger's visits know.
+ * the website since, or whose rows now say that they are withdrawn, as far as
+ * this ledger's visits and imports know.
  */
 #ifndef ASSAY_WORKFLOW_PUBLISH_GONE_ARTICLES_H
 #define ASSAY_WORKFLOW_PUBLISH_GONE_ARTICLES_H
@@ -12,7 +13,7 @@
 struct publish_gone_article {
     struct assay_id check;  /* A verdict or report. */
     uint64_t kind;          /* Of that record. */
-    struct assay_bytes url; /* The view lends it. */
+    struct assay_bytes url; /* The view lends it. None for a row. */
 };
 
 /* Adds one to gone for each such check. The view's errors, ASSAY_E_NOMEM. */

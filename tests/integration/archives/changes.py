@@ -116,6 +116,15 @@ def a_status_withdraws_only_with_an_answer(folder, _):
     desk.run("check", "--complete")
 
 
+def an_approval_names_a_row_that_is_retracted(folder, _):
+    desk = desk_with_site(folder)
+    desk.add_member("ben", "checker", "--signoffs", 1, by="ann")
+    proposed = takes(desk, with_status("Published"), "--as=ben", new=2)["import"]
+    takes(desk, with_status("Retracted"), "--as=ben", waiting=1, unchanged=1)
+    desk.run("endorse", proposed, "--as=ann")
+    same(" ".join(desk.said.split()).count("has withdrawn that check"), 1)
+
+
 def a_refused_removal_is_not_asked_again(folder, _):
     desk = desk_with_site(folder)
     desk.write("checks.map", "")
@@ -488,7 +497,7 @@ def a_rejected_link_stays_out_when_the_wording_is_put_back(folder, _):
     only_question(takes(desk, sheet([row(1, Sources=links)]), *BY_EDITOR, waiting=1), "undone")
 
 
-main([no_other_file_ends_the_reasons_unasked,
+main([no_other_file_ends_the_reasons_unasked, an_approval_names_a_row_that_is_retracted,
       a_new_title_and_a_rating_of_the_same_side_keep_the_reasons,
       a_renamed_sheet_without_reasons_asks_about_a_lost_link, a_rejection_outlasts_another_file,
       a_rejected_row_without_an_address_is_known_by_its_words,
