@@ -6,16 +6,16 @@ import json
 import shutil
 import sqlite3
 
-from driver import ASSAY, main, same, terminal
-from driver.web import Web, answer, redirect
+from driver import ASSAY, main, same, terminal, web
 from integration.website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
 
 ONE, TWO, THREE = (f"https://port.example/{number}" for number in (1, 2, 3))
 
 
 def the_links_of_an_article_lose_their_senders(desk):
-    web = Web({"/short": redirect("/video?igsh=SENDERCODE"), "/video": answer(b"A video.")})
-    short = web.url("/short").replace("127.0.0.1", "localhost")
+    videos = web.Web({"/short": web.redirect("/video?igsh=SENDERCODE"),
+                      "/video": web.answer(b"A video.")})
+    short = videos.url("/short").replace("127.0.0.1", "localhost")
     desk.run("capture", short, "--allow-private")
     desk.put("/water", review(WATER), links=[short, ONE + "?igsh=SENDERCODE"])
     desk.signs("new")
