@@ -25,6 +25,7 @@
 #include "system/user.h"
 #include "team_option.h"
 #include "values.h"
+#include "workflow/capture/difference.h"
 #include "workflow/capture/newer_copy.h"
 #include "write/confirm.h"
 #include "write/covers.h"
@@ -249,6 +250,7 @@ int main(int argc, char **argv)
     json_set_alloc_funcs(allocate_for_json, free);
     store_guard_begin("assay");
     capture_newer_copy_attach();
+    capture_difference_attach();
     if (assay_key_self_test() != ASSAY_OK) {
         cli_report("the signature library (libsodium) on this machine does not "
                    "check signatures as Assay requires. Nothing was done. "

@@ -6,6 +6,7 @@
 #include "process/memory.h"
 #include "protocol/key.h"
 #include "store/guard.h"
+#include "workflow/capture/difference.h"
 #include "workflow/capture/newer_copy.h"
 
 #include <signal.h>
@@ -85,6 +86,7 @@ int main(int argc, char **argv)
     }
     store_guard_begin(options.program);
     capture_newer_copy_attach();
+    capture_difference_attach();
     switch (options.task) {
     case NODE_HELP:
         node_options_print_help(stdout);

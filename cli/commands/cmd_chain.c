@@ -21,6 +21,7 @@
 #include "../write/schedules.h"
 #include "formats/text/display.h"
 #include "store/chain/chain.h"
+#include "store/chain/markup.h"
 #include "store/fact_check/state.h"
 #include "store/public/check_chain.h"
 #include "web/json/chain.h"
@@ -328,6 +329,7 @@ static enum cli_exit walk(const struct request *request,
         code = say_unknown(chain->after_unknown);
     } else if (err == ASSAY_OK) {
         capture_pdf_check_chain(context->ledger, chain);
+        store_chain_find_all_markup(view, chain);
         err = render(request, chain);
         cli_undecided_warn_of(view, chain);
     }

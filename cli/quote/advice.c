@@ -3,13 +3,14 @@
 
 #include "../report.h"
 #include "../terminal/term.h"
+#include "formats/pdf/rows.h"
 #include "formats/quote/cut.h"
 #include "formats/quote/difference.h"
 
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/markup.h"
 #include "protocol/rules/nearest.h"
-#include "protocol/text.h"
+#include "store/captures/page.h"
 
 #include <stdio.h>
 #include <unictype.h>
@@ -216,21 +217,11 @@ void cli_advice_if_struck(const struct cli_quoter *quoter,
     }
 }
 
-static bool has_figure(struct assay_bytes words)
-{
-    for (size_t pos = 0; pos < words.len;) {
-        if (uc_decimal_value(assay_text_next(words, &pos)) >= 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A line that goes on in the next page ends with a space. */
 void cli_advice_if_across_rows(const struct cli_quoter *quoter,
                                struct assay_bytes words)
 {
-    if (quoter->is_trial || !has_figure(words)) {
+    if (quoter->is_trial || !fmt_pdf_figures_of(words).has_any) {
         return;
     }
     for (size_t pos = 1; pos < words.len; pos++) {
@@ -242,6 +233,35 @@ void cli_advice_if_across_rows(const struct cli_quoter *quoter,
             return;
         }
     }
+}
+
+enum cli_exit cli_advice_mixed_rows(const struct cli_quoter *quoter,
+                                    struct assay_bytes text,
+                                    struct fmt_range exact)
+{
+    cli_report("%s: the quote joins a figure to words of another row of the "
+               "PDF. Quote within one row, or whole rows.",
+               quoter->where);
+    for (size_t begin = exact.begin; begin < exact.end;) {
+        const size_t end = assay_ascii_until(text, begin, "\n");
+        const size_t stop = end < exact.end ? end : exact.end;
+        const struct assay_text_span line =
+            store_page_lines(text, (struct assay_text_span){begin, stop});
+        const struct fmt_range part = {begin - line.begin, stop - line.begin};
+
+        show_place("Row:", assay_ascii_slice(text, line.begin, line.end),
+                   &(struct fmt_match){part, part});
+        begin = end + 1;
+    }
+    cli_note("If these are no rows of a table, add %s to sign the quote "
+             "unchecked.",
+             cli_advice_in_source(quoter));
+    return CLI_REFUSED;
+}
+
+const char *cli_advice_in_source(const struct cli_quoter *quoter)
+{
+    return quoter->is_manifest ? "\"in_source\": true" : "--in-source";
 }
 
 enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,

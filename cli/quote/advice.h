@@ -46,4 +46,12 @@ void cli_advice_if_struck(const struct cli_quoter *quoter,
 void cli_advice_if_across_rows(const struct cli_quoter *quoter,
                                struct assay_bytes words);
 
+/* Refuses a quote that joins a figure to the words of another row. */
+enum cli_exit cli_advice_mixed_rows(const struct cli_quoter *quoter,
+                                    struct assay_bytes text,
+                                    struct fmt_range exact);
+
+/* How this user asks to sign a quote without a check. */
+const char *cli_advice_in_source(const struct cli_quoter *quoter);
+
 #endif

@@ -99,6 +99,9 @@ static enum cli_exit take_match(const struct cli_quotable *page,
                                 struct assay_place *place,
                                 struct assay_buffer *words)
 {
+    if (is_pdf(page) && capture_pdf_mixes_rows(&page->pdf, match.exact)) {
+        return cli_advice_mixed_rows(quoter, page->text->original, match.exact);
+    }
     if (!make_unique(page->text->original, &match)) {
         cli_report("%s: the page has this passage several times, with the same "
                    "text around it. Choose its first or last occurrence.",
@@ -139,8 +142,7 @@ static enum cli_exit refuse(const struct cli_quotable *page,
                             const struct cli_quoter *quoter,
                             const struct assay_place *typed)
 {
-    const char *option =
-        quoter->is_manifest ? "\"in_source\": true" : "--in-source";
+    const char *option = cli_advice_in_source(quoter);
 
     if (is_pdf(page)) {
         (void)cli_advice_not_in_text(quoter, page->text, typed);
@@ -303,7 +305,8 @@ static bool has_sorted_rows(const struct cli_quotable *page)
 }
 
 /* Words that released versions found in a PDF are still taken, unless its raw
- * text may put a name before the next row's figure. */
+ * text joins a raised digit to a number, or may put a name before the next
+ * row's figure. */
 static enum cli_exit settle_in_pdf(const struct cli_quotable *page,
                                    const struct cli_quoter *quoter,
                                    struct assay_place *place,
@@ -312,6 +315,7 @@ static enum cli_exit settle_in_pdf(const struct cli_quotable *page,
     struct cli_quotable raw = {.text = &raw.pdf.folded};
     const bool is_raw =
         !has_match(page->text, place) &&
+        capture_pdf_find_raised(&page->pdf, place).len == 0 &&
         capture_pdf_read_raw(&raw.pdf, page->ledger, page->sha256) == NULL &&
         has_match(raw.text, place) && !has_sorted_rows(page);
     const enum cli_exit code =

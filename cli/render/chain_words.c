@@ -190,7 +190,7 @@ struct assay_text_quote cli_place_words(const struct assay_place *place)
 
 const char *cli_place_markup(const struct store_place *place)
 {
-    if (place->pdf.mixes_rows) {
+    if (place->is_across_rows) {
         return "the saved PDF has these words in different rows";
     }
     if (assay_markup_has_stroke(place->page_words)) {

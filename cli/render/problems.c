@@ -407,7 +407,7 @@ enum cli_problem_kind cli_problem_of_place(const struct store_item *item,
     if (place->pdf.reader[0] != '\0' && !place->pdf.is_found) {
         return CLI_PROBLEM_QUOTE_ABSENT;
     }
-    if (place->pdf.mixes_rows) {
+    if (!store_place_is_as_shown(place)) {
         return CLI_PROBLEM_QUOTE_DIFFERS;
     }
     switch (place->state) {
@@ -420,9 +420,6 @@ enum cli_problem_kind cli_problem_of_place(const struct store_item *item,
     case STORE_PLACE_AMBIGUOUS:
         return CLI_PROBLEM_QUOTE_UNSURE;
     case STORE_PLACE_FOUND:
-        if (place->page_words.len > 0) {
-            return CLI_PROBLEM_QUOTE_DIFFERS;
-        }
         return place->sight == ASSAY_UNSEEN || fmt_edges_cut(place->edges)
                    ? CLI_PROBLEM_QUOTE_UNSURE
                    : CLI_PROBLEM_COUNT;

@@ -222,7 +222,7 @@ static void write_place_state(struct cli_tree *tree,
     struct place_words words = words_of(place->state);
     char number[FMT_NUMBER_MAX];
 
-    if (!place->pdf.mixes_rows &&
+    if (cli_place_markup(place) == NULL &&
         (place->pdf.problem != NULL || place->pdf.reader[0] != '\0')) {
         write_pdf_state(&tree->term, &place->pdf);
         return;

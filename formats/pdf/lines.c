@@ -21,6 +21,12 @@
 #define SHIFT_MIN 0.2F
 #define EDGE_PLAY 0.05F
 
+/* In heights of a word: how far the edges of a column's cells may differ. */
+#define COLUMN_PLAY 0.01F
+
+/* Longer lines are not searched for columns. */
+#define ROW_WORDS_MAX 32
+
 #define MINUS 0x2212
 
 /* In widths of a letter. */
@@ -50,6 +56,7 @@ struct page {
     struct assay_buffer gaps;   /* Of float. */
     struct assay_buffer sorted; /* The words of one line. */
     struct assay_bytes glyphs;  /* From this page on. */
+    size_t above_count;         /* The words of the line before. */
     struct fmt_pdf_habits habits;
     float height;
     bool is_chromiums;
@@ -386,6 +393,47 @@ static bool sort_cells(struct page *page, struct word *words, size_t count)
     return has_cell_gap;
 }
 
+static bool has_digit(const struct page *page, const struct word *word)
+{
+    for (size_t i = word->begin; i < word->end; i++) {
+        if (is_digit(chars_of(page)[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether two words share their left edge, their right edge or their middle. */
+static bool share_column(struct fmt_pdf_box a, struct fmt_pdf_box b)
+{
+    const float left = a.left - b.left;
+    const float right = a.right - b.right;
+    const float least = smaller(smaller(left * left, right * right),
+                                (left + right) * (left + right));
+    const float play = COLUMN_PLAY * height_of(a);
+
+    return least < play * play;
+}
+
+/* The line before has the words from above up to words. Prose is aligned at the
+ * ends of its lines, too, so these don't count. */
+static bool is_aligned(const struct page *page, const struct word *above,
+                       const struct word *words, size_t count)
+{
+    if (count > ROW_WORDS_MAX || words - above > ROW_WORDS_MAX) {
+        return false;
+    }
+    for (const struct word *upper = above + 1; upper + 1 < words; upper++) {
+        for (size_t i = 1; i + 1 < count; i++) {
+            if (share_column(upper->box, words[i].box) &&
+                has_digit(page, upper) && has_digit(page, &words[i])) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void add_line(struct page *page, struct word *words, size_t count,
                      struct fmt_pdf_lines *lines)
 {
@@ -403,6 +451,8 @@ static void add_line(struct page *page, struct word *words, size_t count,
     }
     const float usual = measure_gaps(page, words, count);
     mark_shifts(page, words, count);
+    line.is_aligned = is_aligned(page, words - page->above_count, words, count);
+    page->above_count = count;
     page->seen.len = 0;
     for (size_t i = 0; i < count; i++) {
         if (i > 0 && is_spaced(page, &words[i], usual)) {
@@ -451,6 +501,7 @@ static void end_page(struct page *page, struct fmt_pdf_lines *lines)
     }
     page->chars.len = 0;
     page->words.len = 0;
+    page->above_count = 0;
     page->habits.lean = 0;
 }
 

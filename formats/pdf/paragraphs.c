@@ -6,6 +6,7 @@
 #include "lines.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "rows.h"
 #include "system/array.h"
 
 #include <unictype.h>
@@ -51,16 +52,6 @@ static uint32_t first_char(struct assay_bytes text)
     return assay_text_next(text, &(size_t){0});
 }
 
-static bool ends_sentence(struct assay_bytes text)
-{
-    uint32_t last = fmt_chars_take_last(&text);
-
-    while (uc_is_property_quotation_mark(last) || last == ')') {
-        last = fmt_chars_take_last(&text);
-    }
-    return last == ':' || uc_is_property_sentence_terminal(last);
-}
-
 static float width_of(const struct fmt_pdf_line *line)
 {
     return line->box.right - line->box.left;
@@ -94,39 +85,14 @@ static bool is_short(struct lines lines, size_t index,
            (pitch_at(lines, index) > 0 && filled < width_of(line - 1));
 }
 
-/* Where the words of a line have digits. */
-struct figures {
-    size_t word_count;
-    bool has_any;
-    bool has_first;
-    bool has_last;
-};
-
-static struct figures figures_of(struct assay_bytes text)
-{
-    struct figures figures = {.word_count = 1};
-
-    for (size_t pos = 0; pos < text.len;) {
-        const uint32_t next = assay_text_next(text, &pos);
-
-        if (next == ' ') {
-            figures.word_count++;
-            figures.has_last = false;
-        } else if (uc_decimal_value(next) >= 0) {
-            figures.has_any = figures.has_last = true;
-            figures.has_first |= figures.word_count == 1;
-        }
-    }
-    return figures;
-}
-
 /* The cells of a narrow table are hardly further apart than words. But its rows
- * have their figures at the same end, or a gap in the same place. */
+ * have their figures at the same end or in one column, or a gap in the same
+ * place. */
 static bool are_rows(struct lines lines, const struct fmt_pdf_line *line,
                      const struct fmt_pdf_line *next)
 {
-    const struct figures a = figures_of(text_of(lines, line));
-    const struct figures b = figures_of(text_of(lines, next));
+    const struct fmt_pdf_figures a = fmt_pdf_figures_of(text_of(lines, line));
+    const struct fmt_pdf_figures b = fmt_pdf_figures_of(text_of(lines, next));
     const bool share_gap =
         line->gap_width > CELL_SEAM_MIN * line->height &&
         next->gap_width > CELL_SEAM_MIN * next->height &&
@@ -134,7 +100,8 @@ static bool are_rows(struct lines lines, const struct fmt_pdf_line *line,
         next->gap_right - next->gap_width < line->gap_right;
 
     return (a.has_first && b.has_first) || (a.has_last && b.has_last) ||
-           (a.has_any && b.has_any && share_gap);
+           (a.has_any && b.has_any && share_gap) ||
+           (next == line + 1 && next->is_aligned);
 }
 
 /* Whether next may be the rest of a line's paragraph, wherever it lies. */
@@ -148,7 +115,7 @@ static bool may_follow(struct lines lines, size_t index,
 
     return !line->is_row && !next->is_row && !is_bullet &&
            (line->is_rtl == next->is_rtl ||
-            !ends_sentence(text_of(lines, line))) &&
+            !fmt_pdf_ends_sentence(text_of(lines, line))) &&
            line->height < next->height * HEIGHT_RATIO_MAX &&
            next->height < line->height * HEIGHT_RATIO_MAX &&
            !is_short(lines, index, next) && !are_rows(lines, line, next);
@@ -158,8 +125,16 @@ static bool may_follow(struct lines lines, size_t index,
 static bool runs_over(struct lines lines, size_t index,
                       const struct fmt_pdf_line *next)
 {
-    return !ends_sentence(text_of(lines, &lines.list[index])) &&
+    return !fmt_pdf_ends_sentence(text_of(lines, &lines.list[index])) &&
            may_follow(lines, index, next);
+}
+
+static bool is_figure(struct lines page, size_t index)
+{
+    const struct fmt_pdf_figures figures =
+        fmt_pdf_figures_of(text_of(page, &page.list[index]));
+
+    return figures.has_any && figures.word_count <= FIGURE_WORDS_MAX;
 }
 
 /* Whether two of three lines are only a figure. The third may be a heading. */
@@ -168,9 +143,7 @@ static bool are_figures(struct lines page, size_t begin, size_t end)
     size_t count = 0;
 
     for (size_t i = begin; i < end && i < page.count; i++) {
-        const struct figures figures = figures_of(text_of(page, &page.list[i]));
-
-        count += figures.has_any && figures.word_count <= FIGURE_WORDS_MAX;
+        count += is_figure(page, i);
     }
     return count >= 2;
 }
@@ -207,6 +180,35 @@ static bool continues(struct lines page, size_t index)
     }
     return pitch < PITCH_MAX * line->height &&
            may_follow(page, index - 1, line);
+}
+
+/* Whether a line and the one above it are cells of one column of figures. */
+static bool is_stacked(struct lines page, size_t index)
+{
+    return pitch_at(page, index) > 0 && is_figure(page, index - 1) &&
+           is_figure(page, index) && !page.list[index - 1].is_row &&
+           !page.list[index].is_row;
+}
+
+/* Whether a line is in another row of a table than the line before. The cells
+ * of one row may go up, if they have several lines, but they never go down. */
+static bool leaves_row(struct lines page, size_t index)
+{
+    const struct fmt_pdf_line *line = &page.list[index];
+    const struct fmt_pdf_box box = line->box;
+    const struct fmt_pdf_box last = line[-1].box;
+    const float shift =
+        line->is_rtl ? box.right - last.right : box.left - last.left;
+    const float indent = INDENT_MAX * line->height;
+    const float middle = (box.left + box.right) / 2;
+
+    if (box.top < last.top) {
+        /* A column may begin with its heading. */
+        return is_stacked(page, index - 1) || is_stacked(page, index + 1) ||
+               is_stacked(page, index + 2);
+    }
+    return shift * shift > indent * indent &&
+           (middle < last.left || middle > last.right);
 }
 
 static uint32_t next_but_digits(struct assay_bytes text, size_t *pos)
@@ -326,7 +328,7 @@ static void add_lines(struct lines lines, struct assay_buffer *text)
         if (i > 0 && continues(lines, i)) {
             join(text, line);
         } else if (i > 0) {
-            assay_buffer_add_byte(text, '\n');
+            assay_buffer_add_byte(text, leaves_row(lines, i) ? '\v' : '\n');
         }
         assay_buffer_add(text, line);
     }

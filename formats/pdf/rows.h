@@ -1,15 +1,39 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * rows.h - finds words in a table's row, whatever the order of its cells is. Up
- * to version 0.5.0, quotes were taken from the cells as they are drawn.
+ * rows.h - the rows of tables in the text of a PDF.
+ *
+ * No PDF says that it has a table. A quote may go on in the next line, as from
+ * a heading into its paragraph, or through whole rows. It misleads if it takes
+ * a figure out of one row and joins it to the words of another.
  */
 #ifndef ASSAY_FORMATS_PDF_ROWS_H
 #define ASSAY_FORMATS_PDF_ROWS_H
 
 #include "../quote/fold.h"
 
+/* Where the words of a text have digits. */
+struct fmt_pdf_figures {
+    size_t word_count;
+    size_t plain_count; /* The words without a digit. */
+    bool has_any;
+    bool has_first;
+    bool has_last;
+};
+
+struct fmt_pdf_figures fmt_pdf_figures_of(struct assay_bytes text);
+
+bool fmt_pdf_ends_sentence(struct assay_bytes text);
+
+/* Whether a quote joins a figure to the words of another row. jumps has a
+ * size_t for each line end that paragraphs.h gives as a vertical tab, in order.
+ */
+bool fmt_pdf_rows_are_mixed(struct assay_bytes text,
+                            const struct assay_buffer *jumps,
+                            struct fmt_range quote);
+
 /* Moves to the next run of so many short lines of a text that has each of the
- * words. Begin with zeros. False at the end. */
+ * words, whatever their order is. Up to version 0.5.0, quotes were taken from
+ * the cells as they are drawn. Begin with zeros. False at the end. */
 bool fmt_pdf_rows_next(struct assay_bytes text, struct assay_bytes words,
                        size_t line_count, struct fmt_range *rows);
 

@@ -123,7 +123,8 @@ static void add_letter(struct fmt_folded *folded, uint32_t first,
 
     room[0] = level_form(first);
     if (room[0] != 0 && !folded->keeps_heights &&
-        !is_beside_number(folded->original, span.begin)) {
+        (folded->drops_heights ||
+         !is_beside_number(folded->original, span.begin))) {
         add(folded, (struct assay_bytes){room, 1}, span.begin);
         return;
     }

@@ -24,6 +24,7 @@ struct fmt_folded {
      * and spaces between the letters of India's scripts. */
     bool is_lenient;
     bool keeps_heights; /* Set it to keep all digits raised or lowered. */
+    bool drops_heights; /* Set it to keep none, so that 10⁶ is 106. */
     bool skips_struck; /* Set it to leave out the letters that have a stroke. */
 };
 

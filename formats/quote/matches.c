@@ -24,9 +24,10 @@ struct needle {
 static void add_folded(struct needle *needle, struct assay_bytes text)
 {
     struct assay_buffer *out = &needle->text;
-    struct fmt_folded folded = {.is_hyphenated =
-                                    needle->haystack->is_hyphenated,
-                                .is_lenient = needle->haystack->is_lenient};
+    struct fmt_folded folded = {
+        .is_hyphenated = needle->haystack->is_hyphenated,
+        .is_lenient = needle->haystack->is_lenient,
+        .drops_heights = needle->haystack->drops_heights};
 
     fmt_fold(&folded, text);
     assay_buffer_add(out, assay_buffer_bytes(&folded.text));

@@ -102,6 +102,24 @@ void store_page_close(struct store_page *page)
     memset(page, 0, sizeof(*page));
 }
 
+enum assay_err store_page_add_markup(struct store_page *page,
+                                     struct assay_buffer *runs)
+{
+    struct assay_lines lines = {.runs = runs};
+
+    if (runs->len == 0) {
+        return ASSAY_OK;
+    }
+    assay_buffer_add(&lines.text, page->page.text);
+    assay_markup_clear(&page->markup);
+    assay_markup_make(&lines, &page->markup);
+    const enum assay_err err = assay_buffer_err(&lines.text);
+
+    assay_buffer_clear(&lines.text);
+    set_texts(page);
+    return err;
+}
+
 const struct assay_page *store_page_of_rule(const struct store_page *page,
                                             const struct assay_place *place)
 {

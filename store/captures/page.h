@@ -27,6 +27,12 @@ enum assay_err store_page_open(struct store_ledger *ledger,
                                struct store_page *page_out);
 void store_page_close(struct store_page *page);
 
+/* Gives a plain text the markup that it has lost, an array of struct assay_run.
+ * Use it only for what people are shown. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err store_page_add_markup(struct store_page *page,
+                                     struct assay_buffer *runs);
+
 /* The text in which a place's quote is checked. */
 const struct assay_page *store_page_of_rule(const struct store_page *page,
                                             const struct assay_place *place);

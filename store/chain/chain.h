@@ -133,7 +133,6 @@ enum store_place_state {
 struct store_pdf_check {
     char reader[STORE_PDF_READER_SIZE]; /* Empty unless it has read the PDF. */
     bool is_found;
-    bool mixes_rows;     /* Found only as drawn, and in no single row. */
     const char *problem; /* Static; why it has not. */
 };
 
@@ -153,11 +152,18 @@ struct store_place {
 
     /* FOUND and seen: where the quote begins and ends. Else zeros. */
     struct assay_edge edges[2];
-    /* FOUND: what the page shows, if the signed words lack its markup. */
+    /* What the source shows, if the signed words lack its markup. */
     struct assay_bytes page_words;
+    bool is_across_rows; /* The quote joins different rows of a PDF's table. */
 
     struct assay_bytes own_title; /* What a source calls it; may be none. */
 };
+
+/* False if the source is known to show the quote differently. */
+static inline bool store_place_is_as_shown(const struct store_place *place)
+{
+    return place->page_words.len == 0 && !place->is_across_rows;
+}
 
 /* The source's own title, else the saved page's; none if neither has one. */
 static inline struct assay_bytes

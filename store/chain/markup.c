@@ -2,58 +2,42 @@
 #include "markup.h"
 
 #include "../captures/page.h"
-#include "../captures/remote_marks.h"
-#include "../handle.h"
 #include "protocol/rules/quote.h"
 #include "protocol/rules/trace.h"
 #include "system/arena.h"
 
-/* The page's words and one more byte, so that no answer is empty. */
-static bool find_answer(struct store_ledger *ledger,
-                        const struct store_place *place,
-                        struct assay_buffer *answer)
+static store_difference_fn attached_comparison;
+
+/* A walk that looks into pages has compared these. */
+static bool is_worth_a_look(const struct store_place *place)
 {
-    const struct store_cache_slot slot =
-        store_page_slot(ledger, "page words", &place->about, &place->place);
-    struct assay_bytes bytes;
-
-    if (store_cache_get(&slot, answer)) {
-        return true;
+    if (store_page_may_differ(&place->about, &place->place)) {
+        return place->state == STORE_PLACE_UNCHECKED;
     }
-    if (store_marks_have(ledger, place->about.sha256) ||
-        store_captures_read(ledger, place->about.sha256, &bytes) != ASSAY_OK) {
-        return false;
-    }
-    const enum assay_err err =
-        store_page_add_difference(&place->about, bytes, &place->place, answer);
-
-    store_captures_release(bytes);
-    assay_buffer_add_byte(answer, '\n');
-    if (err != ASSAY_OK || answer->has_failed) {
-        return false;
-    }
-    store_cache_put(&slot, assay_buffer_bytes(answer));
-    return true;
+    return place->pdf.problem == NULL &&
+           (place->state == STORE_PLACE_UNCHECKED ||
+            place->state == STORE_PLACE_FOUND ||
+            place->state == STORE_PLACE_NOT_TEXT);
 }
 
-static void look_at(struct store_view *view, struct store_chain *chain,
-                    struct store_place *place)
+static void look_at(struct store_quote_search *search,
+                    struct store_chain *chain, struct store_place *place)
 {
-    struct assay_buffer answer = {0};
+    struct store_quote_difference difference = {.is_across_rows = false};
 
-    if (place->state == STORE_PLACE_UNCHECKED && place->page_words.len == 0 &&
-        store_page_may_differ(&place->about, &place->place) &&
-        find_answer(store_view_ledger(view), place, &answer) &&
-        answer.len > 1) {
-        uint8_t *copy =
-            system_arena_alloc(store_chain_arena(chain), answer.len);
+    if (attached_comparison != NULL && place->page_words.len == 0 &&
+        is_worth_a_look(place) &&
+        attached_comparison(search, &place->place, &difference) == ASSAY_OK) {
+        const size_t len = difference.words.len;
+        const uint8_t *copy =
+            len > 0 ? system_arena_copy(store_chain_arena(chain),
+                                        difference.words.data, len)
+                    : NULL;
 
-        if (copy != NULL) {
-            memcpy(copy, answer.data, answer.len);
-            place->page_words = (struct assay_bytes){copy, answer.len - 1};
-        }
+        place->page_words = (struct assay_bytes){copy, copy != NULL ? len : 0};
+        place->is_across_rows = difference.is_across_rows;
     }
-    assay_buffer_clear(&answer);
+    assay_buffer_clear(&difference.words);
 }
 
 /* The claim may have a full stop that its quote lacks. */
@@ -65,20 +49,43 @@ static bool has_claim(const struct store_place *place, struct assay_bytes text)
                .count > 0;
 }
 
+void store_chain_set_comparison(store_difference_fn compare)
+{
+    attached_comparison = compare;
+}
+
 void store_chain_find_markup(struct store_view *view, struct store_chain *chain,
                              const struct assay_id *quoting)
 {
+    struct store_quote_search search = {.view = view};
     const bool is_claims =
         quoting != NULL && assay_id_equal(quoting, &chain->item.id);
 
     for (size_t i = 0; i < chain->place_count; i++) {
         if (is_claims || has_claim(&chain->places[i], chain->claim.text)) {
-            look_at(view, chain, &chain->places[i]);
+            look_at(&search, chain, &chain->places[i]);
         }
     }
     for (size_t i = 0; quoting != NULL && i < chain->source_count; i++) {
         if (assay_id_equal(quoting, &chain->sources[i].item.id)) {
-            look_at(view, chain, &chain->sources[i].place);
+            look_at(&search, chain, &chain->sources[i].place);
+        }
+    }
+}
+
+void store_chain_find_all_markup(struct store_view *view,
+                                 struct store_chain *chain)
+{
+    struct store_quote_search search = {.view = view, .may_fetch = true};
+
+    for (size_t at = 0; at <= chain->joined_count; at++) {
+        const struct store_chain *one = store_chain_at(chain, at);
+
+        for (size_t i = 0; i < one->place_count; i++) {
+            look_at(&search, chain, &one->places[i]);
+        }
+        for (size_t i = 0; i < one->source_count; i++) {
+            look_at(&search, chain, &one->sources[i].place);
         }
     }
 }

@@ -1,18 +1,44 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * markup.h - finds the quotes that lack their page's markup, in a chain that
- * was walked without a look into its pages. Not installed.
+ * markup.h - marks the quotes of a chain that their source shows differently.
+ * The store reads no threads and no PDFs, so each program gives it the
+ * comparison of workflow/capture/difference.h. Not installed.
  */
 #ifndef ASSAY_STORE_CHAIN_MARKUP_H
 #define ASSAY_STORE_CHAIN_MARKUP_H
 
 #include "chain.h"
 
-/* Sets page_words in the places that may have the claim's very words, and in
- * those of the claim or source that quoting names; it may be NULL. A page that
- * can't be read is passed over. Give a chain as the walk has returned it. */
+struct store_quote_search {
+    struct store_view *view;
+    bool may_fetch;    /* Set it to read files that are only in the bucket. */
+    uint64_t read_len; /* Grows with the work, as bytes of a page. */
+};
+
+/* Begin with zeros, and clear the words in any case. */
+struct store_quote_difference {
+    struct assay_buffer words; /* As page_words of a place. */
+    bool is_across_rows;
+};
+
+/* An error means that the source can't be read now. */
+typedef enum assay_err (*store_difference_fn)(
+    struct store_quote_search *search, const struct assay_place *place,
+    struct store_quote_difference *difference);
+
+/* Call it once, before any thread begins. */
+void store_chain_set_comparison(store_difference_fn compare);
+
+/* For lists: compares the places that may have the claim's very words, and
+ * those of the claim or source that quoting names; it may be NULL. A source
+ * that can't be read is passed over. Give a chain as the walk has returned it.
+ */
 void store_chain_find_markup(struct store_view *view, struct store_chain *chain,
                              const struct assay_id *quoting);
+
+/* The same for all places, also of joined claims. */
+void store_chain_find_all_markup(struct store_view *view,
+                                 struct store_chain *chain);
 
 /* The page_words of a source, which may be NULL, else the first of the claim;
  * or none. */

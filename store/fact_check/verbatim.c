@@ -6,7 +6,7 @@
 /* Lists look only for markup. But a text quote was found when it was signed. */
 static bool stands(const struct store_place *place)
 {
-    if (place->page_words.len > 0) {
+    if (!store_place_is_as_shown(place)) {
         return false;
     }
     if (place->state == STORE_PLACE_UNCHECKED) {

@@ -8,6 +8,7 @@
 #include "../room/shown.h"
 #include "entries.h"
 #include "protocol/kinds/ratings.h"
+#include "store/chain/markup.h"
 #include "store/delivery/cut_off.h"
 #include "store/public/check_chain.h"
 #include "store/publish/same_verdict.h"
@@ -223,6 +224,7 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
+    store_chain_find_all_markup(call->view, chain);
     json_decref(call->out);
     call->out = web_chain_json(&call->doc, chain);
     put_notes(call, chain, &wordings);

@@ -265,7 +265,8 @@ bool web_claim_needs_quotes(const struct store_chain *chain)
     for (size_t i = 0; words.len > 0 && i < claim->place_count; i++) {
         const struct assay_place *place = &claim->places[i];
 
-        if (i < chain->place_count && chain->places[i].page_words.len > 0) {
+        if (i < chain->place_count &&
+            !store_place_is_as_shown(&chain->places[i])) {
             continue;
         }
         if (contains(place->exact, words) ||

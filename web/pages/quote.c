@@ -10,6 +10,8 @@
 #include "protocol/rules/same_words.h"
 #include "protocol/rules/trace.h"
 #include "witnesses.h"
+#include "workflow/capture/difference.h"
+#include "workflow/capture/pdf_text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -39,13 +41,46 @@ static const char *state_of(const struct web_passage *passage)
     return passage->splits_word ? "cut" : "found";
 }
 
+/* A PDF's text proves nothing, so a page only warns of what it has otherwise.
+ */
+static void look_up_in_pdf(struct web_page *page,
+                           const struct store_place *place,
+                           struct lookup *lookup)
+{
+    struct store_quote_search search = {.view = page->visit->view,
+                                        .may_fetch = true};
+    struct store_quote_difference difference = {.is_across_rows = false};
+    const bool is_read = capture_difference_find(&search, &place->place,
+                                                 &difference) == ASSAY_OK;
+
+    page->passage_count++;
+    if (is_read && difference.words.len > 0) {
+        lookup->state = "differs";
+        lookup->is_found = true;
+        lookup->passage =
+            (struct web_passage){.quote = assay_buffer_bytes(&difference.words),
+                                 .adds_markup = true,
+                                 .differs = true,
+                                 .kept = difference.words};
+        return;
+    }
+    if (is_read && difference.is_across_rows) {
+        lookup->state = "across-rows";
+    }
+    assay_buffer_clear(&difference.words);
+}
+
 static void look_up(struct web_page *page, const struct store_place *place,
                     struct lookup *lookup)
 {
     lookup->state = "unchecked";
-    if (!web_quote_has_bytes(place) ||
-        !assay_reading_has_text(place->about.media_type) ||
-        page->passage_count >= PASSAGES_MAX) {
+    if (!web_quote_has_bytes(place) || page->passage_count >= PASSAGES_MAX) {
+        return;
+    }
+    if (capture_pdf_is(place->about.media_type)) {
+        look_up_in_pdf(page, place, lookup);
+    }
+    if (!assay_reading_has_text(place->about.media_type)) {
         return;
     }
     const enum assay_err err =
@@ -67,6 +102,18 @@ static bool is_sound(const struct lookup *lookup)
 {
     return lookup->state == NULL || strcmp(lookup->state, "found") == 0 ||
            strcmp(lookup->state, "unchecked") == 0;
+}
+
+/* The verifier knows the classes that a page may have, and these warnings look
+ * alike. */
+static const char *class_of(const struct lookup *lookup)
+{
+    const char *state = lookup->state;
+
+    return strcmp(state, "struck") == 0 || strcmp(state, "differs") == 0 ||
+                   strcmp(state, "across-rows") == 0
+               ? "cut"
+               : state;
 }
 
 static void write_note(struct web_page *page, bool holds, struct web_value note)
@@ -139,7 +186,8 @@ static void write_foot(struct web_page *page, const struct store_place *place,
     WEB_HTML(&page->html, "<p class='small'>");
     if (lookup->state != NULL && !is_plain) {
         WEB_HTML(&page->html, "<span class='{}'>{}</span> ",
-                 web_string(lookup->state), web_word("quote", lookup->state));
+                 web_string(class_of(lookup)),
+                 web_word("quote", lookup->state));
     }
     if (is_saved) {
         write_saved(page, place);

@@ -6,6 +6,7 @@
 #include "protocol/reading/reading.h"
 #include "store/captures/page.h"
 #include "store/refs.h"
+#include "workflow/capture/difference.h"
 
 #include <sodium.h>
 
@@ -136,7 +137,15 @@ bool web_saved_page(struct web_page *page, const struct assay_id *capture)
                         store_page_open(page->room->ledger, &about, &saved))) {
         return false;
     }
-    write_page(page, &row.record, &about, saved.marked.text);
+    struct assay_buffer runs =
+        capture_difference_runs(page->visit->view, capture);
+    const bool is_read =
+        web_page_is_ok(page, store_page_add_markup(&saved, &runs));
+
+    if (is_read) {
+        write_page(page, &row.record, &about, saved.marked.text);
+    }
+    assay_buffer_clear(&runs);
     store_page_close(&saved);
-    return true;
+    return is_read;
 }

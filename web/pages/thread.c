@@ -12,6 +12,7 @@
 #include "protocol/reading/reading.h"
 #include "store/chain/original.h"
 #include "system/array.h"
+#include "workflow/capture/difference.h"
 #include "workflow/capture/saved_thread.h"
 
 /* Of a longer thread only the passages are shown. */
@@ -45,6 +46,26 @@ static void write_check(struct web_page *page, const struct web_quoted *quoted)
     store_chain_free(chain);
 }
 
+/* False if the source is not known to show a quote differently. */
+static bool write_difference(struct web_page *page,
+                             const struct assay_place *place)
+{
+    struct store_quote_search search = {.view = page->visit->view};
+    struct store_quote_difference difference = {.is_across_rows = false};
+    const bool differs =
+        capture_difference_find(&search, place, &difference) == ASSAY_OK &&
+        (difference.words.len > 0 || difference.is_across_rows);
+
+    if (differs) {
+        WEB_HTML(&page->html, "<p class='small'><b>{}</b> <bdi>{}</bdi></p>",
+                 web_word("quote", difference.is_across_rows ? "across-rows"
+                                                             : "differs"),
+                 web_text(assay_buffer_bytes(&difference.words)));
+    }
+    assay_buffer_clear(&difference.words);
+    return differs;
+}
+
 /* Writes the first passage, with the checks of all that lie within it. Returns
  * how many these are. */
 static size_t write_passage(struct web_page *page,
@@ -57,7 +78,7 @@ static size_t write_passage(struct web_page *page,
              "class='{}'>{}</mark></p>",
              web_string(list->is_rated ? "here" : "listed"),
              web_text(list->words));
-    if (list->range.end == 0) {
+    if (!write_difference(page, &list->place) && list->range.end == 0) {
         WEB_HTML(&page->html, "<p class='small'>{thread.unconfirmed}</p>");
     }
     WEB_HTML(&page->html, "</div><div class='margin'><ul>");

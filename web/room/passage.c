@@ -7,6 +7,7 @@
 #include "protocol/reading/reading.h"
 #include "protocol/rules/quote.h"
 #include "store/captures/page.h"
+#include "workflow/capture/difference.h"
 
 /* With fewer bytes beside a quote, the neighbouring line is shown, too. */
 #define SIDE_MIN 60
@@ -311,30 +312,38 @@ static void cut_out(const struct store_page *saved,
     }
 }
 
-/* Reads the whole page only the first time. */
-static enum assay_err load(struct store_ledger *ledger,
+/* Reads the whole page only the first time. A copy that has lost markup is
+ * short, and what it lacks depends on the view, so it is read each time. */
+static enum assay_err load(struct web_visit *visit,
                            const struct assay_capture *capture,
                            const struct assay_place *place, bool is_for_proof,
                            struct assay_buffer *kept)
 {
+    struct store_ledger *ledger = visit->room->ledger;
     struct store_cache_slot slot = store_page_slot(
         ledger, is_for_proof ? "passage to prove" : "passage to show", capture,
         place);
-    struct store_page page;
+    struct assay_buffer runs =
+        capture_difference_runs(visit->view, &place->capture);
+    struct store_page page = {.kept.len = 0};
 
-    if (store_cache_get(&slot, kept)) {
+    if (runs.len == 0 && store_cache_get(&slot, kept)) {
         return ASSAY_OK;
     }
     enum assay_err err = store_page_open(ledger, capture, &page);
-    if (err != ASSAY_OK) {
-        return err;
+    if (err == ASSAY_OK) {
+        err = store_page_add_markup(&page, &runs);
     }
-    cut_out(&page, place, is_for_proof, kept);
-    store_page_close(&page);
-    if (!kept->has_failed) {
+    if (err == ASSAY_OK) {
+        cut_out(&page, place, is_for_proof, kept);
+        err = assay_buffer_err(kept);
+    }
+    if (err == ASSAY_OK && runs.len == 0) {
         store_cache_put(&slot, assay_buffer_bytes(kept));
     }
-    return assay_buffer_err(kept);
+    store_page_close(&page);
+    assay_buffer_clear(&runs);
+    return err;
 }
 
 static enum assay_err unpack(struct web_passage *passage)
@@ -404,8 +413,7 @@ static enum assay_err open_passage(struct web_visit *visit,
         err = read_capture(visit, &said->capture, &capture);
     }
     if (err == ASSAY_OK) {
-        err = load(visit->room->ledger, &capture, said, is_for_proof,
-                   &passage.kept);
+        err = load(visit, &capture, said, is_for_proof, &passage.kept);
     }
     if (err == ASSAY_OK) {
         passage.page_len = capture.size;

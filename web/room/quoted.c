@@ -114,6 +114,7 @@ static struct web_quoted passage_of(struct web_visit *visit,
 {
     struct web_quoted quoted = {.claim = chain->item.id,
                                 .is_rated = store_state_is_rated(chain),
+                                .place = place->place,
                                 .words = fmt_signed_words(&place->place).exact,
                                 .capture = place->about,
                                 .capture_id = place->place.capture,

@@ -15,6 +15,7 @@
 struct web_quoted {
     struct assay_id claim;
     bool is_rated;
+    struct assay_place place;
     struct assay_bytes words;
     struct assay_capture capture; /* Of the post, or of the whole text. */
     struct assay_id capture_id;

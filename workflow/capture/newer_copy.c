@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "newer_copy.h"
 
+#include "difference.h"
 #include "formats/quote/matches.h"
 #include "hollow_page.h"
 #include "pdf_text.h"
@@ -27,6 +28,43 @@ static const struct fmt_post *find_post(const struct fmt_thread *thread,
     return post;
 }
 
+static enum assay_err find_words(struct assay_bytes text,
+                                 struct assay_bytes words)
+{
+    /* Words that stood are gone if the page now strikes them out. */
+    struct fmt_folded folded = {.skips_struck =
+                                    !assay_markup_has_stroke(words)};
+    struct fmt_matches matches;
+
+    fmt_fold(&folded, text);
+    const enum assay_err err = fmt_matches_find(
+        &folded, &(struct assay_place){.exact = words}, &matches);
+
+    fmt_folded_clear(&folded);
+    if (err == ASSAY_OK && (matches.count == 0 || matches.are_cut)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    return err;
+}
+
+/* Whether a post still has a quote as the quoted copy of its thread shows it.
+ */
+static bool shows_alike(const struct store_comparison *comparison,
+                        const struct fmt_post *post)
+{
+    struct store_quote_search search = {.view = comparison->view,
+                                        .may_fetch = true};
+    struct store_quote_difference own = {.is_across_rows = false};
+    const bool shows =
+        capture_difference_find(&search, &comparison->place->place, &own) ==
+            ASSAY_OK &&
+        own.words.len > 0 &&
+        find_words(post->text, assay_buffer_bytes(&own.words)) == ASSAY_OK;
+
+    assay_buffer_clear(&own.words);
+    return shows;
+}
+
 /* A post that is merely missing may be on another page of the thread. */
 static enum assay_err compare_post(const struct store_comparison *comparison,
                                    enum store_quote_fate *fate_out)
@@ -42,6 +80,8 @@ static enum assay_err compare_post(const struct store_comparison *comparison,
 
         if (post != NULL && post->is_deleted) {
             *fate_out = STORE_QUOTE_GONE;
+        } else if (post != NULL && shows_alike(comparison, post)) {
+            *fate_out = STORE_QUOTE_KEPT;
         } else if (post != NULL) {
             err = store_copies_search(comparison, post->text, fate_out);
         }
@@ -133,25 +173,6 @@ static enum assay_err compare(const struct store_comparison *comparison,
         return ask_thread(comparison, fate_out);
     }
     return ASSAY_E_NOT_FOUND;
-}
-
-static enum assay_err find_words(struct assay_bytes text,
-                                 struct assay_bytes words)
-{
-    /* Words that stood are gone if the page now strikes them out. */
-    struct fmt_folded folded = {.skips_struck =
-                                    !assay_markup_has_stroke(words)};
-    struct fmt_matches matches;
-
-    fmt_fold(&folded, text);
-    const enum assay_err err = fmt_matches_find(
-        &folded, &(struct assay_place){.exact = words}, &matches);
-
-    fmt_folded_clear(&folded);
-    if (err == ASSAY_OK && (matches.count == 0 || matches.are_cut)) {
-        return ASSAY_E_NOT_FOUND;
-    }
-    return err;
 }
 
 /* The structure says nothing if the quoted copy has the same. */

@@ -30,7 +30,7 @@
 #define TIME_MAX_S 30
 
 /* Count this up whenever formats/pdf makes another text. */
-#define CACHE_QUESTION "paragraphs 4"
+#define CACHE_QUESTION "paragraphs 5"
 
 /* The last two are what earlier versions took their quotes from. */
 enum reading { READING_WITH_GLYPHS, READING_WITHOUT_GLYPHS, READING_RAW };
@@ -157,9 +157,10 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
 
     if (store_cache_get(&slot, &pdf->text)) {
-        return assay_ascii_is(assay_buffer_bytes(&pdf->text), OVER_LIMIT)
-                   ? explain(ASSAY_E_LIMIT, ASSAY_BYTES_NONE)
-                   : NULL;
+        pdf->is_unreadable =
+            assay_ascii_is(assay_buffer_bytes(&pdf->text), OVER_LIMIT);
+        return pdf->is_unreadable ? explain(ASSAY_E_LIMIT, ASSAY_BYTES_NONE)
+                                  : NULL;
     }
     if (store_captures_read(ledger, sha256, &bytes) != ASSAY_OK) {
         return "the saved copy cannot be read";
@@ -173,6 +174,8 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     }
     store_captures_release(bytes);
     pdf->failure = result.failure;
+    pdf->is_unreadable = (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) &&
+                         result.failure != SYSTEM_FAILURE_KILLED;
     if (err == ASSAY_OK) {
         store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
     } else if (err == ASSAY_E_LIMIT &&
@@ -182,14 +185,18 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     return finish(err, &result);
 }
 
-/* Takes the form feeds out of the text, and the end of its last line. */
-static void note_pages(struct capture_pdf *pdf)
+/* Takes the form feeds and vertical tabs out of the text, and the end of its
+ * last line. */
+static void note_layout(struct capture_pdf *pdf)
 {
     size_t len = 0;
 
     for (size_t pos = 0; pos < pdf->text.len; pos++) {
         if (pdf->text.data[pos] == '\f') {
             SYSTEM_ARRAY_ADD(&pdf->pages, len);
+        } else if (pdf->text.data[pos] == '\v') {
+            SYSTEM_ARRAY_ADD(&pdf->jumps, len);
+            pdf->text.data[len++] = '\n';
         } else {
             pdf->text.data[len++] = pdf->text.data[pos];
         }
@@ -231,11 +238,13 @@ static const char *read_as(struct capture_pdf *pdf, struct store_ledger *ledger,
         return problem;
     }
     if (!is_raw) {
-        note_pages(pdf);
+        note_layout(pdf);
     }
     pdf->folded =
         (struct fmt_folded){.is_hyphenated = true, .is_lenient = !is_raw};
     fmt_fold(&pdf->folded, assay_buffer_bytes(&pdf->text));
+    pdf->is_unreadable = pdf->text.len == 0;
+    pdf->is_raw = is_raw;
     return pdf->text.len == 0 ? CAPTURE_PDF_NO_TEXT : NULL;
 }
 
@@ -272,16 +281,10 @@ static void check_place(struct capture_pdf *pdf, struct store_ledger *ledger,
         return;
     }
     look_for(pdf, place);
-    const bool is_in_row =
-        place->pdf.is_found ||
-        fmt_pdf_rows_next(pdf->folded.original, place->place.exact, 1,
-                          &(struct fmt_range){0, 0});
-
     pdf->is_as_drawn = true;
     if (!place->pdf.is_found &&
         capture_pdf_read(pdf, ledger, place->about.sha256) == NULL) {
         look_for(pdf, place);
-        place->pdf.mixes_rows = place->pdf.is_found && !is_in_row;
     }
     if (!place->pdf.is_found && fmt_pdf_has_arabic(pdf->folded.original) &&
         read_as(pdf, ledger, place->about.sha256, READING_WITHOUT_GLYPHS) ==
@@ -323,7 +326,7 @@ void capture_pdf_read_unsaved(struct capture_pdf *pdf, struct assay_bytes file)
     if (system_sandbox_run(argv, file, TIME_MAX_S, &result) == ASSAY_OK &&
         make_text(pdf, file, assay_buffer_bytes(&result.output),
                   READING_WITHOUT_GLYPHS) == ASSAY_OK) {
-        note_pages(pdf);
+        note_layout(pdf);
     }
     pdf->failure = result.failure;
     system_output_clear(&result);
@@ -362,10 +365,38 @@ uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos)
     return page <= ASSAY_POSITION_MAX ? page : 0;
 }
 
+bool capture_pdf_mixes_rows(const struct capture_pdf *pdf,
+                            struct fmt_range quote)
+{
+    return !pdf->is_raw &&
+           fmt_pdf_rows_are_mixed(pdf->folded.original, &pdf->jumps, quote);
+}
+
+struct assay_bytes capture_pdf_find_raised(const struct capture_pdf *pdf,
+                                           const struct assay_place *place)
+{
+    struct fmt_folded level = {.is_hyphenated = pdf->folded.is_hyphenated,
+                               .is_lenient = pdf->folded.is_lenient,
+                               .drops_heights = true};
+    struct fmt_matches matches = {.count = 0};
+
+    fmt_fold(&level, pdf->folded.original);
+    const bool is_found =
+        fmt_matches_find(&level, place, &matches) == ASSAY_OK &&
+        matches.count > 0;
+
+    fmt_folded_clear(&level);
+    return is_found ? assay_ascii_slice(pdf->folded.original,
+                                        matches.list[0].exact.begin,
+                                        matches.list[0].exact.end)
+                    : ASSAY_BYTES_NONE;
+}
+
 void capture_pdf_clear(struct capture_pdf *pdf)
 {
     assay_buffer_clear(&pdf->text);
     assay_buffer_clear(&pdf->pages);
+    assay_buffer_clear(&pdf->jumps);
     fmt_folded_clear(&pdf->folded);
     pdf->folded.original = ASSAY_BYTES_NONE;
 }

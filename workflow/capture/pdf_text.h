@@ -20,6 +20,9 @@ struct capture_pdf {
     struct fmt_folded folded;
     /* A size_t for each page: where it begins in text. May be empty. */
     struct assay_buffer pages;
+    struct assay_buffer jumps; /* For formats/pdf/rows.h. */
+    bool is_raw;               /* The text has the lines as they are printed. */
+    bool is_unreadable;        /* No later try would give a text, either. */
     bool is_as_drawn; /* Set it to read rows as versions up to 0.5.0 did. */
     enum system_failure failure; /* Of the last run of pdftotext. */
 };
@@ -48,6 +51,15 @@ bool capture_pdf_may_have_picture(struct store_ledger *ledger,
 
 /* The page, from 1, that has a position of the text; 0 if it is not known. */
 uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos);
+
+/* Whether a part of the text joins a figure to the words of another row. */
+bool capture_pdf_mixes_rows(const struct capture_pdf *pdf,
+                            struct fmt_range quote);
+
+/* The words of the text that are a quote if no digit is raised or lowered, such
+ * as "10⁶ cells" for "106 cells"; or none. */
+struct assay_bytes capture_pdf_find_raised(const struct capture_pdf *pdf,
+                                           const struct assay_place *place);
 
 void capture_pdf_clear(struct capture_pdf *pdf);
 

@@ -3,6 +3,7 @@
 
 import html
 import itertools
+import json
 import re
 
 LAW = ("<h1>Parking act</h1><p><strike>Section 4. The fine is 900 euros.</strike>"
@@ -15,6 +16,18 @@ LAW = ("<h1>Parking act</h1><p><strike>Section 4. The fine is 900 euros.</strike
 NUMBERS = itertools.count()
 TABLE = [("LIND, ANNA", "DIRECTOR", "37,500.00"), ("ROTH, IDA", "CLERK", "21,000.00"),
          ("BERG, TOM", "INTERN", "1,260.00")]
+MILLION = [(72, 700, "It held 10"), (109.1, 704, "6", 6), (115.5, 700, "cells in all.")]
+PIER = [("bob", "<p><s>The ferry sank twice.</s> Sorry, wrong ship. It cost 10<sup>6</sup> euros."),
+        ("bob", "<p><del>The pier is shut.</del>"), ("bob", "<p>So I was wrong that the pier is shut."),
+        ("ann", "<p>The buses run on H<sub>2</sub> now.")]
+
+
+def topic_of(posts):
+    """A thread of Discourse, as its JSON."""
+    return json.dumps({"id": 7, "title": "Pier", "slug": "pier", "post_stream": {"posts": [
+        {"id": number, "username": author, "created_at": "2026-03-01T10:00:00Z", "cooked": words,
+         "post_number": number, "post_type": 1, "topic_id": 7, "topic_slug": "pier"}
+        for number, (author, words) in enumerate(posts, 1)]}})
 
 
 def struck(text):
@@ -27,8 +40,9 @@ def save(desk, body=LAW, url="https://laws.example/parking"):
 
 
 def pdf_of(pieces):
-    """Each piece is (x, y, words), in the order of drawing."""
-    drawing = "".join(f"BT /F 9 Tf {x} {y} Td ({words}) Tj ET\n" for x, y, words in pieces)
+    """Each piece is (x, y, words) and perhaps a size, in the order of drawing."""
+    drawing = "".join(f"BT /F {size[0] if size else 9} Tf {x} {y} Td ({words}) Tj ET\n"
+                      for x, y, words, *size in pieces)
     objects = ["<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
                "<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources"
                "<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>",
@@ -40,8 +54,9 @@ def pdf_of(pieces):
     return text + f"{table}trailer\n<</Size 5/Root 1 0 R>>\nstartxref\n{len(text)}\n%%EOF\n"
 
 
-def save_pdf(desk, pieces):
-    return desk.run("capture", desk.write("pay.pdf", pdf_of(pieces)), "--url", "https://city.example/pay.pdf")
+def save_pdf(desk, pieces, name="pay"):
+    return desk.run("capture", desk.write(f"{name}.pdf", pdf_of(pieces)),
+                    "--url", f"https://city.example/{name}.pdf")
 
 
 def rows(order=(2, 1, 0), columns=(72, 280, 480)):

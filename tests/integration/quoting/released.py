@@ -1,9 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """Quotes that a released version has signed, and what it makes of today's."""
 
-from pages import cite, flat, page_of, place_of, rows, save, save_pdf, struck
+import json
+import re
+
+from pages import (MILLION, PIER, cite, flat, page_of, pdf_of, place_of, rows, save, save_pdf, struck,
+                   topic_of)
 
 from driver import RELEASED, TODAY, check, main, new_desk, same
+
+PIER_URL = "https://forum.example/t/pier/7"
 
 
 def proof_of(desk, node, claim):
@@ -116,6 +122,86 @@ def a_quote_from_two_rows_or_in_other_digits_is_marked(folder, _):
     same([place_of(desk, million)["page_quote"] for _ in range(2)], ["has १०⁶ cells"] * 2)
 
 
-main([a_black_out_takes_words_as_they_were_signed, a_quote_from_two_rows_or_in_other_digits_is_marked,
+def quotes_of_a_pdf_are_marked_for_readers(folder, start):
+    desk = new_desk(folder, programs=RELEASED)
+    drawn = cite(desk, save_pdf(desk, rows()), "LIND, ANNA 21,000.00")
+    seen = cite(desk, save_pdf(desk, rows((0, 1, 2)), "seen"), "37,500.00 ROTH, IDA")
+    row = cite(desk, save_pdf(desk, rows()), "21,000.00 CLERK ROTH, IDA")
+    study = save_pdf(desk, MILLION, "study")
+    million = cite(desk, study, "held 106 cells")
+    said = desk.run("claim", "add", "--text", "It held 106 cells", "--capture", study,
+                    "--quote", "It held 106 cells")
+    desk.add_verdict(said, "true", "Yes.", "--publish")
+    seen_there = desk.on_terminal("claim", "add", "--text", "Pay is high.", "--quote", "LIND, ANNA 1,260.00",
+                                  "--capture", desk.write("own.pdf", pdf_of(rows()[:3] + rows()[6:])),
+                                  typed=b"q\n")
+    private = desk.json("chain", re.findall(r"claim1\w+", seen_there)[-1])["claim"]["record"]["id"]
+    desk.add_verdict(private, "true", "Yes.", "--publish")
+    desk.programs = TODAY
+    node = start(desk, "--http", "127.0.0.1:0")
+    for claim, is_mixed in ((drawn, True), (seen, True), (row, False), (million, False), (private, False)):
+        check(("in different rows" in page_of(node, claim)) == is_mixed, page_of(node, claim)[600:])
+    check("It held 10⁶ cells" in page_of(node, said) and "Claim: It held" in page_of(node, said), "title")
+    check("shows these words differently" in page_of(node, million), page_of(node, million))
+    same([flat(place_of(desk, million)[name]) for name in ("quote", "page_quote")],
+         ["held 106 cells", "held 10⁶ cells"])
+    for form, words in (("--brief", "shows these words differently"), ("--full", "It has: held 10⁶ cells")):
+        check(words in flat(desk.run("chain", million, form, code=(0, 1))), form)
+    same(listed(desk), {drawn, seen, million, said, private})
+
+
+def a_post_gets_the_markup_of_its_thread(folder, start):
+    desk = new_desk(folder, programs=RELEASED)
+    thread = desk.run("capture", desk.write("pier.json", topic_of(PIER)), "--url", PIER_URL)
+    quotes = {"The ferry sank twice.": struck("The ferry sank twice."), "cost 106 euros": "cost 10⁶ euros",
+              "wrong ship": None, "wrong that the pier is shut": None, "run on H2": None}
+    claims = {words: cite(desk, thread, words) for words in quotes}
+    said = desk.run("claim", "add", "--text", "The pier is shut.", "--capture", thread,
+                    "--quote", "The pier is shut.", "--url", f"{PIER_URL}/2")
+    desk.add_verdict(said, "false", "No.", "--publish")
+    desk.programs = TODAY
+    node = start(desk, "--http", "127.0.0.1:0")
+    for words, shown in quotes.items():
+        place, page = place_of(desk, claims[words]), page_of(node, claims[words])
+        same([place["text_quote"], place["state"], place["page_quote"]], [words, "found", shown])
+        same([words, "shows these words differently" in page], [words, bool(shown)])
+        check(("✓ in the saved" in desk.run("chain", claims[words], "--brief")) == (not shown), words)
+        proof = flat(desk.run("verify", proof_of(desk, node, claims[words])))
+        check("whose hash was signed" in proof, proof)
+    check(struck("The ferry sank twice.") in page_of(node, claims["wrong ship"]), "The context stands.")
+    check(struck("The pier is shut.") in node.get(f"/thread/{thread}/")[1].decode(), "the thread's page")
+    for command in (("chain", said, "--brief"), ("search", "pier is shut")):
+        text = flat(desk.run(*command, code=(0, 1)))
+        check(struck("The pier is shut.") in text and "“The" not in text, text)
+    same(listed(desk), {said} | {claims[words] for words, shown in quotes.items() if shown})
+
+
+def saving_the_thread_again_puts_no_such_quote_in_doubt(folder, _):
+    desk = new_desk(folder, programs=RELEASED)
+    thread = desk.run("capture", desk.write("pier.json", topic_of(PIER)), "--url", PIER_URL)
+    sank, cost = (cite(desk, thread, words) for words in ("The ferry sank twice.", "cost 106 euros"))
+    desk.programs = TODAY
+    desk.run("capture", desk.write("pier.json", topic_of(PIER).replace("<sup>6", "<sup>5")), "--url", PIER_URL)
+    same([desk.json("chain", claim, code=(0, 1))["sources"][0]["doubt"] is None for claim in (sank, cost)],
+         [True, False])
+
+
+def a_private_chat_tells_only_the_desk(folder, start):
+    desk = new_desk(folder, programs=RELEASED)
+    chat = {"name": "Town", "type": "private_group", "messages": [
+        {"id": 1, "type": "message", "date": "2026-03-01T10:00:00", "from": "Ann",
+         "text": ["Listen: ", {"type": "strikethrough", "text": "buses are free"}, " no, trams."]}]}
+    claim = desk.run("claim", "add", "--text", "Buses cost nothing.", "--quote", "buses are free",
+                     "--capture", desk.write("result.json", json.dumps(chat)))
+    desk.add_verdict(claim, "false", "No.", "--publish")
+    desk.programs = TODAY
+    same(listed(desk), {claim})
+    check(struck("buses are free") in desk.run("chain", claim, "--brief"), "chain")
+    check("\u0336" not in page_of(start(desk, "--http", "127.0.0.1:0"), claim), "The chat shows.")
+
+
+main([quotes_of_a_pdf_are_marked_for_readers, a_post_gets_the_markup_of_its_thread,
+      saving_the_thread_again_puts_no_such_quote_in_doubt, a_private_chat_tells_only_the_desk,
+      a_black_out_takes_words_as_they_were_signed, a_quote_from_two_rows_or_in_other_digits_is_marked,
       signed_words_stay_and_the_difference_is_told, a_released_verifier_calls_no_quote_forged,
       lists_and_folders_tell_the_difference, a_row_that_was_signed_as_drawn_is_found_and_blacked_out])

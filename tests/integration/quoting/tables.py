@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A row of a PDF's table is read as it is seen."""
 
-from pages import TABLE, cite, flat, place_of, refuses, rows, save_pdf
+from pages import MILLION, TABLE, cite, flat, place_of, refuses, rows, save_pdf
 
 from driver import check, main, new_desk, same
 
@@ -24,28 +24,76 @@ def two_columns_of_prose_stay_apart(folder, _):
     check(" ".join(left) in text and " ".join(right) in text, text)
 
 
-def a_quote_into_the_next_row_is_warned_of(folder, _):
+def mixes(desk, copy, words):
+    said = flat(refuses(desk, copy, words))
+    check("another row" in said, f"{words}: {said}")
+    return said
+
+
+def a_figure_of_the_next_row_is_refused(folder, _):
     desk = new_desk(folder)
-    cite(desk, save_pdf(desk, rows(columns=(480, 280, 72))), "LIND, ANNA 21,000.00")
+    copy = save_pdf(desk, rows(columns=(480, 280, 72)))
+    said = mixes(desk, copy, "LIND, ANNA 21,000.00")
+    check("Row: 37,500.00 DIRECTOR [LIND, ANNA] Row: [21,000.00] CLERK ROTH, IDA" in said, said)
+    mixes(desk, copy, "37,500.00 DIRECTOR LIND, ANNA 21,000.00 CLERK")
+    mixes(desk, save_pdf(desk, rows()), "37,500.00 ROTH, IDA")
+    long = save_pdf(desk, [(x, 700 - 12 * i, cell) for i, row in enumerate(
+        [("Head of the Harbor Works", "37,500", "Acme Inc."), ("Clerk of the Town Hall", "900", "Tom Berg"),
+         ("Clerk of the Old Court", "700", "Ida Roth")]) for x, cell in zip((72, 280, 480), row)])
+    mixes(desk, long, "Tom Berg Clerk of the Old Court 700")
+    mixes(desk, save_pdf(desk, [(72, 700, "37,500"), (280, 700, "Acme Inc."), (72, 688, "900"),
+                                (280, 688, "Berg Ltd.")]), "Acme Inc. 900")
+
+
+def whole_rows_and_paragraphs_can_be_quoted(folder, _):
+    desk = new_desk(folder)
+    claim = cite(desk, save_pdf(desk, rows()), " ".join(TABLE[0] + TABLE[1]))
     check("from one row" in flat(desk.said), desk.said)
+    same(place_of(desk, claim)["is_across_rows"], False)
+    copy = save_pdf(desk, [(72, 700, "The Annual Report 2024"), (72, 670, "It began well. Fares fell in 2019."),
+                           (72, 640, "Nobody knows why that was so. They rose again."),
+                           (72, 600, "40%"), (72, 580, "of all riders walk home")])
+    for words in ("Fares fell in 2019. Nobody knows", "Report 2024 It began well. Fares fell in 2019.",
+                  "40% of all riders walk home"):
+        same([words, place_of(desk, cite(desk, copy, words))["is_across_rows"]], [words, False])
 
 
-def a_quote_into_the_next_column_is_warned_of(folder, _):
+def a_figure_of_the_next_column_is_refused(folder, _):
     desk = new_desk(folder)
-    cite(desk, save_pdf(desk, rows((0,)) + rows((2,))), "BERG, TOM 37,500.00")
-    check("from one row" in flat(desk.said), desk.said)
-
-
-def a_figure_with_a_unit_or_in_a_wide_cell_is_warned_of(folder, _):
-    desk = new_desk(folder)
+    mixes(desk, save_pdf(desk, rows((0,)) + rows((2,))), "BERG, TOM 37,500.00")
+    mixes(desk, save_pdf(desk, rows((0,)) + [(480, 710, "PAY")] + rows((2,))), "BERG, TOM PAY 37,500.00")
     names = ["Department of Public Works", "Department of Social Care", "Department of Parks and Trees"]
     for figure in ("$%d,500.00", "USD %d", "%d,500,000.00 USD", "about %d.5 millions"):
         figures = [figure % number for number in (37, 21, 11)]
         for left, right in ((names, figures), (figures, names)):
             copy = save_pdf(desk, [(x, 700 - 12 * i, cell) for x, cells in ((72, left), (300, right))
                                    for i, cell in enumerate(cells)])
-            cite(desk, copy, f"{left[2]} {right[0]}")
-            check("from one row" in flat(desk.said), f"{left[2]} {right[0]}: {desk.said}")
+            mixes(desk, copy, f"{left[2]} {right[0]}")
+
+
+def a_cell_of_two_lines_keeps_its_own_figure(folder, _):
+    desk = new_desk(folder)
+    copy = save_pdf(desk, [piece for i, (name, pay) in enumerate([("Works", "37,500"), ("Care", "21,000")])
+                           for piece in ((72, 700 - 30 * i, "Department of"), (72, 690 - 30 * i, name),
+                                         (300, 700 - 30 * i, pay))])
+    cite(desk, copy, "Department of Works 37,500")
+    mixes(desk, copy, "37,500 Department of Care")
+
+
+def a_tight_table_with_figures_in_the_middle_keeps_its_rows(folder, _):
+    desk = new_desk(folder)
+    table = [("Carl Moe", "5,500", "Oslo"), ("Dina Fox", "7,700", "Bern"), ("Elsa Gant", "8,800", "Rome")]
+    copy = save_pdf(desk, [(x, 700 - 11 * i, cell) for i, row in enumerate(table)
+                           for x, cell in zip((72, 113, 138), row)])
+    same(desk.run("capture", "--text", copy).splitlines(), [" ".join(row) for row in table])
+    mixes(desk, copy, "5,500 Oslo Dina Fox")
+
+
+def a_joined_number_is_refused(folder, _):
+    desk = new_desk(folder)
+    copy = save_pdf(desk, MILLION)
+    check("[10⁶]" in refuses(desk, copy, "106 cells"), desk.said)
+    same(place_of(desk, cite(desk, copy, "10⁶ cells"))["page_quote"], None)
 
 
 def a_narrow_table_keeps_its_rows(folder, _):
@@ -66,6 +114,8 @@ def a_black_out_keeps_a_quote_in_its_row(folder, _):
 
 
 main([any_order_of_cells_gives_the_same_rows, two_columns_of_prose_stay_apart,
-      a_quote_into_the_next_row_is_warned_of, a_quote_into_the_next_column_is_warned_of,
-      a_figure_with_a_unit_or_in_a_wide_cell_is_warned_of, a_narrow_table_keeps_its_rows,
+      a_figure_of_the_next_row_is_refused, whole_rows_and_paragraphs_can_be_quoted,
+      a_figure_of_the_next_column_is_refused, a_cell_of_two_lines_keeps_its_own_figure,
+      a_tight_table_with_figures_in_the_middle_keeps_its_rows, a_joined_number_is_refused,
+      a_narrow_table_keeps_its_rows,
       a_black_out_keeps_a_quote_in_its_row])

@@ -85,6 +85,9 @@ export function placeQuote(place) {
   return [
     text && h("blockquote", { dir: "auto" }, tame(text)),
     place.state === "absent" && h("p", "error", t("error.quote-absent")),
+    place.is_across_rows && h("p", "error", t("source.across-rows")),
+    place.page_quote &&
+      h("p", "error", t("source.differs"), " ", h("bdi", "", tame(place.page_quote))),
   ];
 }
 

@@ -78,6 +78,19 @@ export function isQuoteOpen({ rules, claim }, record, place) {
     !(record === claim && haveSameWords(exact, rules.bodyOf(claim)?.text));
 }
 
+/**
+ * No rule gives the text of a PDF, so a room's warnings can't be proved.
+ * @param {(words: Line, ...states: string[]) => Line[]} open
+ * @param {Line} words
+ * @param {string[]} states Those that need no proof.
+ * @param {Line[]} fold
+ */
+const ofPdf = (open, words, states, fold) => [
+  { lines: open(words, ...states) },
+  { lines: open(words, "across-rows"), gap: "passage-unproved" },
+  { lines: [...open(words, "differs"), ...fold], gap: "passage-unproved" },
+];
+
 /** @type {(page: Page, record: SignedRecord, index: number) => Item} */
 export function quoteAt(page, record, index) {
   const place = placesOf(page.rules.bodyOf(record))[index];
@@ -114,6 +127,9 @@ export function quoteAt(page, record, index) {
     return { options, record: id };
   }
   const states = ["unchecked", "damaged", ...(quote ? ["absent"] : [])];
+  if (/^\s*application\/pdf\b/i.test(captureOf(page, place).about?.mediaType)) {
+    return { options: ofPdf(open, signed(exact), states, fold), record: id };
+  }
   const spellings = spellingsOf(exact);
   /** @param {string} shown */
   const marksQuote = (shown) =>
