@@ -99,7 +99,8 @@ static enum cli_exit take_match(const struct cli_quotable *page,
                                 struct assay_place *place,
                                 struct assay_buffer *words)
 {
-    if (is_pdf(page) && capture_pdf_mixes_rows(&page->pdf, match.exact)) {
+    if (capture_pdf_mixes_rows(
+            &page->pdf, &(struct fmt_matches){.list = {match}, .count = 1})) {
         return cli_advice_mixed_rows(quoter, page->text->original, match.exact);
     }
     if (!make_unique(page->text->original, &match)) {

@@ -375,6 +375,22 @@ void cli_original_write(struct cli_term *term,
     cli_findings_write(term, original);
 }
 
+static void write_quote_difference(struct cli_term *term,
+                                   const struct search_hit *hit)
+{
+    const struct store_place *place =
+        hit->chain != NULL
+            ? store_chain_differing_place(hit->chain, &hit->record)
+            : NULL;
+
+    if (place != NULL && place->is_across_rows) {
+        cli_putf(term, CLI_WARN, "! %s", cli_place_markup(place));
+        cli_end(term);
+    } else if (place != NULL) {
+        cli_page_words_write(term, place->page_words);
+    }
+}
+
 void cli_hit_write(struct cli_term *term, const struct search_hit *hit)
 {
     if (hit->chain == NULL) {
@@ -389,10 +405,7 @@ void cli_hit_write(struct cli_term *term, const struct search_hit *hit)
         }
     }
     write_field(term, &hit->snippet);
-    if (hit->chain != NULL) {
-        cli_page_words_write(term,
-                             store_chain_page_words(hit->chain, &hit->record));
-    }
+    write_quote_difference(term, hit);
     if (hit->snippet.field == SEARCH_FIELD_PICTURE) {
         write_picture(term, hit);
     }

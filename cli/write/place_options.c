@@ -6,6 +6,7 @@
 #include "originals.h"
 #include "saved_copy.h"
 #include "store/desk/stage.h"
+#include "workflow/capture/difference.h"
 #include "workflow/capture/sender.h"
 
 static struct cli_quoter quoter_of(const struct cli_statement *statement)
@@ -14,6 +15,39 @@ static struct cli_quoter quoter_of(const struct cli_statement *statement)
                                .is_in_source =
                                    cli_args_has(statement->args, "in-source"),
                                .speaker = statement->speaker};
+}
+
+/* The copy of a post may lack its markup. Then a true quote is not in it, and
+ * one that is in it may mislead. code is the result of looking for the quote.
+ */
+static enum cli_exit check_older_copy(const struct cli_statement *statement,
+                                      const struct assay_id *thread,
+                                      const struct assay_place *place,
+                                      enum cli_exit code)
+{
+    struct store_quote_search search = {.view = statement->view,
+                                        .may_fetch = true};
+    struct store_quote_difference shown = {.is_across_rows = false};
+    struct assay_buffer runs =
+        capture_difference_runs(statement->view, &place->capture);
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (code == CLI_DONE &&
+        capture_difference_find(&search, place, &shown) == ASSAY_OK &&
+        shown.words.len > 0) {
+        cli_report("--quote: the thread shows these words differently: %.*s",
+                   (int)shown.words.len, (const char *)shown.words.data);
+        code = CLI_REFUSED;
+    }
+    if (code == CLI_REFUSED && runs.len > 0) {
+        fmt_id_short(ASSAY_ID_CAPTURE, thread->hash, 0, id);
+        cli_note("This copy of the post lacks its strokes and raised digits. "
+                 "Quote the thread instead: --capture %s",
+                 id);
+    }
+    assay_buffer_clear(&shown.words);
+    assay_buffer_clear(&runs);
+    return code;
 }
 
 static enum cli_exit settle_quote(struct cli_statement *statement,
@@ -38,8 +72,13 @@ static enum cli_exit settle_quote(struct cli_statement *statement,
         code = cli_posts_settle(posts, &page, &quoter, place,
                                 &statement->quoted, &statement->post);
     }
-    if (code == CLI_DONE &&
-        assay_record_about(&row->record, ASSAY_REL_POST_OF) != NULL) {
+    const struct assay_id *thread =
+        assay_record_about(&row->record, ASSAY_REL_POST_OF);
+
+    if (thread != NULL && !quoter.is_in_source) {
+        code = check_older_copy(statement, thread, place, code);
+    }
+    if (code == CLI_DONE && thread != NULL) {
         code = cli_post_of_capture(&capture, &statement->post);
     }
     cli_quotable_close(&page);

@@ -24,6 +24,9 @@
 /* In heights of a word: how far the edges of a column's cells may differ. */
 #define COLUMN_PLAY 0.01F
 
+/* A gap that is so many times a line's narrowest is no mere space. */
+#define UNEVEN_RATIO_MIN 1.5F
+
 /* Longer lines are not searched for columns. */
 #define ROW_WORDS_MAX 32
 
@@ -434,6 +437,27 @@ static bool is_aligned(const struct page *page, const struct word *above,
     return false;
 }
 
+/* Typists and TeX leave more room behind punctuation. */
+static bool is_uneven(const struct page *page, const struct word *words,
+                      size_t count)
+{
+    float narrowest = 0;
+    float widest = 0;
+
+    for (size_t i = 1; i < count; i++) {
+        const float gap = words[i].gap;
+
+        if (gap > 0 && (narrowest == 0 || gap < narrowest)) {
+            narrowest = gap;
+        }
+        if (!assay_text_is_in(chars_of(page)[words[i - 1].end - 1],
+                              U".,:;?!")) {
+            widest = larger(widest, gap);
+        }
+    }
+    return widest > UNEVEN_RATIO_MIN * narrowest;
+}
+
 static void add_line(struct page *page, struct word *words, size_t count,
                      struct fmt_pdf_lines *lines)
 {
@@ -452,6 +476,7 @@ static void add_line(struct page *page, struct word *words, size_t count,
     const float usual = measure_gaps(page, words, count);
     mark_shifts(page, words, count);
     line.is_aligned = is_aligned(page, words - page->above_count, words, count);
+    line.is_uneven = is_uneven(page, words, count);
     page->above_count = count;
     page->seen.len = 0;
     for (size_t i = 0; i < count; i++) {

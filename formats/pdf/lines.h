@@ -27,6 +27,7 @@ struct fmt_pdf_line {
     size_t page;       /* From 1. */
     bool is_rtl;       /* It is read from the right. */
     bool is_row;       /* It has a gap as between the cells of a table. */
+    bool is_uneven;    /* A gap within a sentence is wider than its spaces. */
     bool is_aligned;   /* A figure stands right below one of the line before. */
     bool is_near_edge; /* In the top or bottom margin. */
 };

@@ -12,9 +12,9 @@
  * Adds the text for a listing of `pdftotext -raw -bbox`: a line for each
  * paragraph, and a form feed before each page. A paragraph that goes on in the
  * next page ends with a space, and the running heads and page numbers between
- * its halves are left out. A line ends with a vertical tab if the next is in
- * another row and another column of a table. glyphs is for ligatures.h, and may
- * be empty. ASSAY_E_NOMEM.
+ * its halves are left out. The lines of a table end with the characters of
+ * rows.h in place of a line feed. glyphs is for ligatures.h, and may be empty.
+ * ASSAY_E_NOMEM.
  */
 ASSAY_MUST_CHECK enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
                                                    struct assay_bytes glyphs,

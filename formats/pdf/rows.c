@@ -15,57 +15,50 @@
 /* Beside the figures of a few cells, as in "Town Hall 37.5 million". */
 #define CELL_WORDS_MAX 3
 
-/* Of a quote with more line ends, only the first ones and the last count. */
-#define LINE_ENDS_MAX 16
+/* A row may end with a full stop, too, as "Acme Inc." does. */
+#define SENTENCE_WORDS_MIN 8
 
 /* The words of a quote on one side of a line end. */
 struct side {
     struct assay_bytes words;
+    struct fmt_pdf_figures figures;
     bool cuts_line; /* They are only a part of the line next to it. */
 };
 
-/* A line that goes on in the next page ends with a space. */
-static bool is_line_end(struct assay_bytes text, size_t pos)
+static struct side side_of(struct assay_bytes text, size_t begin, size_t end)
 {
-    return pos == text.len ||
-           (text.data[pos] == '\n' && pos > 0 && text.data[pos - 1] != ' ');
+    const struct assay_bytes words = assay_ascii_slice(text, begin, end);
+    const bool is_whole = (begin == 0 || text.data[begin - 1] == '\n') &&
+                          (end == text.len || text.data[end] == '\n');
+
+    return (struct side){words, fmt_pdf_figures_of(words),
+                         !is_whole &&
+                             assay_ascii_until(words, 0, "\n") == words.len};
 }
 
-static bool is_jump(const struct assay_buffer *jumps, size_t pos)
+static bool is_prose(struct side side)
 {
-    const size_t *list = system_array_items(jumps);
-
-    for (size_t i = 0; i < jumps->len / sizeof(*list) && list[i] <= pos; i++) {
-        if (list[i] == pos) {
-            return true;
-        }
-    }
-    return false;
+    return fmt_pdf_ends_sentence(side.words) &&
+           side.figures.plain_count >= SENTENCE_WORDS_MIN;
 }
 
-/* A short name may end with a full stop, too, as "Acme Inc." does. */
-static bool is_prose(struct assay_bytes words)
+/* Whether one side is a cell with a figure, which the other side gets. */
+static bool gives_figure(struct side side, struct side other)
 {
-    return fmt_pdf_ends_sentence(words) &&
-           fmt_pdf_figures_of(words).word_count > CELL_WORDS_MAX + 1;
+    return side.figures.has_any && side.figures.plain_count <= CELL_WORDS_MAX &&
+           (side.cuts_line || !other.figures.has_any);
 }
 
-/* Whether one side gives the other a figure. The less a side looks like a
- * figure that is cut from its row, the more the other must lack one. */
-static bool gives_figure(struct side side, struct side other, bool has_jump)
+static bool mixes_at(struct side before, struct side after, bool leaves_column)
 {
-    const struct fmt_pdf_figures figures = fmt_pdf_figures_of(side.words);
-    const bool other_lacks = !fmt_pdf_figures_of(other.words).has_any;
-
-    if (!figures.has_any || fmt_pdf_ends_sentence(side.words) ||
-        is_prose(other.words)) {
+    if (is_prose(before) || is_prose(after)) {
         return false;
     }
-    if (figures.plain_count <= CELL_WORDS_MAX) {
-        return side.cuts_line || (has_jump && other_lacks);
+    if (leaves_column) {
+        return gives_figure(before, after) || gives_figure(after, before);
     }
-    return side.cuts_line && other.cuts_line && other_lacks &&
-           !fmt_pdf_ends_sentence(other.words);
+    return (before.figures.has_any || after.figures.has_any) &&
+           (before.cuts_line || after.cuts_line);
 }
 
 static bool has_all_words(struct assay_bytes lines, struct assay_bytes words)
@@ -114,32 +107,18 @@ bool fmt_pdf_ends_sentence(struct assay_bytes text)
 }
 
 bool fmt_pdf_rows_are_mixed(struct assay_bytes text,
-                            const struct assay_buffer *jumps,
+                            const struct assay_buffer *breaks,
                             struct fmt_range quote)
 {
-    size_t ends[LINE_ENDS_MAX];
-    size_t count = 0;
+    const struct fmt_pdf_break *list = system_array_items(breaks);
 
-    for (size_t pos = quote.begin; pos < quote.end; pos++) {
-        if (is_line_end(text, pos)) {
-            ends[count < LINE_ENDS_MAX ? count++ : count - 1] = pos;
-        }
-    }
-    const bool cuts_first =
-        quote.begin > 0 && !is_line_end(text, quote.begin - 1);
-    const bool cuts_last = !is_line_end(text, quote.end);
+    for (size_t i = 0; i < breaks->len / sizeof(*list); i++) {
+        const size_t pos = list[i].pos;
 
-    for (size_t i = 0; i < count; i++) {
-        const struct side before = {
-            assay_ascii_slice(text, quote.begin, ends[i]),
-            cuts_first && i == 0};
-        const struct side after = {
-            assay_ascii_slice(text, ends[i] + 1, quote.end),
-            cuts_last && i + 1 == count};
-        const bool has_jump = is_jump(jumps, ends[i]);
-
-        if (gives_figure(before, after, has_jump) ||
-            gives_figure(after, before, has_jump)) {
+        if (pos > quote.begin && pos < quote.end &&
+            mixes_at(side_of(text, quote.begin, pos),
+                     side_of(text, pos + 1, quote.end),
+                     list[i].leaves_column)) {
             return true;
         }
     }

@@ -356,6 +356,16 @@ struct fmt_range fmt_folded_origin(const struct fmt_folded *folded,
         fmt_letter_end(folded->original, origin_of(folded, span.end - 1))};
 }
 
+bool fmt_has_heights(struct assay_bytes text)
+{
+    for (size_t pos = 0; pos < text.len;) {
+        if (level_form(assay_text_next(text, &pos)) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 size_t fmt_letter_end(struct assay_bytes text, size_t pos)
 {
     size_t end = pos;

@@ -46,6 +46,9 @@ bool fmt_folded_is_boundary(const struct fmt_folded *folded, size_t pos);
 struct fmt_range fmt_folded_origin(const struct fmt_folded *folded,
                                    struct fmt_range span);
 
+/* Whether a text has a raised or lowered digit or sign. */
+bool fmt_has_heights(struct assay_bytes text);
+
 /* The end of the letter at pos, with its accents. */
 size_t fmt_letter_end(struct assay_bytes text, size_t pos);
 

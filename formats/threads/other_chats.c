@@ -73,6 +73,7 @@ static void read_message(struct fmt_collector *collector,
     }
     fmt_words_plain(&collector->own,
                     string_of(collector, find_any(message, texts)));
+    fmt_words_strike(&collector->own, "~~");
     fmt_collector_add(collector, &facts);
 }
 

@@ -116,6 +116,7 @@ static void add_body(struct fmt_collector *collector,
 
     if (has_too_many_signs(markdown)) {
         fmt_words_plain(&collector->own, markdown);
+        fmt_words_strike(&collector->own, "~~");
         facts->has_quote_marks = true;
         return;
     }
@@ -123,6 +124,7 @@ static void add_body(struct fmt_collector *collector,
                                         CMARK_OPT_VALIDATE_UTF8);
 
     fmt_words_html(collector, made);
+    fmt_words_strike(&collector->own, "~~");
     free(made);
 }
 

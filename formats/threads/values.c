@@ -11,6 +11,7 @@
 #include "protocol/rules/quote.h"
 
 #include <stdlib.h>
+#include <unictype.h>
 
 #define DIGITS_MAX 8
 
@@ -172,6 +173,55 @@ void fmt_words_plain(struct assay_lines *lines, const char *text)
         assay_lines_add(lines, assay_ascii_line(&rest));
         assay_lines_break(lines);
     }
+}
+
+static bool is_word_byte(uint8_t byte)
+{
+    return byte == '~' || uc_is_alnum(byte < 0x80 ? byte : ' ');
+}
+
+/* Where the mark is that closes one at pos; else text.len. */
+static size_t find_closing(struct assay_bytes text, size_t pos,
+                           const char *mark)
+{
+    const size_t begin = pos + strlen(mark);
+    const size_t end = assay_ascii_until(text, begin, "~\n\f");
+    const size_t behind = end + strlen(mark);
+
+    if (end <= begin || !assay_ascii_has(text, pos, mark) ||
+        !assay_ascii_has(text, end, mark) || text.data[begin] == ' ' ||
+        text.data[end - 1] == ' ' ||
+        (pos > 0 && is_word_byte(text.data[pos - 1])) ||
+        (behind < text.len && is_word_byte(text.data[behind]))) {
+        return text.len;
+    }
+    return end;
+}
+
+void fmt_words_strike(struct assay_lines *lines, const char *mark)
+{
+    const struct assay_bytes text = assay_buffer_bytes(&lines->text);
+    struct assay_buffer out = {0};
+    size_t done = 0;
+
+    for (size_t pos = assay_ascii_until(text, 0, "~"); pos < text.len;
+         pos = assay_ascii_until(text, pos + 1, "~")) {
+        const struct assay_run run = {pos + strlen(mark),
+                                      find_closing(text, pos, mark),
+                                      ASSAY_MARK_STRUCK};
+
+        if (run.end < text.len) {
+            assay_buffer_add(&out, assay_ascii_slice(text, done, run.begin));
+            assay_markup_write_run(text, run, run.end, &out);
+            done = pos = run.end;
+        }
+    }
+    if (done > 0) {
+        assay_buffer_add(&out, assay_ascii_slice(text, done, text.len));
+        lines->text.len = 0;
+        assay_buffer_add(&lines->text, assay_buffer_bytes(&out));
+    }
+    assay_buffer_clear_for(&out, &lines->text);
 }
 
 static void add_html(struct assay_lines *lines, struct assay_bytes html)

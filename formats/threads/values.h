@@ -52,6 +52,10 @@ static inline const char *fmt_value_or(const char *text, const char *otherwise)
  * are other people's. An emoji's picture gives its name, and other pictures and
  * files are counted. An element that is cut off adds nothing. */
 void fmt_words_plain(struct assay_lines *lines, const char *text);
+
+/* Strikes out the words between two marks, "~" or "~~". The marks stay, as the
+ * file has them. */
+void fmt_words_strike(struct assay_lines *lines, const char *mark);
 void fmt_words_element(struct fmt_collector *collector,
                        const struct fmt_tree *element);
 void fmt_words_html(struct fmt_collector *collector, const char *html);

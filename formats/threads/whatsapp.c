@@ -159,6 +159,7 @@ static void end_message(struct fmt_collector *collector,
             facts->attachment_count = 0;
         }
         facts->has_quote_marks = true;
+        fmt_words_strike(&collector->own, "~");
         fmt_collector_add(collector, facts);
     }
     *facts = (struct fmt_post_facts){0};

@@ -128,6 +128,7 @@ static void end_message(struct fmt_collector *collector,
         facts->id =
             fmt_collector_format(collector, "%zu", collector->count + 1);
         facts->has_quote_marks = true;
+        fmt_words_strike(&collector->own, "~");
         fmt_collector_add(collector, facts);
     }
     *facts = (struct fmt_post_facts){0};

@@ -66,7 +66,7 @@ static struct search_marked_claim judge(struct search_marking *marking,
         !has_successor(hit.chain) &&
         !system_array_has_id(replaced->claims, replaced->count,
                              &claim->record.id)) {
-        store_chain_find_markup(marking->filter.view, hit.chain, NULL);
+        store_chain_find_markup(&marking->filter.quotes, hit.chain, NULL);
         judged.is_listed = true;
         judged.is_rated = store_state_is_rated(hit.chain);
         judged.words = (struct search_checked_words){

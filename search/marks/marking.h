@@ -39,6 +39,7 @@ struct search_marking {
     size_t post_index;
     const struct fmt_post *post;
     uint8_t root[ASSAY_HASH_SIZE];
+    bool has_heights; /* Its text has raised or lowered digits. */
     struct search_sentences sentences;
     struct fmt_folded folded; /* The part in which a quote was last sought. */
 

@@ -114,6 +114,7 @@ static void mark_post(struct work *work, size_t index)
         return;
     }
     assay_reading_root(marking->post->text, marking->root);
+    marking->has_heights = fmt_has_heights(marking->post->text);
     for (size_t i = 0; i < work->known.len / sizeof(*known); i++) {
         if (search_marking_read(marking, known[i], &candidate)) {
             search_verbatim_quotes(marking, &candidate);

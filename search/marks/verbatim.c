@@ -4,10 +4,12 @@
 #include "../words/words.h"
 #include "elsewhere.h"
 #include "formats/quote/cut.h"
+#include "formats/quote/lost_markup.h"
 #include "formats/quote/matches.h"
 #include "formats/quote/signed_words.h"
 #include "formats/url/posts.h"
 #include "protocol/reading/ascii.h"
+#include "store/captures/remote_marks.h"
 #include "store/handle.h"
 #include "surroundings.h"
 #include "system/array.h"
@@ -24,7 +26,30 @@ struct origin {
     struct assay_text_quote quote;
     struct assay_capture capture; /* Zeros without one. */
     bool is_post;
+    bool lacks_markup; /* It is the present post's copy, but for its markup. */
 };
+
+static bool lacks_markup(const struct search_marking *marking,
+                         const struct assay_capture *copy)
+{
+    const struct fmt_post *post = marking->post;
+    struct store_ledger *ledger = store_view_ledger(marking->marks->view);
+    struct assay_bytes bytes = ASSAY_BYTES_NONE;
+    struct assay_buffer runs = {0};
+
+    /* Markup makes a text longer, by at most four bytes for each. */
+    if (copy->size >= post->text.len || 5 * copy->size < post->text.len ||
+        !assay_bytes_equal(copy->author, post->author) ||
+        store_marks_have(ledger, copy->sha256) ||
+        store_captures_read(ledger, copy->sha256, &bytes) != ASSAY_OK) {
+        return false;
+    }
+    const bool lacks = fmt_lost_markup_find(bytes, post->text, &runs);
+
+    assay_buffer_clear(&runs);
+    store_captures_release(bytes);
+    return lacks;
+}
 
 static struct origin origin_of(struct search_marking *marking,
                                const struct search_candidate *candidate,
@@ -46,6 +71,8 @@ static struct origin origin_of(struct search_marking *marking,
             ASSAY_OK) {
         origin.is_post =
             assay_record_about(&row.record, ASSAY_REL_POST_OF) != NULL;
+        origin.lacks_markup =
+            origin.is_post && lacks_markup(marking, &origin.capture);
     }
     return origin;
 }
@@ -74,8 +101,9 @@ static bool is_same_address(struct assay_bytes a, struct assay_bytes b)
 static bool has_same_text(const struct search_marking *marking,
                           const struct origin *origin)
 {
-    return origin->quote.rule != 0 && memcmp(origin->quote.root, marking->root,
-                                             sizeof(marking->root)) == 0;
+    return origin->lacks_markup ||
+           (origin->quote.rule != 0 && memcmp(origin->quote.root, marking->root,
+                                              sizeof(marking->root)) == 0);
 }
 
 static bool is_of_this_file(const struct search_marking *marking,
@@ -285,6 +313,29 @@ static enum search_degree degree_of_quote(struct search_marking *marking,
                : search_elsewhere_degree(marking, origin->claim, span, quote);
 }
 
+/* Finds "106" of an older copy of the post where the post has 10⁶. */
+static struct fmt_matches find_raised(struct search_marking *marking,
+                                      const struct search_candidate *candidate,
+                                      struct assay_bytes text,
+                                      const struct assay_place *place)
+{
+    const struct assay_text_quote quote = fmt_signed_words(place);
+    const struct assay_place sought = {
+        .exact = quote.exact, .prefix = quote.prefix, .suffix = quote.suffix};
+    struct fmt_folded level = {.drops_heights = true};
+    struct fmt_matches matches = {.count = 0};
+
+    if (marking->has_heights &&
+        origin_of(marking, candidate, place).lacks_markup) {
+        fmt_fold(&level, text);
+        search_marking_is_ok(marking,
+                             fmt_matches_find(&level, &sought, &matches));
+        fmt_folded_clear(&level);
+    }
+    matches.count = matches.count > 0;
+    return matches;
+}
+
 /* Looks for a signed quote that touches a range of the post. */
 static void mark_quote(struct search_marking *marking,
                        const struct search_candidate *candidate,
@@ -298,9 +349,13 @@ static void mark_quote(struct search_marking *marking,
     }
     const struct fmt_range part = fmt_range_widen(
         text, near, quote.prefix.len + quote.exact.len + quote.suffix.len);
-    const struct fmt_matches matches = find_quote(
-        marking, assay_ascii_slice(text, part.begin, part.end), place);
+    const struct assay_bytes words =
+        assay_ascii_slice(text, part.begin, part.end);
+    struct fmt_matches matches = find_quote(marking, words, place);
 
+    if (matches.count == 0) {
+        matches = find_raised(marking, candidate, words, place);
+    }
     for (size_t i = 0; i < matches.count; i++) {
         const struct fmt_range found = matches.list[i].exact;
         const struct origin origin = origin_of(marking, candidate, place);

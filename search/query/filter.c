@@ -380,6 +380,7 @@ void search_filter_begin(struct search_filter *filter,
     filter->index = index;
     filter->facet_count = 0;
     filter->work = 0;
+    filter->quotes.view = filter->view;
     need(filter, query->is_corrected, SEARCH_FACET_CORRECTED);
     need(filter, query->skips_settled, SEARCH_FACET_UNSETTLED);
     need(filter, query->speaker.len > 0,
@@ -580,7 +581,7 @@ void search_filter_complete(struct search_filter *filter,
 {
     if (hit->chain != NULL) {
         store_chain_find_markup(
-            filter->view, hit->chain,
+            &filter->quotes, hit->chain,
             hit->snippet.field == SEARCH_FIELD_QUOTE ? &hit->record : NULL);
         (void)search_sql_ok(&filter->index->sql,
                             find_original(filter, hit->chain, &hit->original));

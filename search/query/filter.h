@@ -8,6 +8,7 @@
 
 #include "../index/index.h"
 #include "search.h"
+#include "store/chain/markup.h"
 
 #define SEARCH_FILTER_FACETS_MAX 8
 
@@ -19,6 +20,7 @@ struct search_filter {
     /* The lists that have every claim which passes. */
     uint32_t facets[SEARCH_FILTER_FACETS_MAX];
     size_t facet_count;
+    struct store_quote_search quotes;
     size_t work; /* Roughly, the rows that were read. */
 };
 

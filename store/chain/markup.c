@@ -54,21 +54,21 @@ void store_chain_set_comparison(store_difference_fn compare)
     attached_comparison = compare;
 }
 
-void store_chain_find_markup(struct store_view *view, struct store_chain *chain,
+void store_chain_find_markup(struct store_quote_search *search,
+                             struct store_chain *chain,
                              const struct assay_id *quoting)
 {
-    struct store_quote_search search = {.view = view};
     const bool is_claims =
         quoting != NULL && assay_id_equal(quoting, &chain->item.id);
 
     for (size_t i = 0; i < chain->place_count; i++) {
         if (is_claims || has_claim(&chain->places[i], chain->claim.text)) {
-            look_at(&search, chain, &chain->places[i]);
+            look_at(search, chain, &chain->places[i]);
         }
     }
     for (size_t i = 0; quoting != NULL && i < chain->source_count; i++) {
         if (assay_id_equal(quoting, &chain->sources[i].item.id)) {
-            look_at(&search, chain, &chain->sources[i].place);
+            look_at(search, chain, &chain->sources[i].place);
         }
     }
 }
@@ -90,19 +90,20 @@ void store_chain_find_all_markup(struct store_view *view,
     }
 }
 
-struct assay_bytes store_chain_page_words(const struct store_chain *chain,
-                                          const struct assay_id *source)
+const struct store_place *
+store_chain_differing_place(const struct store_chain *chain,
+                            const struct assay_id *source)
 {
     for (size_t i = 0; source != NULL && i < chain->source_count; i++) {
         if (assay_id_equal(source, &chain->sources[i].item.id) &&
-            chain->sources[i].place.page_words.len > 0) {
-            return chain->sources[i].place.page_words;
+            !store_place_is_as_shown(&chain->sources[i].place)) {
+            return &chain->sources[i].place;
         }
     }
     for (size_t i = 0; i < chain->place_count; i++) {
-        if (chain->places[i].page_words.len > 0) {
-            return chain->places[i].page_words;
+        if (!store_place_is_as_shown(&chain->places[i])) {
+            return &chain->places[i];
         }
     }
-    return ASSAY_BYTES_NONE;
+    return NULL;
 }

@@ -9,10 +9,14 @@
 
 #include "chain.h"
 
+#include <time.h>
+
+/* Use one for a whole request, since it limits the time for PDFs. */
 struct store_quote_search {
     struct store_view *view;
     bool may_fetch;    /* Set it to read files that are only in the bucket. */
-    uint64_t read_len; /* Grows with the work, as bytes of a page. */
+    uint64_t read_len; /* Of the pages and threads that were read. */
+    time_t began_s;    /* When the first PDF was read; else 0. */
 };
 
 /* Begin with zeros, and clear the words in any case. */
@@ -33,17 +37,19 @@ void store_chain_set_comparison(store_difference_fn compare);
  * those of the claim or source that quoting names; it may be NULL. A source
  * that can't be read is passed over. Give a chain as the walk has returned it.
  */
-void store_chain_find_markup(struct store_view *view, struct store_chain *chain,
+void store_chain_find_markup(struct store_quote_search *search,
+                             struct store_chain *chain,
                              const struct assay_id *quoting);
 
 /* The same for all places, also of joined claims. */
 void store_chain_find_all_markup(struct store_view *view,
                                  struct store_chain *chain);
 
-/* The page_words of a source, which may be NULL, else the first of the claim;
- * or none. */
-struct assay_bytes store_chain_page_words(const struct store_chain *chain,
-                                          const struct assay_id *source);
+/* The place of a source, which may be NULL, if it is shown differently; else
+ * the first such place of the claim; or NULL. */
+const struct store_place *
+store_chain_differing_place(const struct store_chain *chain,
+                            const struct assay_id *source);
 
 /* Where such a chain lives. (chain.c) */
 struct system_arena *store_chain_arena(struct store_chain *chain);

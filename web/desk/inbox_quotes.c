@@ -7,16 +7,21 @@
 #include "inbox_scan.h"
 #include "workflow/capture/difference.h"
 
+struct quote_scan {
+    struct web_inbox_scan scan; /* First, so that look_at_place gets both. */
+    struct store_quote_search search;
+};
+
 static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
                                             const struct assay_place *place)
 {
-    struct store_quote_search search = {.view = scan->call->unmasked};
+    struct store_quote_search *search = &((struct quote_scan *)scan)->search;
     struct store_quote_difference difference = {.is_across_rows = false};
     const enum assay_err err =
-        capture_difference_find(&search, place, &difference);
+        capture_difference_find(search, place, &difference);
     const bool differs = difference.words.len > 0 || difference.is_across_rows;
 
-    scan->read_len += search.read_len;
+    scan->read_len = search->read_len;
     assay_buffer_clear(&difference.words);
     if (err != ASSAY_OK) {
         return WEB_INBOX_IS_UNKNOWN;
@@ -27,10 +32,11 @@ static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
 enum assay_err web_inbox_add_quotes(struct web_desk_call *call,
                                     struct web_inbox *inbox)
 {
-    struct web_inbox_scan scan = {.call = call,
-                                  .kind = WEB_INBOX_QUOTE_DIFFERS,
-                                  .name = "quotes",
-                                  .look_at_place = look_at_place};
+    struct quote_scan quotes = {.scan = {.call = call,
+                                         .kind = WEB_INBOX_QUOTE_DIFFERS,
+                                         .name = "quotes",
+                                         .look_at_place = look_at_place},
+                                .search.view = call->unmasked};
 
-    return web_inbox_scan(&scan, inbox);
+    return web_inbox_scan(&quotes.scan, inbox);
 }

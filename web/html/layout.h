@@ -9,6 +9,7 @@
 #include "../request.h"
 #include "../room/visit.h"
 #include "html.h"
+#include "store/chain/markup.h"
 
 /* UTF-16 units in the search box: more would not fit into an address. */
 #define WEB_SEARCH_BOX_MAX 800
@@ -28,8 +29,17 @@ struct web_page {
     bool is_file;     /* For a disk: without pictures and tools. */
     struct web_visit *visit; /* Set by the caller, if the page needs one. */
     size_t passage_count;    /* Saved pages that were read for this page. */
+    struct store_quote_search quotes; /* See web_page_quotes. */
     enum assay_err err; /* The first failure; the page is then discarded. */
 };
+
+/* With which a page compares its quotes with their sources. */
+static inline struct store_quote_search *web_page_quotes(struct web_page *page)
+{
+    page->quotes.view = page->visit->view;
+    page->quotes.may_fetch = true;
+    return &page->quotes;
+}
 
 struct web_head {
     struct web_value title;

@@ -141,7 +141,7 @@ static bool answer_claim(struct web_page *page, const struct path *path)
     struct assay_id id;
     bool is_found = true;
     if (chain != NULL) {
-        store_chain_find_markup(page->visit->view, chain, NULL);
+        store_chain_find_markup(web_page_quotes(page), chain, NULL);
     }
     if (has_step(path, 0, "card")) {
         web_card_page(page, chain);

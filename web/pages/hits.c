@@ -13,6 +13,7 @@
 #include "formats/input/reasons.h"
 #include "parts.h"
 #include "places.h"
+#include "quote.h"
 #include "store/chain/markup.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
@@ -82,13 +83,11 @@ static void write_match(struct web_html *html, const struct search_hit *hit)
         write_marked(html, &hit->snippet);
         WEB_HTML(html, "</bdi></p>");
     }
-    const struct assay_bytes words =
-        store_chain_page_words(hit->chain, &hit->record);
+    const struct store_place *place =
+        store_chain_differing_place(hit->chain, &hit->record);
 
-    if (words.len > 0) {
-        WEB_HTML(html,
-                 "<p class='small'><b>{quote.differs}</b> <bdi>{}</bdi></p>",
-                 web_text(words));
+    if (place != NULL) {
+        web_quote_difference(html, place->page_words);
     }
 }
 

@@ -47,13 +47,11 @@ static void look_up_in_pdf(struct web_page *page,
                            const struct store_place *place,
                            struct lookup *lookup)
 {
-    struct store_quote_search search = {.view = page->visit->view,
-                                        .may_fetch = true};
     struct store_quote_difference difference = {.is_across_rows = false};
-    const bool is_read = capture_difference_find(&search, &place->place,
-                                                 &difference) == ASSAY_OK;
+    const bool is_read =
+        capture_difference_find(web_page_quotes(page), &place->place,
+                                &difference) == ASSAY_OK;
 
-    page->passage_count++;
     if (is_read && difference.words.len > 0) {
         lookup->state = "differs";
         lookup->is_found = true;
@@ -74,13 +72,12 @@ static void look_up(struct web_page *page, const struct store_place *place,
                     struct lookup *lookup)
 {
     lookup->state = "unchecked";
-    if (!web_quote_has_bytes(place) || page->passage_count >= PASSAGES_MAX) {
-        return;
-    }
-    if (capture_pdf_is(place->about.media_type)) {
+    if (web_quote_has_bytes(place) && capture_pdf_is(place->about.media_type)) {
         look_up_in_pdf(page, place, lookup);
     }
-    if (!assay_reading_has_text(place->about.media_type)) {
+    if (!web_quote_has_bytes(place) ||
+        !assay_reading_has_text(place->about.media_type) ||
+        page->passage_count >= PASSAGES_MAX) {
         return;
     }
     const enum assay_err err =
@@ -244,6 +241,13 @@ bool web_quote_write(struct web_page *page, const struct store_place *place,
         web_witnesses_write(page, place->capture);
     }
     return is_usual;
+}
+
+void web_quote_difference(struct web_html *html, struct assay_bytes page_words)
+{
+    WEB_HTML(html, "<p class='small'><b>{}</b> <bdi>{}</bdi></p>",
+             web_word("quote", page_words.len > 0 ? "differs" : "across-rows"),
+             web_text(page_words));
 }
 
 bool web_quote_is_open(const struct store_place *place, struct assay_bytes told)

@@ -10,6 +10,7 @@
 #include "../room/search.h"
 #include "marked_text.h"
 #include "protocol/reading/reading.h"
+#include "quote.h"
 #include "store/chain/original.h"
 #include "system/array.h"
 #include "workflow/capture/difference.h"
@@ -50,17 +51,15 @@ static void write_check(struct web_page *page, const struct web_quoted *quoted)
 static bool write_difference(struct web_page *page,
                              const struct assay_place *place)
 {
-    struct store_quote_search search = {.view = page->visit->view};
     struct store_quote_difference difference = {.is_across_rows = false};
     const bool differs =
-        capture_difference_find(&search, place, &difference) == ASSAY_OK &&
+        capture_difference_find(web_page_quotes(page), place, &difference) ==
+            ASSAY_OK &&
         (difference.words.len > 0 || difference.is_across_rows);
 
     if (differs) {
-        WEB_HTML(&page->html, "<p class='small'><b>{}</b> <bdi>{}</bdi></p>",
-                 web_word("quote", difference.is_across_rows ? "across-rows"
-                                                             : "differs"),
-                 web_text(assay_buffer_bytes(&difference.words)));
+        web_quote_difference(&page->html,
+                             assay_buffer_bytes(&difference.words));
     }
     assay_buffer_clear(&difference.words);
     return differs;

@@ -34,6 +34,7 @@
 
 struct file {
     struct store_page page;
+    struct capture_pdf pdf;
     struct assay_buffer pdf_text;
     struct assay_buffer drawn_text; /* Of a PDF, with unsorted cells. */
     struct assay_bytes text;        /* Empty if there is none to copy. */
@@ -48,17 +49,14 @@ struct blackout_file {
 };
 
 static void read_pdf(struct blackout *blackout,
-                     const struct assay_capture *capture, bool is_as_drawn,
-                     struct assay_buffer *text)
+                     const struct assay_capture *capture,
+                     struct capture_pdf *pdf, struct assay_buffer *text)
 {
-    struct capture_pdf pdf = {.is_as_drawn = is_as_drawn};
-
-    if (capture_pdf_read(&pdf, blackout->ledger, capture->sha256) == NULL) {
-        blackout_is_ok(blackout,
-                       assay_reading_text(assay_bytes_of(PLAIN_TEXT),
-                                          assay_buffer_bytes(&pdf.text), text));
+    if (capture_pdf_read(pdf, blackout->ledger, capture->sha256) == NULL) {
+        blackout_is_ok(
+            blackout, assay_reading_text(assay_bytes_of(PLAIN_TEXT),
+                                         assay_buffer_bytes(&pdf->text), text));
     }
-    capture_pdf_clear(&pdf);
 }
 
 static void open_file(struct blackout *blackout,
@@ -71,8 +69,11 @@ static void open_file(struct blackout *blackout,
             file->text = file->page.marked.text;
         }
     } else if (capture_pdf_is(capture->media_type)) {
-        read_pdf(blackout, capture, false, &file->pdf_text);
-        read_pdf(blackout, capture, true, &file->drawn_text);
+        struct capture_pdf drawn = {.is_as_drawn = true};
+
+        read_pdf(blackout, capture, &file->pdf, &file->pdf_text);
+        read_pdf(blackout, capture, &drawn, &file->drawn_text);
+        capture_pdf_clear(&drawn);
         file->text = assay_buffer_bytes(&file->pdf_text);
     }
 }
@@ -80,6 +81,7 @@ static void open_file(struct blackout *blackout,
 static void close_file(struct file *file)
 {
     store_page_close(&file->page);
+    capture_pdf_clear(&file->pdf);
     assay_buffer_clear(&file->pdf_text);
     assay_buffer_clear(&file->drawn_text);
 }
@@ -136,7 +138,16 @@ static struct assay_text_span find_row(struct assay_bytes text,
                : (struct assay_text_span){0, 0};
 }
 
-/* Where a place's quote is in the file's text; empty if it is not found. */
+static bool mixes_rows(const struct file *file, const struct assay_place *place)
+{
+    struct fmt_matches matches;
+
+    return fmt_matches_find(&file->pdf.folded, place, &matches) == ASSAY_OK &&
+           capture_pdf_mixes_rows(&file->pdf, &matches);
+}
+
+/* Where a place's quote is in the file's text; empty if it is not found. The
+ * copy of a PDF has no rows, so it would confirm a quote that mixes them. */
 static struct fmt_range locate(struct blackout *blackout,
                                const struct file *file,
                                const struct assay_place *place)
@@ -147,8 +158,12 @@ static struct fmt_range locate(struct blackout *blackout,
 
     if (file->pdf_text.len == 0) {
         blackout_is_ok(blackout, store_page_locate(&file->page, place, &span));
+    } else if (mixes_rows(file, place)) {
+        return (struct fmt_range){0, 0};
     }
-    if (span.end == 0 && place->exact.len > 0) {
+    for (int i = 0;
+         i < 2 && span.end + matches.count == 0 && place->exact.len > 0; i++) {
+        folded.drops_heights = i > 0;
         fmt_fold(&folded, file->text);
         blackout_is_ok(blackout, fmt_matches_find(&folded, place, &matches));
         fmt_folded_clear(&folded);
@@ -172,8 +187,21 @@ static void find_words(const struct blackout *blackout, const struct file *file,
     fmt_phrases_merge(ranges);
 }
 
+static void add_markup(struct blackout *blackout, struct assay_bytes lost,
+                       struct file *file)
+{
+    struct assay_buffer runs = {0};
+
+    assay_buffer_add(&runs, lost);
+    blackout_is_ok(blackout, store_page_add_markup(&file->page, &runs));
+    blackout_is_ok(blackout, assay_buffer_err(&runs));
+    file->text = file->page.marked.text;
+    assay_buffer_clear(&runs);
+}
+
 /* The open page outlives the capture's row, so it needs its own media type. */
 static void make_copy(struct blackout *blackout, struct assay_capture capture,
+                      struct assay_bytes lost_markup,
                       struct blackout_file *file)
 {
     struct assay_buffer media_type = {0};
@@ -183,6 +211,9 @@ static void make_copy(struct blackout *blackout, struct assay_capture capture,
     /* With bars, that sentence would pass for the copy of a text. */
     if (!blackout_is_placeholder(&capture)) {
         open_file(blackout, &capture, &file->original);
+    }
+    if (lost_markup.len > 0) {
+        add_markup(blackout, lost_markup, &file->original);
     }
     const struct assay_bytes text = file->original.text;
 
@@ -269,7 +300,7 @@ void blackout_copy_file(struct blackout *blackout, struct blackout_part *part,
         blackout_is_ok(blackout, ASSAY_E_NOMEM);
         return;
     }
-    make_copy(blackout, *capture, part->file);
+    make_copy(blackout, *capture, part->lost_markup, part->file);
     const struct assay_bytes copy = assay_buffer_bytes(&part->file->copy);
 
     capture->media_type = assay_bytes_of(PLAIN_TEXT);

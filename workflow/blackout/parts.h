@@ -49,7 +49,8 @@ struct blackout_part {
     bool is_quoted;      /* By a live part of this desk. */
     bool is_original;    /* Private material, of which only a copy goes out. */
     bool has_users;      /* The checks that share it are gathered. */
-    struct blackout_file *file; /* Owned; open once it is copied. */
+    struct assay_bytes lost_markup; /* Of struct assay_run; its copy gets it. */
+    struct blackout_file *file;     /* Owned; open once it is copied. */
 
     /* Of a verdict that only gave its article a new address: */
     bool has_moved;

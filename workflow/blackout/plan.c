@@ -2,6 +2,7 @@
 /* Decides which parts are copied, which are erased, and which remain. */
 #include "parts.h"
 
+#include "../capture/difference.h"
 #include "notes.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/chain.h"
@@ -96,6 +97,10 @@ static void find_words(const struct step *step)
         return;
     }
     if (part->kind == ASSAY_KIND_CAPTURE) {
+        struct assay_buffer runs =
+            capture_difference_runs(step->view, &part->id);
+
+        part->lost_markup = blackout_keep(step->blackout, &runs);
         blackout_read_file(step->blackout, step->record, part);
         part->file_has_words |= system_array_has_id(
             system_array_items(files), files->len / ASSAY_ID_SIZE, &part->id);
@@ -164,9 +169,25 @@ static void leave_unread(const struct step *step)
     }
 }
 
+/* Once the thread is erased, nothing would show what such a post strikes out.
+ */
+static bool loses_markup(const struct step *step)
+{
+    const struct blackout_part *thread = named(step, ASSAY_REL_POST_OF);
+
+    return step->part->lost_markup.len > 0 && step->part->is_ours &&
+           step->part->is_quoted && thread != NULL && thread->has_words &&
+           thread->is_ours;
+}
+
 static void decide_file(const struct step *step)
 {
     struct blackout_part *part = step->part;
+
+    if (loses_markup(step)) {
+        part->has_words = true;
+        part->file_has_words = true;
+    }
     const struct blackout_part *page = page_of(step);
     const struct blackout_part *whole = page != NULL ? page : part;
     const bool may_hide_words = page == NULL && !part->is_original &&

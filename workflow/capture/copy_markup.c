@@ -39,10 +39,9 @@ static void try_excerpts(struct search *search, struct assay_bytes post)
     fmt_folded_clear(&level);
 }
 
-static bool may_be_from(const struct search *search, struct assay_bytes author,
-                        const struct fmt_post *post)
+static bool may_be_from(struct assay_bytes author, const struct fmt_post *post)
 {
-    return post->text.len >= search->text.len &&
+    return post->text.len > 0 &&
            (author.len == 0 || assay_bytes_equal(post->author, author));
 }
 
@@ -55,14 +54,14 @@ enum assay_err capture_copy_markup(const struct fmt_thread *thread,
     struct search search = {.text = text, .runs = runs};
 
     for (size_t i = 0; i < thread->post_count; i++) {
-        if (may_be_from(&search, author, &thread->posts[i])) {
+        if (may_be_from(author, &thread->posts[i])) {
             try_place(&search, thread->posts[i].text);
         }
     }
     const bool is_excerpt = !search.is_found;
 
     for (size_t i = 0; is_excerpt && i < thread->post_count; i++) {
-        if (may_be_from(&search, author, &thread->posts[i])) {
+        if (may_be_from(author, &thread->posts[i])) {
             try_excerpts(&search, thread->posts[i].text);
         }
     }

@@ -12,9 +12,10 @@
 #include "store/captures/page.h"
 #include "store/captures/remote_marks.h"
 #include "store/handle.h"
+#include "store/inputs.h"
 
-/* Poppler takes about as long for a PDF as a page of so many bytes does. */
-#define PDF_COST(size) ((UINT64_C(4) << 20) + 32 * (size))
+/* A request begins no further PDF after that long. */
+#define PDF_TIME_MAX_S 10
 
 /* A capture whose body the view has. */
 struct saved {
@@ -80,32 +81,56 @@ static enum assay_err compare_page(struct store_quote_search *search,
     return err;
 }
 
-static bool all_mix_rows(const struct capture_pdf *pdf,
-                         const struct fmt_matches *matches)
+/* What fails may work later, or with another version of poppler. */
+static enum assay_err read_pdf(struct store_quote_search *search,
+                               const struct assay_capture *file,
+                               struct capture_pdf *pdf)
 {
-    for (size_t i = 0; i < matches->count && i < FMT_MATCHES_MAX; i++) {
-        if (!capture_pdf_mixes_rows(pdf, matches->list[i].exact)) {
-            return false;
-        }
+    const char *problem =
+        capture_pdf_read(pdf, store_view_ledger(search->view), file->sha256);
+
+    return problem == NULL || strcmp(problem, CAPTURE_PDF_NO_TEXT) == 0
+               ? ASSAY_OK
+               : ASSAY_E_NOT_FOUND;
+}
+
+/* A page that has run out of time must not be kept for long. */
+static bool has_time(struct store_quote_search *search)
+{
+    const time_t now_s = time(NULL);
+
+    search->began_s = search->began_s != 0 ? search->began_s : now_s;
+    if (now_s - search->began_s > PDF_TIME_MAX_S) {
+        store_inputs_note(STORE_INPUT_ANY);
+        return false;
     }
     return true;
 }
 
-/* Whether words that are in no row follow each other as the cells are drawn. */
-static bool is_only_drawn(struct capture_pdf *pdf, struct store_ledger *ledger,
-                          const struct assay_capture *file,
-                          const struct assay_place *quote)
+/* For a quote that today's text lacks. Words that are in no single row may
+ * follow each other as the cells are drawn. */
+static enum assay_err compare_absent(struct store_quote_search *search,
+                                     const struct assay_capture *file,
+                                     struct capture_pdf *pdf,
+                                     const struct assay_place *quote,
+                                     struct store_quote_difference *difference)
 {
-    struct fmt_matches matches;
+    struct fmt_matches matches = {.count = 0};
 
-    if (fmt_pdf_rows_next(pdf->folded.original, quote->exact, 1,
+    assay_buffer_add(&difference->words, capture_pdf_find_raised(pdf, quote));
+    if (difference->words.len > 0 ||
+        fmt_pdf_rows_next(pdf->folded.original, quote->exact, 1,
                           &(struct fmt_range){0, 0})) {
-        return false;
+        return ASSAY_OK;
     }
     pdf->is_as_drawn = true;
-    return capture_pdf_read(pdf, ledger, file->sha256) == NULL &&
-           fmt_matches_find(&pdf->folded, quote, &matches) == ASSAY_OK &&
-           matches.count > 0;
+    enum assay_err err = read_pdf(search, file, pdf);
+
+    if (err == ASSAY_OK) {
+        err = fmt_matches_find(&pdf->folded, quote, &matches);
+    }
+    difference->is_across_rows = matches.count > 0;
+    return err;
 }
 
 static enum assay_err compare_pdf(struct store_quote_search *search,
@@ -113,28 +138,21 @@ static enum assay_err compare_pdf(struct store_quote_search *search,
                                   const struct assay_place *place,
                                   struct store_quote_difference *difference)
 {
-    struct store_ledger *ledger = store_view_ledger(search->view);
     const struct assay_text_quote words = fmt_signed_words(place);
     const struct assay_place quote = {
         .exact = words.exact, .prefix = words.prefix, .suffix = words.suffix};
     struct capture_pdf pdf = {0};
-    struct fmt_matches matches;
-    const bool is_read = capture_pdf_read(&pdf, ledger, file->sha256) == NULL;
+    struct fmt_matches matches = {.count = 0};
+    enum assay_err err =
+        has_time(search) ? read_pdf(search, file, &pdf) : ASSAY_E_LIMIT;
 
-    search->read_len += pdf.reader[0] != '\0' ? PDF_COST(file->size) : 0;
-    if (!is_read) {
-        capture_pdf_clear(&pdf);
-        return pdf.is_unreadable ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+    if (err == ASSAY_OK) {
+        err = fmt_matches_find(&pdf.folded, &quote, &matches);
     }
-    const enum assay_err err = fmt_matches_find(&pdf.folded, &quote, &matches);
-
     if (err == ASSAY_OK && matches.count > 0) {
-        difference->is_across_rows = all_mix_rows(&pdf, &matches);
+        difference->is_across_rows = capture_pdf_mixes_rows(&pdf, &matches);
     } else if (err == ASSAY_OK) {
-        assay_buffer_add(&difference->words,
-                         capture_pdf_find_raised(&pdf, &quote));
-        difference->is_across_rows = difference->words.len == 0 &&
-                                     is_only_drawn(&pdf, ledger, file, &quote);
+        err = compare_absent(search, file, &pdf, &quote, difference);
     }
     capture_pdf_clear(&pdf);
     return err == ASSAY_OK ? assay_buffer_err(&difference->words) : err;
@@ -146,8 +164,9 @@ static enum assay_err ask(struct store_quote_search *search, compare_fn compare,
                           const struct assay_place *place,
                           struct store_quote_difference *difference)
 {
-    const struct store_cache_slot slot = store_page_slot(
-        store_view_ledger(search->view), "difference", file, place);
+    const struct store_cache_slot slot =
+        store_page_slot(store_view_ledger(search->view),
+                        "difference, " CAPTURE_PDF_READING, file, place);
     struct assay_buffer *answer = &difference->words;
 
     if (!store_cache_get(&slot, answer)) {
@@ -185,10 +204,10 @@ static enum assay_err read_runs(struct store_quote_search *search,
         err = capture_copy_markup(&thread, copy->about.author, own.page.text,
                                   runs);
     }
-    /* What is no thread today never will be. */
+    /* Only a failed child may do better at the next try. */
     const bool is_no_thread =
         (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) &&
-        thread.failure != SYSTEM_FAILURE_KILLED;
+        thread.failure == SYSTEM_FAILURE_NONE;
 
     fmt_thread_clear(&thread);
     store_page_close(&own);

@@ -12,7 +12,6 @@
 #include "formats/pdf/ligatures.h"
 #include "formats/pdf/paragraphs.h"
 #include "formats/pdf/rows.h"
-#include "formats/quote/matches.h"
 #include "system/array.h"
 #include "system/sandbox.h"
 
@@ -28,9 +27,6 @@
 
 /* For one program. A chain begins no further file after that long. */
 #define TIME_MAX_S 30
-
-/* Count this up whenever formats/pdf makes another text. */
-#define CACHE_QUESTION "paragraphs 5"
 
 /* The last two are what earlier versions took their quotes from. */
 enum reading { READING_WITH_GLYPHS, READING_WITHOUT_GLYPHS, READING_RAW };
@@ -147,9 +143,9 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
         NULL};
     const struct assay_bytes question[] = {
         assay_bytes_of(pdf->reader),
-        assay_bytes_of(reading == READING_WITH_GLYPHS ? CACHE_QUESTION
+        assay_bytes_of(reading == READING_WITH_GLYPHS ? CAPTURE_PDF_READING
                            " with glyphs"
-                                                      : CACHE_QUESTION),
+                                                      : CAPTURE_PDF_READING),
         assay_bytes_of(pdf->is_as_drawn ? "as drawn" : "")};
     struct store_cache_slot slot =
         store_cache_slot(ledger, sha256, question, is_raw ? 1 : 3);
@@ -157,10 +153,9 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
 
     if (store_cache_get(&slot, &pdf->text)) {
-        pdf->is_unreadable =
-            assay_ascii_is(assay_buffer_bytes(&pdf->text), OVER_LIMIT);
-        return pdf->is_unreadable ? explain(ASSAY_E_LIMIT, ASSAY_BYTES_NONE)
-                                  : NULL;
+        return assay_ascii_is(assay_buffer_bytes(&pdf->text), OVER_LIMIT)
+                   ? explain(ASSAY_E_LIMIT, ASSAY_BYTES_NONE)
+                   : NULL;
     }
     if (store_captures_read(ledger, sha256, &bytes) != ASSAY_OK) {
         return "the saved copy cannot be read";
@@ -174,8 +169,6 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     }
     store_captures_release(bytes);
     pdf->failure = result.failure;
-    pdf->is_unreadable = (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) &&
-                         result.failure != SYSTEM_FAILURE_KILLED;
     if (err == ASSAY_OK) {
         store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
     } else if (err == ASSAY_E_LIMIT &&
@@ -185,20 +178,23 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
     return finish(err, &result);
 }
 
-/* Takes the form feeds and vertical tabs out of the text, and the end of its
+/* Takes the marks of pages and rows out of the text, and the end of its
  * last line. */
 static void note_layout(struct capture_pdf *pdf)
 {
     size_t len = 0;
 
     for (size_t pos = 0; pos < pdf->text.len; pos++) {
-        if (pdf->text.data[pos] == '\f') {
+        const uint8_t byte = pdf->text.data[pos];
+        const struct fmt_pdf_break end = {len, byte == FMT_PDF_OTHER_CELL};
+
+        if (byte == '\f') {
             SYSTEM_ARRAY_ADD(&pdf->pages, len);
-        } else if (pdf->text.data[pos] == '\v') {
-            SYSTEM_ARRAY_ADD(&pdf->jumps, len);
+        } else if (byte == FMT_PDF_NEXT_ROW || end.leaves_column) {
+            SYSTEM_ARRAY_ADD(&pdf->breaks, end);
             pdf->text.data[len++] = '\n';
         } else {
-            pdf->text.data[len++] = pdf->text.data[pos];
+            pdf->text.data[len++] = byte;
         }
     }
     pdf->text.len = len > 0 ? len - 1 : 0;
@@ -243,8 +239,6 @@ static const char *read_as(struct capture_pdf *pdf, struct store_ledger *ledger,
     pdf->folded =
         (struct fmt_folded){.is_hyphenated = true, .is_lenient = !is_raw};
     fmt_fold(&pdf->folded, assay_buffer_bytes(&pdf->text));
-    pdf->is_unreadable = pdf->text.len == 0;
-    pdf->is_raw = is_raw;
     return pdf->text.len == 0 ? CAPTURE_PDF_NO_TEXT : NULL;
 }
 
@@ -366,10 +360,15 @@ uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos)
 }
 
 bool capture_pdf_mixes_rows(const struct capture_pdf *pdf,
-                            struct fmt_range quote)
+                            const struct fmt_matches *matches)
 {
-    return !pdf->is_raw &&
-           fmt_pdf_rows_are_mixed(pdf->folded.original, &pdf->jumps, quote);
+    for (size_t i = 0; i < matches->count && i < FMT_MATCHES_MAX; i++) {
+        if (!fmt_pdf_rows_are_mixed(pdf->folded.original, &pdf->breaks,
+                                    matches->list[i].exact)) {
+            return false;
+        }
+    }
+    return matches->count > 0;
 }
 
 struct assay_bytes capture_pdf_find_raised(const struct capture_pdf *pdf,
@@ -396,7 +395,7 @@ void capture_pdf_clear(struct capture_pdf *pdf)
 {
     assay_buffer_clear(&pdf->text);
     assay_buffer_clear(&pdf->pages);
-    assay_buffer_clear(&pdf->jumps);
+    assay_buffer_clear(&pdf->breaks);
     fmt_folded_clear(&pdf->folded);
     pdf->folded.original = ASSAY_BYTES_NONE;
 }

@@ -6,12 +6,16 @@
 #ifndef ASSAY_WORKFLOW_CAPTURE_PDF_TEXT_H
 #define ASSAY_WORKFLOW_CAPTURE_PDF_TEXT_H
 
-#include "formats/quote/fold.h"
+#include "formats/quote/matches.h"
 #include "store/chain/chain.h"
 #include "system/failure.h"
 
 /* The one phrase for a PDF that was read to its end. */
 #define CAPTURE_PDF_NO_TEXT "the PDF has no text; it may be a scan"
+
+/* Is part of the cache's keys. Count it up whenever formats/pdf makes another
+ * text, or judges rows otherwise. */
+#define CAPTURE_PDF_READING "paragraphs 6"
 
 /* Begin with zeros. */
 struct capture_pdf {
@@ -20,9 +24,7 @@ struct capture_pdf {
     struct fmt_folded folded;
     /* A size_t for each page: where it begins in text. May be empty. */
     struct assay_buffer pages;
-    struct assay_buffer jumps; /* For formats/pdf/rows.h. */
-    bool is_raw;               /* The text has the lines as they are printed. */
-    bool is_unreadable;        /* No later try would give a text, either. */
+    struct assay_buffer breaks; /* Of struct fmt_pdf_break. */
     bool is_as_drawn; /* Set it to read rows as versions up to 0.5.0 did. */
     enum system_failure failure; /* Of the last run of pdftotext. */
 };
@@ -52,9 +54,9 @@ bool capture_pdf_may_have_picture(struct store_ledger *ledger,
 /* The page, from 1, that has a position of the text; 0 if it is not known. */
 uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos);
 
-/* Whether a part of the text joins a figure to the words of another row. */
+/* Whether there are matches, and each joins a figure to another row's words. */
 bool capture_pdf_mixes_rows(const struct capture_pdf *pdf,
-                            struct fmt_range quote);
+                            const struct fmt_matches *matches);
 
 /* The words of the text that are a quote if no digit is raised or lowered, such
  * as "10⁶ cells" for "106 cells"; or none. */

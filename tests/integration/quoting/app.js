@@ -2,6 +2,7 @@
 //
 // The desk app shows a page's markup, and signs the rule that a quote needs.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 
 import { rootOf } from "../../../web/assets/verify/merkle.js";
 import { finderFor } from "../../../web/assets/verify/reading/sighting.js";
@@ -36,6 +37,15 @@ await check("the verifier gives an old quote's context with its strokes", async 
   const contextOf = (exact) => find({ textQuote: { rule: 1, root, exact } }).context;
   assert.equal(contextOf(old), `${struck(old)} ${now}\nPay soon.`);
   assert.equal(contextOf("Pay soon."), "Pay soon.");
+});
+
+await check("the app is told of a quote from two rows of a PDF", async () => {
+  const program = 'from pages import *; print(pdf_of(rows()), end="")';
+  const pdf = execFileSync("python3", ["-B", "-c", program], { cwd: import.meta.dirname });
+  const [capture] = await ann.captureFile(new File([pdf], "pay.pdf", { type: "application/pdf" }));
+  const place = await ann.place(capture, { exact: "37,500.00 ROTH, IDA" });
+  const chain = await ann.chain(await ann.claim({ text: "Paid.", places: [place] }));
+  assert.equal(chain.claim.places[0].is_across_rows, true);
 });
 
 await check("a page that asks for consent is warned of", async () => {

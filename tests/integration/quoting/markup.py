@@ -141,7 +141,21 @@ def a_post_keeps_its_markup(folder, _):
         same(posts[0]["text"], f"It cost {struck('9')} 10³.")
 
 
-main([the_text_has_the_markup, rule_3_is_signed_only_where_rule_1_reads_the_lines_otherwise,
+def tildes_strike_out_words_of_a_chat(folder, _):
+    desk = new_desk(folder)
+    said = "It is ~not true~ now, ~5 to ~10 km, a~b~c and ~ so ~."
+    chat = desk.write("chat.txt", f"01/03/2026, 10:00 - Ann: {said}\n01/03/2026, 10:01 - Bob: Oh.\n")
+    same(desk.json("thread", chat, code=(0, 1))["posts"][0]["text"], said.replace("not true", struck("not true")))
+    claim = desk.run("claim", "add", "--text", "Untrue.", "--capture", chat, "--quote", "not true")
+    same(desk.json("chain", claim)["claim"]["places"][0]["text_quote"], struck("not true"))
+    post = {"kind": "Listing", "data": {"children": [{"kind": "t1", "data": {
+        "id": "a", "name": "t1_a", "author": "ann", "body": "It is ~~not~~ ~so~ true."}}]}}
+    same(desk.json("thread", desk.write("post.json", json.dumps(post)), code=(0, 1))["posts"][0]["text"],
+         f"It is ~~{struck('not')}~~ ~so~ true.")
+
+
+main([tildes_strike_out_words_of_a_chat, the_text_has_the_markup,
+      rule_3_is_signed_only_where_rule_1_reads_the_lines_otherwise,
       a_joined_number_is_refused, a_quote_without_its_exponent_is_cut,
       a_refusal_marks_the_raised_digits, a_search_shows_the_markup, struck_words_are_told_everywhere,
       a_source_is_in_doubt_once_its_words_are_struck_out,

@@ -19,7 +19,8 @@ TABLE = [("LIND, ANNA", "DIRECTOR", "37,500.00"), ("ROTH, IDA", "CLERK", "21,000
 MILLION = [(72, 700, "It held 10"), (109.1, 704, "6", 6), (115.5, 700, "cells in all.")]
 PIER = [("bob", "<p><s>The ferry sank twice.</s> Sorry, wrong ship. It cost 10<sup>6</sup> euros."),
         ("bob", "<p><del>The pier is shut.</del>"), ("bob", "<p>So I was wrong that the pier is shut."),
-        ("ann", "<p>The buses run on H<sub>2</sub> now.")]
+        ("ann", "<p>The buses run on H<sub>2</sub> now."),
+        ("eve", "<p><s>It is small.</s> <ruby>東京<rt>とうきょう</rt></ruby>と大阪。")]
 
 
 def topic_of(posts):
@@ -39,19 +40,22 @@ def save(desk, body=LAW, url="https://laws.example/parking"):
                     "--url", url)
 
 
-def pdf_of(pieces):
-    """Each piece is (x, y, words) and perhaps a size, in the order of drawing."""
-    drawing = "".join(f"BT /F {size[0] if size else 9} Tf {x} {y} Td ({words}) Tj ET\n"
-                      for x, y, words, *size in pieces)
-    objects = ["<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
-               "<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R/Resources"
-               "<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>",
-               f"<</Length {len(drawing)}>>stream\n{drawing}endstream"]
-    text, table = "%PDF-1.4\n", "xref\n0 5\n0000000000 65535 f \n"
+def pdf_of(*pages):
+    """Each piece of a page is (x, y, words) and perhaps a size, in the order of drawing."""
+    kids = " ".join(f"{3 + 2 * i} 0 R" for i in range(len(pages)))
+    objects = ["<</Type/Catalog/Pages 2 0 R>>", f"<</Type/Pages/Kids[{kids}]/Count {len(pages)}>>"]
+    for pieces in pages:
+        drawing = "".join(f"BT /F {size[0] if size else 9} Tf {x} {y} Td ({words}) Tj ET\n"
+                          for x, y, words, *size in pieces)
+        objects += [f"<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents {len(objects) + 2} 0 R"
+                    "/Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>",
+                    f"<</Length {len(drawing)}>>stream\n{drawing}endstream"]
+    count = len(objects) + 1
+    text, table = "%PDF-1.4\n", f"xref\n0 {count}\n0000000000 65535 f \n"
     for number, content in enumerate(objects, 1):
         table += f"{len(text):010} 00000 n \n"
         text += f"{number} 0 obj\n{content}\nendobj\n"
-    return text + f"{table}trailer\n<</Size 5/Root 1 0 R>>\nstartxref\n{len(text)}\n%%EOF\n"
+    return text + f"{table}trailer\n<</Size {count}/Root 1 0 R>>\nstartxref\n{len(text)}\n%%EOF\n"
 
 
 def save_pdf(desk, pieces, name="pay"):

@@ -4,8 +4,8 @@
 import json
 import re
 
-from pages import (MILLION, PIER, cite, flat, page_of, pdf_of, place_of, rows, save, save_pdf, struck,
-                   topic_of)
+from pages import (MILLION, PIER, cite, flat, page_of, pdf_of, place_of, refuses, rows, save, save_pdf,
+                   struck, topic_of)
 
 from driver import RELEASED, TODAY, check, main, new_desk, same
 
@@ -147,6 +147,8 @@ def quotes_of_a_pdf_are_marked_for_readers(folder, start):
          ["held 106 cells", "held 10⁶ cells"])
     for form, words in (("--brief", "shows these words differently"), ("--full", "It has: held 10⁶ cells")):
         check(words in flat(desk.run("chain", million, form, code=(0, 1))), form)
+    check("in different rows" in flat(desk.run("search", "LIND")), "search")
+    check(b"in different rows" in node.get("/search/?q=LIND")[1], "the room's search")
     same(listed(desk), {drawn, seen, million, said, private})
 
 
@@ -154,7 +156,8 @@ def a_post_gets_the_markup_of_its_thread(folder, start):
     desk = new_desk(folder, programs=RELEASED)
     thread = desk.run("capture", desk.write("pier.json", topic_of(PIER)), "--url", PIER_URL)
     quotes = {"The ferry sank twice.": struck("The ferry sank twice."), "cost 106 euros": "cost 10⁶ euros",
-              "wrong ship": None, "wrong that the pier is shut": None, "run on H2": None}
+              "wrong ship": None, "wrong that the pier is shut": None, "run on H2": None,
+              "It is small.": struck("It is small."), "東京とうきょうと大阪": "東京と大阪"}
     claims = {words: cite(desk, thread, words) for words in quotes}
     said = desk.run("claim", "add", "--text", "The pier is shut.", "--capture", thread,
                     "--quote", "The pier is shut.", "--url", f"{PIER_URL}/2")
@@ -186,6 +189,44 @@ def saving_the_thread_again_puts_no_such_quote_in_doubt(folder, _):
          [True, False])
 
 
+def a_thread_still_has_its_checks(folder, _):
+    desk = new_desk(folder, programs=RELEASED)
+    file = desk.write("pier.json", topic_of(PIER))
+    thread = desk.run("capture", file, "--url", PIER_URL)
+    for words in ("The ferry sank twice.", "It cost 106 euros."):
+        claim = desk.run("claim", "add", "--text", words, "--capture", thread, "--quote", words)
+        desk.add_verdict(claim, "false", "No.", "--publish")
+    desk.programs = TODAY
+    check("2 that desks quoted" in flat(desk.run("thread", thread)), desk.run("thread", thread))
+
+
+def the_copy_of_a_post_gives_no_new_wrong_quote(folder, _):
+    desk = new_desk(folder, programs=RELEASED)
+    thread = desk.run("capture", desk.write("pier.json", topic_of(PIER)), "--url", PIER_URL)
+    copy = place_of(desk, cite(desk, thread, "wrong ship"))["capture"]
+    desk.programs = TODAY
+    for words in ("cost 106 euros", "cost 10⁶ euros", "ferry sank"):
+        check(f"--capture {thread[:16]}" in flat(refuses(desk, copy, words)), desk.said)
+    same(place_of(desk, cite(desk, copy, "Sorry"))["state"], "found")
+
+
+def a_black_out_gives_no_quote_its_tick_back(folder, _):
+    for number, name in enumerate(("wrong ship", "buses")):
+        desk = new_desk(folder, f"desk{number}", RELEASED)
+        thread = desk.run("capture", desk.write("pier.json", topic_of(PIER)), "--url", PIER_URL)
+        sank, other = (cite(desk, thread, words) for words in ("The ferry sank twice.", name))
+        desk.programs = TODAY
+        desk.run("blackout", other, "--words", name, "--yes")
+        same(place_of(desk, sank)["text_quote"], struck("The ferry sank twice."))
+    desk, name = new_desk(folder, "pdf", RELEASED), [(72, 600, "By Mortimer.")]
+    mixed = cite(desk, save_pdf(desk, rows((0, 1, 2)) + name), "37,500.00 ROTH, IDA")
+    million = cite(desk, save_pdf(desk, MILLION + name, "study"), "held 106 cells")
+    desk.programs = TODAY
+    for claim, quote in ((mixed, None), (million, "held 10⁶ cells")):
+        desk.run("blackout", claim, "--words", "Mortimer", "--yes")
+        same(place_of(desk, claim)["quote"], quote)
+
+
 def a_private_chat_tells_only_the_desk(folder, start):
     desk = new_desk(folder, programs=RELEASED)
     chat = {"name": "Town", "type": "private_group", "messages": [
@@ -201,6 +242,8 @@ def a_private_chat_tells_only_the_desk(folder, start):
 
 
 main([quotes_of_a_pdf_are_marked_for_readers, a_post_gets_the_markup_of_its_thread,
+      a_thread_still_has_its_checks, the_copy_of_a_post_gives_no_new_wrong_quote,
+      a_black_out_gives_no_quote_its_tick_back,
       saving_the_thread_again_puts_no_such_quote_in_doubt, a_private_chat_tells_only_the_desk,
       a_black_out_takes_words_as_they_were_signed, a_quote_from_two_rows_or_in_other_digits_is_marked,
       signed_words_stay_and_the_difference_is_told, a_released_verifier_calls_no_quote_forged,

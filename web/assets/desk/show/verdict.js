@@ -82,12 +82,12 @@ export const quotedWords = (place) => place.text_quote ?? place.quote ?? "";
 /** @param {Json} place */
 export function placeQuote(place) {
   const text = quotedWords(place);
+  const shown = tame(place.page_quote ?? "");
   return [
     text && h("blockquote", { dir: "auto" }, tame(text)),
     place.state === "absent" && h("p", "error", t("error.quote-absent")),
     place.is_across_rows && h("p", "error", t("source.across-rows")),
-    place.page_quote &&
-      h("p", "error", t("source.differs"), " ", h("bdi", "", tame(place.page_quote))),
+    shown && h("p", "error", t("source.differs"), " ", h("bdi", "", shown)),
   ];
 }
 
