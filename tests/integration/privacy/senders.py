@@ -3,6 +3,7 @@
 
 import gzip
 import os
+import sys
 
 from driver import check, main, new_desk, new_ledger, same
 from driver.ledger import found_in
@@ -233,12 +234,14 @@ def one_sites_codes_are_warned_of_only_in_its_links(folder, _):
          ["1abcde", "abcdef12", "x2345678"])
 
 
-main([a_short_link_is_known_though_only_a_browser_gets_its_page, a_short_link_that_is_known_later_is_listed,
+if "--browser" in sys.argv:
+    main([a_short_link_is_known_though_only_a_browser_gets_its_page, a_browser_is_not_led_to_the_sender])
+
+main([a_short_link_that_is_known_later_is_listed,
       a_known_short_link_is_warned_of_in_drafts_and_texts, a_short_link_is_never_forgotten,
       one_sites_codes_are_warned_of_only_in_its_links, the_inbox_names_what_to_black_out,
       a_sender_inside_a_text_is_warned_of_and_listed, a_page_that_forwards_by_script_is_warned_of,
       an_import_leaves_a_known_short_link_out, a_page_that_adds_a_sender_to_itself_is_no_short_link,
       a_typed_address_loses_its_sender, a_short_link_is_not_published,
       a_short_link_is_known_though_its_page_is_refused, other_redirects_are_kept,
-      a_page_with_its_sender_is_warned_of, a_browser_is_not_led_to_the_sender,
-      a_web_archive_loses_its_sender])
+      a_page_with_its_sender_is_warned_of, a_web_archive_loses_its_sender])
