@@ -126,7 +126,7 @@ static struct assay_bytes signs_after(const struct writing *writing,
         text.len = marks->list[stretch->end_mark].range.begin;
     }
     while (fmt_chars_is_one_of(assay_ascii_at(text, end), ".,:;!?)")) {
-        end++;
+        end = fmt_letter_end(text, end);
     }
     return assay_ascii_slice(text, stretch->range.end, end);
 }

@@ -33,12 +33,6 @@ static bool take_character(struct assay_bytes plain, struct assay_run *run,
     return false;
 }
 
-/* Kana and Bopomofo. */
-static bool may_be_aid(uint32_t code_point)
-{
-    return code_point >= 0x3041 && code_point <= 0x312f;
-}
-
 static void add_run(struct assay_buffer *runs, struct assay_run run)
 {
     struct assay_run *list = system_array_items(runs);
@@ -62,12 +56,8 @@ bool fmt_lost_markup_find(struct assay_bytes plain, struct assay_bytes marked,
     runs->len = 0;
     while (is_same && run.end < plain.len) {
         run.begin = run.end;
-        const uint32_t next = assay_text_next(plain, &run.end);
-
-        if (!take_character(plain, &run, &marked, &form)) {
-            run.marks = ASSAY_MARK_AID;
-            is_same = may_be_aid(next);
-        }
+        (void)assay_text_next(plain, &run.end);
+        is_same = take_character(plain, &run, &marked, &form);
         add_run(runs, run);
     }
     assay_buffer_clear_for(&form, runs);

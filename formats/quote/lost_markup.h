@@ -8,9 +8,9 @@
 
 #include "protocol/buffer.h"
 
-/* Whether marked is the same text as plain, apart from strokes, raised or
- * lowered digits, and reading aids in kana that it leaves out. Then runs has a
- * struct assay_run for each such part of plain. */
+/* Whether marked is the same text as plain, apart from strokes and raised or
+ * lowered digits. Then runs has a struct assay_run for each such part of plain.
+ */
 bool fmt_lost_markup_find(struct assay_bytes plain, struct assay_bytes marked,
                           struct assay_buffer *runs);
 

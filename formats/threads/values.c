@@ -11,7 +11,6 @@
 #include "protocol/rules/quote.h"
 
 #include <stdlib.h>
-#include <unictype.h>
 
 #define DIGITS_MAX 8
 
@@ -175,24 +174,28 @@ void fmt_words_plain(struct assay_lines *lines, const char *text)
     }
 }
 
-static bool is_word_byte(uint8_t byte)
+/* Whether the byte at pos is white space or one of some signs, or is missing.
+ */
+static bool is_edge(struct assay_bytes text, size_t pos, const char *signs)
 {
-    return byte == '~' || uc_is_alnum(byte < 0x80 ? byte : ' ');
+    return pos >= text.len || assay_ascii_is_space(text.data[pos]) ||
+           (text.data[pos] != 0 && strchr(signs, text.data[pos]) != NULL);
 }
 
-/* Where the mark is that closes one at pos; else text.len. */
+/* Where the mark is that closes one at pos; else text.len. A tilde also means
+ * "about" or "to", and begins the name of a contact, so marks count only around
+ * whole words. */
 static size_t find_closing(struct assay_bytes text, size_t pos,
                            const char *mark)
 {
     const size_t begin = pos + strlen(mark);
     const size_t end = assay_ascii_until(text, begin, "~\n\f");
-    const size_t behind = end + strlen(mark);
 
     if (end <= begin || !assay_ascii_has(text, pos, mark) ||
-        !assay_ascii_has(text, end, mark) || text.data[begin] == ' ' ||
-        text.data[end - 1] == ' ' ||
-        (pos > 0 && is_word_byte(text.data[pos - 1])) ||
-        (behind < text.len && is_word_byte(text.data[behind]))) {
+        !assay_ascii_has(text, end, mark) || is_edge(text, begin, "") ||
+        is_edge(text, end - 1, "(") ||
+        (pos > 0 && !is_edge(text, pos - 1, "(*_\"")) ||
+        !is_edge(text, end + strlen(mark), ".,:;?!)*_\"")) {
         return text.len;
     }
     return end;
@@ -204,6 +207,10 @@ void fmt_words_strike(struct assay_lines *lines, const char *mark)
     struct assay_buffer out = {0};
     size_t done = 0;
 
+    /* Nothing is struck out in code. */
+    if (assay_ascii_until(text, 0, "`") < text.len) {
+        return;
+    }
     for (size_t pos = assay_ascii_until(text, 0, "~"); pos < text.len;
          pos = assay_ascii_until(text, pos + 1, "~")) {
         const struct assay_run run = {pos + strlen(mark),

@@ -29,17 +29,39 @@ struct origin {
     bool lacks_markup; /* It is the present post's copy, but for its markup. */
 };
 
-static bool lacks_markup(const struct search_marking *marking,
-                         const struct assay_capture *copy)
+static bool is_same_address(struct assay_bytes a, struct assay_bytes b)
 {
+    if (a.len == 0 || b.len == 0) {
+        return false;
+    }
+    const struct assay_id keys[] = {fmt_url_post_key(a), fmt_url_post_key(b)};
+
+    return assay_id_equal(&keys[0], &keys[1]);
+}
+
+static bool is_of_this_file(const struct search_marking *marking,
+                            const struct assay_place *place)
+{
+    return place->has_capture &&
+           system_array_has_id(system_array_items(&marking->own_captures),
+                               marking->own_captures.len /
+                                   sizeof(struct assay_id),
+                               &place->capture);
+}
+
+/* Only a copy of this very post in this very file can. */
+static bool lacks_markup(const struct search_marking *marking,
+                         const struct origin *origin)
+{
+    const struct assay_capture *copy = &origin->capture;
     const struct fmt_post *post = marking->post;
     struct store_ledger *ledger = store_view_ledger(marking->marks->view);
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
     struct assay_buffer runs = {0};
 
-    /* Markup makes a text longer, by at most four bytes for each. */
-    if (copy->size >= post->text.len || 5 * copy->size < post->text.len ||
-        !assay_bytes_equal(copy->author, post->author) ||
+    if (!origin->is_post || copy->size >= post->text.len ||
+        !is_of_this_file(marking, origin->place) ||
+        !is_same_address(copy->url, post->url) ||
         store_marks_have(ledger, copy->sha256) ||
         store_captures_read(ledger, copy->sha256, &bytes) != ASSAY_OK) {
         return false;
@@ -71,8 +93,7 @@ static struct origin origin_of(struct search_marking *marking,
             ASSAY_OK) {
         origin.is_post =
             assay_record_about(&row.record, ASSAY_REL_POST_OF) != NULL;
-        origin.lacks_markup =
-            origin.is_post && lacks_markup(marking, &origin.capture);
+        origin.lacks_markup = lacks_markup(marking, &origin);
     }
     return origin;
 }
@@ -88,32 +109,12 @@ static bool stands_alone(struct assay_bytes text)
     return halves / 2 >= WORDS_MIN;
 }
 
-static bool is_same_address(struct assay_bytes a, struct assay_bytes b)
-{
-    if (a.len == 0 || b.len == 0) {
-        return false;
-    }
-    const struct assay_id keys[] = {fmt_url_post_key(a), fmt_url_post_key(b)};
-
-    return assay_id_equal(&keys[0], &keys[1]);
-}
-
 static bool has_same_text(const struct search_marking *marking,
                           const struct origin *origin)
 {
     return origin->lacks_markup ||
            (origin->quote.rule != 0 && memcmp(origin->quote.root, marking->root,
                                               sizeof(marking->root)) == 0);
-}
-
-static bool is_of_this_file(const struct search_marking *marking,
-                            const struct assay_place *place)
-{
-    return place->has_capture &&
-           system_array_has_id(system_array_items(&marking->own_captures),
-                               marking->own_captures.len /
-                                   sizeof(struct assay_id),
-                               &place->capture);
 }
 
 /* Whether a place is the present post. Another person may post the same text.

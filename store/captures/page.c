@@ -213,6 +213,20 @@ enum assay_err store_page_find_difference(const struct store_page *page,
     return err;
 }
 
+bool store_page_can_mislead(const struct store_page *page)
+{
+    const struct assay_markup_change *changes =
+        system_array_items(&page->markup.changes);
+    const struct assay_text_span all = {0, page->page.text.len};
+
+    for (size_t i = 0; i < page->markup.changes.len / sizeof(*changes); i++) {
+        if (misleads(page->page.text, changes[i].run, all)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool store_page_may_differ(const struct assay_capture *capture,
                            const struct assay_place *place)
 {

@@ -54,6 +54,9 @@ enum assay_err store_page_find_difference(const struct store_page *page,
                                           const struct assay_place *place,
                                           struct assay_bytes *words_out);
 
+/* Whether any words of the page mean something else without their markup. */
+bool store_page_can_mislead(const struct store_page *page);
+
 /* Whether a quote can lack markup, by its rule and its page's media type. */
 bool store_page_may_differ(const struct assay_capture *capture,
                            const struct assay_place *place);

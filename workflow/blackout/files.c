@@ -124,18 +124,23 @@ static bool may_have_picture(struct blackout *blackout,
            has_mark(bytes, "<office:binary-data");
 }
 
-/* The one row that has a quote's words, whose cells were signed in another
- * order. */
-static struct assay_text_span find_row(struct assay_bytes text,
-                                       struct assay_bytes words)
+/* The one row, or else the one pair of rows, that has a quote's words, whose
+ * cells were signed in another order. */
+static struct assay_text_span find_rows(struct assay_bytes text,
+                                        struct assay_bytes words)
 {
-    struct fmt_range row = {0, 0};
-    const bool is_found = fmt_pdf_rows_next(text, words, 1, &row);
-    struct fmt_range next = row;
+    for (size_t count = 1; count <= 2; count++) {
+        struct fmt_range rows = {0, 0};
 
-    return is_found && !fmt_pdf_rows_next(text, words, 1, &next)
-               ? (struct assay_text_span){row.begin, row.end}
-               : (struct assay_text_span){0, 0};
+        if (fmt_pdf_rows_next(text, words, count, &rows)) {
+            struct fmt_range next = rows;
+
+            return fmt_pdf_rows_next(text, words, count, &next)
+                       ? (struct assay_text_span){0, 0}
+                       : (struct assay_text_span){rows.begin, rows.end};
+        }
+    }
+    return (struct assay_text_span){0, 0};
 }
 
 static bool mixes_rows(const struct file *file, const struct assay_place *place)
@@ -147,7 +152,7 @@ static bool mixes_rows(const struct file *file, const struct assay_place *place)
 }
 
 /* Where a place's quote is in the file's text; empty if it is not found. The
- * copy of a PDF has no rows, so it would confirm a quote that mixes them. */
+ * copy of a PDF is no table, so a quote that mixes rows gets them whole. */
 static struct fmt_range locate(struct blackout *blackout,
                                const struct file *file,
                                const struct assay_place *place)
@@ -158,8 +163,6 @@ static struct fmt_range locate(struct blackout *blackout,
 
     if (file->pdf_text.len == 0) {
         blackout_is_ok(blackout, store_page_locate(&file->page, place, &span));
-    } else if (mixes_rows(file, place)) {
-        return (struct fmt_range){0, 0};
     }
     for (int i = 0;
          i < 2 && span.end + matches.count == 0 && place->exact.len > 0; i++) {
@@ -169,10 +172,16 @@ static struct fmt_range locate(struct blackout *blackout,
         fmt_folded_clear(&folded);
     }
     if (matches.count == 0 && file->pdf_text.len > 0 && place->exact.len > 0) {
-        span = find_row(file->text, place->exact);
+        span = find_rows(file->text, place->exact);
     }
-    return matches.count > 0 ? matches.list[0].exact
-                             : (struct fmt_range){span.begin, span.end};
+    if (matches.count > 0) {
+        span = (struct assay_text_span){matches.list[0].exact.begin,
+                                        matches.list[0].exact.end};
+    }
+    if (matches.count > 0 && mixes_rows(file, place)) {
+        span = store_page_lines(file->text, span);
+    }
+    return (struct fmt_range){span.begin, span.end};
 }
 
 /* The words may have been copied from a quote that an older version signed. */
@@ -286,6 +295,10 @@ void blackout_read_file(struct blackout *blackout,
                                 &blackout->short_links);
     blackout_is_ok(blackout, assay_buffer_err(&blackout->short_links));
     part->has_owner = capture_file_has_owner(blackout->ledger, &body);
+    if (part->lost_markup.len > 0) {
+        add_markup(blackout, part->lost_markup, &file);
+        part->can_mislead = store_page_can_mislead(&file.page);
+    }
     part->is_unread = file.text.len == 0;
     part->has_picture =
         !part->is_unread && may_have_picture(blackout, &body, &file);

@@ -50,6 +50,7 @@ struct blackout_part {
     bool is_original;    /* Private material, of which only a copy goes out. */
     bool has_users;      /* The checks that share it are gathered. */
     struct assay_bytes lost_markup; /* Of struct assay_run; its copy gets it. */
+    bool can_mislead;               /* Without that markup. */
     struct blackout_file *file;     /* Owned; open once it is copied. */
 
     /* Of a verdict that only gave its article a new address: */
@@ -141,8 +142,8 @@ void blackout_rewrite(struct blackout *blackout, struct blackout_body *body);
 
 /* files.c */
 
-/* Sets file_has_words, is_unread, has_picture and has_owner, and adds to
- * short_links. */
+/* Sets file_has_words, is_unread, has_picture, has_owner and can_mislead, and
+ * adds to short_links. */
 void blackout_read_file(struct blackout *blackout,
                         const struct assay_record *capture,
                         struct blackout_part *part);

@@ -175,7 +175,7 @@ static bool loses_markup(const struct step *step)
 {
     const struct blackout_part *thread = named(step, ASSAY_REL_POST_OF);
 
-    return step->part->lost_markup.len > 0 && step->part->is_ours &&
+    return step->part->can_mislead && step->part->is_ours &&
            step->part->is_quoted && thread != NULL && thread->has_words &&
            thread->is_ours;
 }

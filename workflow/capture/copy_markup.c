@@ -45,7 +45,8 @@ static bool may_be_from(struct assay_bytes author, const struct fmt_post *post)
            (author.len == 0 || assay_bytes_equal(post->author, author));
 }
 
-/* A whole post goes before the same words inside another. */
+/* An author's whole post goes before the same words inside another. A copy
+ * without an author is as likely an excerpt. */
 enum assay_err capture_copy_markup(const struct fmt_thread *thread,
                                    struct assay_bytes author,
                                    struct assay_bytes text,
@@ -58,7 +59,8 @@ enum assay_err capture_copy_markup(const struct fmt_thread *thread,
             try_place(&search, thread->posts[i].text);
         }
     }
-    const bool is_excerpt = !search.is_found;
+    const bool is_excerpt =
+        !search.is_found || (author.len == 0 && runs->len > 0);
 
     for (size_t i = 0; is_excerpt && i < thread->post_count; i++) {
         if (may_be_from(author, &thread->posts[i])) {

@@ -4,6 +4,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 
+import { contactsIn } from "../../../web/assets/desk/core/blackout.js";
 import { rootOf } from "../../../web/assets/verify/merkle.js";
 import { finderFor } from "../../../web/assets/verify/reading/sighting.js";
 import { allowFetching, check } from "../../driver/index.js";
@@ -46,6 +47,12 @@ await check("the app is told of a quote from two rows of a PDF", async () => {
   const place = await ann.place(capture, { exact: "37,500.00 ROTH, IDA" });
   const chain = await ann.chain(await ann.claim({ text: "Paid.", places: [place] }));
   assert.equal(chain.claim.places[0].is_across_rows, true);
+});
+
+await check("the app points out a struck-out phone number or mail address", async () => {
+  const contacts = ["07700 900456", "ann.lee@mail.example"].map(struck);
+  const text = `😀 ${struck("No.")} Call ~${contacts[0]}~ or write to ~${contacts[1]}~ now.`;
+  assert.deepEqual(contactsIn(text).map((span) => text.slice(...span)), contacts);
 });
 
 await check("a page that asks for consent is warned of", async () => {

@@ -3,7 +3,7 @@
 
 import json
 
-from pages import cite, flat, page_of, place_of, refuses, save, struck
+from pages import cite, flat, page_of, place_of, refuses, save, struck, topic_of
 
 from driver import check, files_with, main, new_desk, same
 
@@ -146,15 +146,43 @@ def tildes_strike_out_words_of_a_chat(folder, _):
     said = "It is ~not true~ now, ~5 to ~10 km, a~b~c and ~ so ~."
     chat = desk.write("chat.txt", f"01/03/2026, 10:00 - Ann: {said}\n01/03/2026, 10:01 - Bob: Oh.\n")
     same(desk.json("thread", chat, code=(0, 1))["posts"][0]["text"], said.replace("not true", struck("not true")))
+    for words in ("Rent rose by ~20% (~£150) this year.", "@\u2068~Иван\u2069 так @\u2068~Пётр\u2069",
+                  "週一~週五，週六~週日", "Type ``` ~a~ ``` there."):
+        other = desk.write("other.txt", f"01/03/2026, 10:00 - Ann: {words}\n01/03/2026, 10:01 - Bob: Oh.\n")
+        same(desk.json("thread", other, code=(0, 1))["posts"][0]["text"], words)
     claim = desk.run("claim", "add", "--text", "Untrue.", "--capture", chat, "--quote", "not true")
     same(desk.json("chain", claim)["claim"]["places"][0]["text_quote"], struck("not true"))
+    chat = desk.write("list.txt", "01/03/2026, 10:00 - Ann: ~Buses are late, trams too~\n01/03/2026, 10:01 - Bob: Oh.\n")
+    desk.run("claim", "add", "--text", "Late.", "--capture", chat, "--quote", "Buses are late")
+    text = desk.run("thread", chat)
+    check(struck(",") in text and "U+0336" not in text, text)
     post = {"kind": "Listing", "data": {"children": [{"kind": "t1", "data": {
         "id": "a", "name": "t1_a", "author": "ann", "body": "It is ~~not~~ ~so~ true."}}]}}
     same(desk.json("thread", desk.write("post.json", json.dumps(post)), code=(0, 1))["posts"][0]["text"],
          f"It is ~~{struck('not')}~~ ~so~ true.")
 
 
-main([tildes_strike_out_words_of_a_chat, the_text_has_the_markup,
+def another_post_says_nothing_of_a_quote(folder, _):
+    desk = new_desk(folder)
+    chat = desk.write("result.json", json.dumps({"messages": [
+        {"type": "message", "date": "2026-03-01T10:00:00", "from": "Ann", "text": text}
+        for text in ([{"type": "strikethrough", "text": "it is shut"}], "So it is shut, they say.")]}))
+    claim = desk.run("claim", "add", "--text", "Shut.", "--capture", chat, "--quote", "it is shut",
+                     "--prefix", "So")
+    same(desk.json("chain", claim)["claim"]["places"][0]["page_quote"], None)
+    posts, url = [("bob", f"<p>The tank at the harbour holds {figure} litres of oil.")
+                  for figure in ("106", "10<sup>6</sup>")], "https://forum.example/t/pier/7"
+    words = "The tank at the harbour holds 106 litres of oil."
+    claim = desk.run("claim", "add", "--text", words, "--quote", words, "--capture",
+                     desk.run("capture", desk.write("pier.json", topic_of(posts)), "--url", url))
+    desk.add_verdict(claim, "false", "No.", "--publish")
+    for thread, count in ((posts, 1), (posts[1:], 0)):
+        copy = desk.run("capture", desk.write("pier.json", topic_of(thread)), "--url", url)
+        same(desk.run("thread", copy, code=(0, 1)).count("FALSE"), count)
+
+
+main([another_post_says_nothing_of_a_quote,
+      tildes_strike_out_words_of_a_chat, the_text_has_the_markup,
       rule_3_is_signed_only_where_rule_1_reads_the_lines_otherwise,
       a_joined_number_is_refused, a_quote_without_its_exponent_is_cut,
       a_refusal_marks_the_raised_digits, a_search_shows_the_markup, struck_words_are_told_everywhere,

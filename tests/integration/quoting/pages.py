@@ -19,8 +19,7 @@ TABLE = [("LIND, ANNA", "DIRECTOR", "37,500.00"), ("ROTH, IDA", "CLERK", "21,000
 MILLION = [(72, 700, "It held 10"), (109.1, 704, "6", 6), (115.5, 700, "cells in all.")]
 PIER = [("bob", "<p><s>The ferry sank twice.</s> Sorry, wrong ship. It cost 10<sup>6</sup> euros."),
         ("bob", "<p><del>The pier is shut.</del>"), ("bob", "<p>So I was wrong that the pier is shut."),
-        ("ann", "<p>The buses run on H<sub>2</sub> now."),
-        ("eve", "<p><s>It is small.</s> <ruby>東京<rt>とうきょう</rt></ruby>と大阪。")]
+        ("ann", "<p>The buses run on H<sub>2</sub> now.")]
 
 
 def topic_of(posts):

@@ -4,7 +4,7 @@
 import json
 import re
 
-from pages import (MILLION, PIER, cite, flat, page_of, pdf_of, place_of, refuses, rows, save, save_pdf,
+from pages import (MILLION, PIER, TABLE, cite, flat, page_of, pdf_of, place_of, refuses, rows, save, save_pdf,
                    struck, topic_of)
 
 from driver import RELEASED, TODAY, check, main, new_desk, same
@@ -156,8 +156,7 @@ def a_post_gets_the_markup_of_its_thread(folder, start):
     desk = new_desk(folder, programs=RELEASED)
     thread = desk.run("capture", desk.write("pier.json", topic_of(PIER)), "--url", PIER_URL)
     quotes = {"The ferry sank twice.": struck("The ferry sank twice."), "cost 106 euros": "cost 10⁶ euros",
-              "wrong ship": None, "wrong that the pier is shut": None, "run on H2": None,
-              "It is small.": struck("It is small."), "東京とうきょうと大阪": "東京と大阪"}
+              "wrong ship": None, "wrong that the pier is shut": None, "run on H2": None}
     claims = {words: cite(desk, thread, words) for words in quotes}
     said = desk.run("claim", "add", "--text", "The pier is shut.", "--capture", thread,
                     "--quote", "The pier is shut.", "--url", f"{PIER_URL}/2")
@@ -215,14 +214,19 @@ def a_black_out_gives_no_quote_its_tick_back(folder, _):
         desk = new_desk(folder, f"desk{number}", RELEASED)
         thread = desk.run("capture", desk.write("pier.json", topic_of(PIER)), "--url", PIER_URL)
         sank, other = (cite(desk, thread, words) for words in ("The ferry sank twice.", name))
+        harmless = cite(desk, thread, "run on H2")
         desk.programs = TODAY
+        copy = place_of(desk, harmless)["capture"]
         desk.run("blackout", other, "--words", name, "--yes")
+        same(place_of(desk, harmless)["capture"] == copy, name != "buses")
         same(place_of(desk, sank)["text_quote"], struck("The ferry sank twice."))
     desk, name = new_desk(folder, "pdf", RELEASED), [(72, 600, "By Mortimer.")]
     mixed = cite(desk, save_pdf(desk, rows((0, 1, 2)) + name), "37,500.00 ROTH, IDA")
+    drawn = cite(desk, save_pdf(desk, rows() + name, "drawn"), "LIND, ANNA 21,000.00")
     million = cite(desk, save_pdf(desk, MILLION + name, "study"), "held 106 cells")
     desk.programs = TODAY
-    for claim, quote in ((mixed, None), (million, "held 10⁶ cells")):
+    whole = "\n".join(" ".join(row) for row in TABLE[:2])
+    for claim, quote in ((mixed, whole), (drawn, whole), (million, "held 10⁶ cells")):
         desk.run("blackout", claim, "--words", "Mortimer", "--yes")
         same(place_of(desk, claim)["quote"], quote)
 

@@ -116,15 +116,26 @@ export function quoteOf(text, hidden, span) {
 }
 
 /**
+ * A text without its strokes, and where each position of that is in the text.
+ * @type {(text: string) => [string, (at: number) => number]}
+ */
+function withoutStrokes(text) {
+  if (!text.includes("\u0336")) return [text, (at) => at];
+  const kept = Array.from(text.matchAll(/[^\u0336]/g), ({ index }) => index);
+  return [text.replaceAll("\u0336", ""), (at) => kept[at] ?? text.length];
+}
+
+/**
  * What looks like a phone number or a mail address.
  * @type {(text: string) => Span[]}
  */
 export function contactsIn(text) {
-  const mails = text.includes("@") ? matches(text, MAIL) : [];
-  const phones = matches(text, PHONE).filter((span) =>
-    !NO_PHONE.some((other) => other.test(text.slice(...span))));
+  const [plain, place] = withoutStrokes(text);
+  const mails = plain.includes("@") ? matches(plain, MAIL) : [];
+  const phones = matches(plain, PHONE).filter((span) =>
+    !NO_PHONE.some((other) => other.test(plain.slice(...span))));
   return [...mails, ...phones]
-    .map((span) => wholeWords(text, span))
+    .map(([begin, end]) => wholeWords(text, [place(begin), place(end)]))
     .sort((a, b) => a[0] - b[0] || b[1] - a[1])
     .filter((span, i, all) => i === 0 || span[1] > all[i - 1][1]);
 }
