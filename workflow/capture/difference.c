@@ -259,10 +259,8 @@ static enum assay_err compare_copy(struct store_quote_search *search,
     enum assay_err err = find_runs(search, copy, original, &runs);
 
     if (err == ASSAY_OK && runs.len > 0) {
-        err = can_read(search, &copy->about)
-                  ? store_page_open(store_view_ledger(search->view),
-                                    &copy->about, &page)
-                  : ASSAY_E_NOT_FOUND;
+        err = store_page_open(store_view_ledger(search->view), &copy->about,
+                              &page);
         err = err == ASSAY_OK ? store_page_add_markup(&page, &runs) : err;
     }
     if (err == ASSAY_OK) {

@@ -42,8 +42,8 @@ await check("the verifier gives an old quote's context with its strokes", async 
 
 await check("the app is told of a quote from two rows of a PDF", async () => {
   const program = 'from pages import *; print(pdf_of(rows()), end="")';
-  const pdf = execFileSync("python3", ["-B", "-c", program], { cwd: import.meta.dirname });
-  const [capture] = await ann.captureFile(new File([pdf], "pay.pdf", { type: "application/pdf" }));
+  const pdf = execFileSync("python3", ["-B", "-c", program], { cwd: new URL(".", import.meta.url) });
+  const [capture] = await ann.captureFile(new Blob([pdf], { type: "application/pdf" }));
   const place = await ann.place(capture, { exact: "37,500.00 ROTH, IDA" });
   const chain = await ann.chain(await ann.claim({ text: "Paid.", places: [place] }));
   assert.equal(chain.claim.places[0].is_across_rows, true);

@@ -17,7 +17,7 @@ desk.newTeam("Harbor");
 function save(name, expression) {
   const file = join(scratch, name);
   const program = `from pages import *; print(${expression}, end="")`;
-  fs.writeFileSync(file, execFileSync("python3", ["-B", "-c", program], { cwd: import.meta.dirname }));
+  fs.writeFileSync(file, execFileSync("python3", ["-B", "-c", program], { cwd: new URL(".", import.meta.url) }));
   return desk.run("capture", file, "--url", `https://forum.example/t/${name}/7`);
 }
 
