@@ -24,22 +24,25 @@
 /* As in "(12)". */
 #define LABEL_LEN_MAX 4
 
+static struct fmt_pdf_figures figures_in(struct fmt_pdf_part lines,
+                                         const struct fmt_pdf_line *line)
+{
+    return fmt_pdf_figures_of(fmt_pdf_text_of(lines, line));
+}
+
 /* Prose fills its lines with evenly spaced words. */
-static bool are_no_prose(struct fmt_pdf_part lines,
-                         const struct fmt_pdf_line *line,
-                         const struct fmt_pdf_line *next)
+static bool are_unlike_prose(struct fmt_pdf_part lines,
+                             const struct fmt_pdf_line *line,
+                             const struct fmt_pdf_line *next)
 {
     return line->is_uneven || next->is_uneven ||
-           (fmt_pdf_figures_of(fmt_pdf_text_of(lines, line)).word_count <=
-                NARROW_ROW_WORDS_MAX &&
-            fmt_pdf_figures_of(fmt_pdf_text_of(lines, next)).word_count <=
-                NARROW_ROW_WORDS_MAX);
+           (figures_in(lines, line).word_count <= NARROW_ROW_WORDS_MAX &&
+            figures_in(lines, next).word_count <= NARROW_ROW_WORDS_MAX);
 }
 
 static bool is_figure(struct fmt_pdf_part page, size_t index)
 {
-    const struct fmt_pdf_figures figures =
-        fmt_pdf_figures_of(fmt_pdf_text_of(page, &page.list[index]));
+    const struct fmt_pdf_figures figures = figures_in(page, &page.list[index]);
 
     return figures.has_any && figures.word_count <= FIGURE_WORDS_MAX;
 }
@@ -106,10 +109,8 @@ bool fmt_pdf_may_be_rows(struct fmt_pdf_part lines,
                          const struct fmt_pdf_line *line,
                          const struct fmt_pdf_line *next)
 {
-    const struct fmt_pdf_figures a =
-        fmt_pdf_figures_of(fmt_pdf_text_of(lines, line));
-    const struct fmt_pdf_figures b =
-        fmt_pdf_figures_of(fmt_pdf_text_of(lines, next));
+    const struct fmt_pdf_figures a = figures_in(lines, line);
+    const struct fmt_pdf_figures b = figures_in(lines, next);
     const bool share_gap =
         line->gap_width > CELL_SEAM_MIN * line->height &&
         next->gap_width > CELL_SEAM_MIN * next->height &&
@@ -119,7 +120,7 @@ bool fmt_pdf_may_be_rows(struct fmt_pdf_part lines,
     return (a.has_first && b.has_first) || (a.has_last && b.has_last) ||
            (a.has_any && b.has_any && share_gap) ||
            (next == line + 1 && next->is_aligned &&
-            are_no_prose(lines, line, next));
+            are_unlike_prose(lines, line, next));
 }
 
 bool fmt_pdf_may_be_columns(struct fmt_pdf_part page, size_t top)
@@ -139,10 +140,8 @@ bool fmt_pdf_are_of_table(struct fmt_pdf_part lines,
                           const struct fmt_pdf_line *line,
                           const struct fmt_pdf_line *next)
 {
-    const struct fmt_pdf_figures a =
-        fmt_pdf_figures_of(fmt_pdf_text_of(lines, line));
-    const struct fmt_pdf_figures b =
-        fmt_pdf_figures_of(fmt_pdf_text_of(lines, next));
+    const struct fmt_pdf_figures a = figures_in(lines, line);
+    const struct fmt_pdf_figures b = figures_in(lines, next);
     /* Lists and numbered lines have a column of labels, and then only text. */
     const bool are_items = (has_label(fmt_pdf_text_of(lines, line)) ||
                             has_label(fmt_pdf_text_of(lines, next))) &&
@@ -154,7 +153,7 @@ bool fmt_pdf_are_of_table(struct fmt_pdf_part lines,
 
     return !are_items && ((line->is_row && next->is_row) || is_figure_outside ||
                           (fmt_pdf_may_be_rows(lines, line, next) &&
-                           are_no_prose(lines, line, next)));
+                           are_unlike_prose(lines, line, next)));
 }
 
 uint8_t fmt_pdf_line_end(struct fmt_pdf_part page, size_t index)

@@ -10,7 +10,7 @@
 
 #include "part.h"
 
-/* Whether two lines may be rows, so that they are no paragraph. */
+/* Whether two lines may be rows of a table. Such lines are not joined. */
 bool fmt_pdf_may_be_rows(struct fmt_pdf_part lines,
                          const struct fmt_pdf_line *line,
                          const struct fmt_pdf_line *next);

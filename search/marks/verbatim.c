@@ -49,7 +49,7 @@ static bool is_of_this_file(const struct search_marking *marking,
                                &place->capture);
 }
 
-/* Only a copy of this very post in this very file can. */
+/* Whether a copy was made from this post of this file, and lacks its markup. */
 static bool lacks_markup(const struct search_marking *marking,
                          const struct origin *origin)
 {

@@ -19,7 +19,7 @@ static enum web_inbox_finding look_at_place(struct web_inbox_scan *scan,
     struct store_quote_difference difference = {.is_across_rows = false};
     const enum assay_err err =
         capture_difference_find(search, place, &difference);
-    const bool differs = difference.words.len > 0 || difference.is_across_rows;
+    const bool differs = capture_difference_exists(&difference);
 
     scan->read_len = search->read_len;
     assay_buffer_clear(&difference.words);

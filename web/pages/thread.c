@@ -52,10 +52,9 @@ static bool write_difference(struct web_page *page,
                              const struct assay_place *place)
 {
     struct store_quote_difference difference = {.is_across_rows = false};
-    const bool differs =
-        capture_difference_find(web_page_quotes(page), place, &difference) ==
-            ASSAY_OK &&
-        (difference.words.len > 0 || difference.is_across_rows);
+    const bool differs = capture_difference_find(web_page_quotes(page), place,
+                                                 &difference) == ASSAY_OK &&
+                         capture_difference_exists(&difference);
 
     if (differs) {
         web_quote_difference(&page->html,

@@ -151,8 +151,9 @@ static bool mixes_rows(const struct file *file, const struct assay_place *place)
            capture_pdf_mixes_rows(&file->pdf, &matches);
 }
 
-/* Where a place's quote is in the file's text; empty if it is not found. The
- * copy of a PDF is no table, so a quote that mixes rows gets them whole. */
+/* Where a place's quote is in the file's text; empty if it is not found. A
+ * quote that mixes rows is widened to the whole rows, because the PDF's copy is
+ * plain text, in which nothing would mark it. */
 static struct fmt_range locate(struct blackout *blackout,
                                const struct file *file,
                                const struct assay_place *place)

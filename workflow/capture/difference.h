@@ -24,6 +24,13 @@ capture_difference_find(struct store_quote_search *search,
                         const struct assay_place *place,
                         struct store_quote_difference *difference);
 
+/* Whether a difference was found. */
+static inline bool
+capture_difference_exists(const struct store_quote_difference *difference)
+{
+    return difference->words.len > 0 || difference->is_across_rows;
+}
+
 /* The markup that a capture has lost, for store_page_add_markup; none if its
  * original can't be read now. The caller clears what is not empty. */
 struct assay_buffer capture_difference_runs(struct store_view *view,

@@ -21,6 +21,15 @@ def listed(desk):
     return {row["claim"] for row in waiting if row["kind"] == "quote-differs"}
 
 
+def page_tells(desk, node, claim, words, shown):
+    """Checks what the chain and the page say of a quote, and returns the page."""
+    place, page = place_of(desk, claim), page_of(node, claim)
+    same([place["text_quote"], place["state"], place["page_quote"]], [words, "found", shown])
+    same([words, "shows these words differently" in page], [words, bool(shown)])
+    check(("✓ in the saved" in desk.run("chain", claim, "--brief")) == (not shown), words)
+    return page
+
+
 def signed_words_stay_and_the_difference_is_told(folder, start):
     desk = new_desk(folder, programs=RELEASED)
     law = save(desk)
@@ -31,11 +40,8 @@ def signed_words_stay_and_the_difference_is_told(folder, start):
     desk.programs = TODAY
     node = start(desk, "--http", "127.0.0.1:0")
     for words, shown in quotes.items():
-        place, page = place_of(desk, claims[words]), page_of(node, claims[words])
-        same([place["text_quote"], place["state"], place["page_quote"]], [words, "found", shown])
-        same([words, "shows these words differently" in page], [words, bool(shown)])
+        page = page_tells(desk, node, claims[words], words, shown)
         check(words in page and (shown or words) in page and "costs 80" not in page, page)
-        check(("✓ in the saved" in desk.run("chain", claims[words], "--brief")) == (not shown), words)
         proof = proof_of(desk, node, claims[words])
         check("whose hash was signed" in flat(desk.run("verify", proof)), words)
     differing = {claims[words] for words, shown in quotes.items() if shown}
@@ -164,10 +170,7 @@ def a_post_gets_the_markup_of_its_thread(folder, start):
     desk.programs = TODAY
     node = start(desk, "--http", "127.0.0.1:0")
     for words, shown in quotes.items():
-        place, page = place_of(desk, claims[words]), page_of(node, claims[words])
-        same([place["text_quote"], place["state"], place["page_quote"]], [words, "found", shown])
-        same([words, "shows these words differently" in page], [words, bool(shown)])
-        check(("✓ in the saved" in desk.run("chain", claims[words], "--brief")) == (not shown), words)
+        page_tells(desk, node, claims[words], words, shown)
         proof = flat(desk.run("verify", proof_of(desk, node, claims[words])))
         check("whose hash was signed" in proof, proof)
     check(struck("The ferry sank twice.") in page_of(node, claims["wrong ship"]), "The context stands.")
