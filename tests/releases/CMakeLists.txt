@@ -1,12 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # What released versions offered and stored still works.
-foreach(release IN LISTS ASSAY_RELEASES)
+foreach(release IN LISTS ASSAY_RELEASES ASSAY_LAST_RELEASE)
   assay_script_test(NAME release_build_${release}
     COMMAND sh build.sh ${release} TIMEOUT 900)
   assay_release_environment(release_build_${release} ${release})
   set_tests_properties(release_build_${release} PROPERTIES
     FIXTURES_SETUP ${release})
+endforeach()
 
+foreach(release IN LISTS ASSAY_RELEASES)
   assay_script_test(NAME release_api_${release}
     COMMAND sh api.sh ${release}/api.c "${CMAKE_C_COMPILER}"
       "${ASSAY_RUNTIME_FLAG}")
