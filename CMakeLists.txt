@@ -2,7 +2,7 @@
 cmake_minimum_required(VERSION 3.25...4.4)
 
 project(assay
-  VERSION 0.6.0
+  VERSION 0.7.0
   DESCRIPTION "A ledger of fact-checks that no single organisation owns"
   LANGUAGES C)
 
