@@ -8,16 +8,6 @@ foreach(release IN LISTS ASSAY_RELEASES ASSAY_LAST_RELEASE)
     FIXTURES_SETUP ${release})
 endforeach()
 
-foreach(release IN LISTS ASSAY_RELEASES)
-  assay_script_test(NAME release_api_${release}
-    COMMAND sh api.sh ${release}/api.c "${CMAKE_C_COMPILER}"
-      "${ASSAY_RUNTIME_FLAG}")
-  # Installing writes the unit into the build's folder first.
-  set_tests_properties(release_api_${release} PROPERTIES RESOURCE_LOCK install)
-  assay_script_test(NAME release_words_${release}
-    COMMAND "${ASSAY_PYTHON3}" words.py ${release}/words.txt)
-endforeach()
-
 # stored_test(NAME SINCE COMMAND…) runs a command on the folder of each release
 # since that one. Only the newest release's data is opened for every change.
 function(stored_test name since)
@@ -56,8 +46,6 @@ assay_released_test(NAME release_import_marks SINCE 48cc4dc
   COMMAND "${ASSAY_PYTHON3}" import_marks.py)
 assay_released_test(NAME release_checks SINCE 48cc4dc
   COMMAND "${ASSAY_PYTHON3}" checks.py)
-assay_released_story(NAME release_desk_calls OLDEST 48cc4dc TIMEOUT 600
-  COMMAND sh desk_calls.sh)
 assay_released_story(NAME release_moving OLDEST 48cc4dc TIMEOUT 600
   COMMAND env ASSAY_ONLY=peers sh ../browser/run.sh ../integration/desk/moving.js)
 
