@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
 
 project(assay
   VERSION 0.7.0
@@ -21,6 +21,7 @@ endif()
 
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/cmake")
 
+include(AssayCompiler)
 include(GNUInstallDirs)
 include(AssayCcache)
 include(AssayOptions)

@@ -26,8 +26,6 @@ background=
 
 # Warnings are errors only here: a new library must not fail a user's build.
 export CI=true ASSAY_WERROR=ON
-# Debian's Node is the oldest that we support.
-export ASSAY_DEBIAN_NODE=1
 # The clone may belong to another user than the one who runs this.
 export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=safe.directory GIT_CONFIG_VALUE_0="$root"
 # All clones on a machine share the cache, also where a test has another home. In

@@ -2,7 +2,7 @@
 # A script: writes FILES, which lie below FOLDER, to OUTPUT as the table of
 # web/assets.h. The assembler reads the files; their hashes make a compiler
 # cache notice a change. The paths in ENTRIES are read from the folder BUNDLED.
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
 
 set(source "#include \"web/assets.h\"\n")
 set(rows "")

@@ -5,8 +5,8 @@
 #     builds test_<n> from a cmocka source and runs it as the test <n>
 #   assay_script_test(NAME n COMMAND … [LABELS …] [TIMEOUT s])
 #     runs a command from the folder of its CMakeLists.txt; it finds the program
-#     in $ASSAY_BIN, the node in $ASSAYD_BIN and a python with the
-#     distribution's packages in $PYTHON3. Exit code 77 reports a skip
+#     in $ASSAY_BIN, the node in $ASSAYD_BIN and Python with the pinned
+#     packages as python3 and in $PYTHON3. Exit code 77 reports a skip
 #   assay_fuzzer(NAME n SOURCES … LIBS … [LABELS …] [TIMEOUT s])
 #     builds fuzz_<n>; the seeds in corpus/<n>/ are an ordinary test
 #   assay_bench(NAME n SOURCES … LIBS …)
@@ -28,11 +28,8 @@
 add_custom_target(tsan_tests)
 add_dependencies(tsan_tests assay assayd)
 
-find_program(ASSAY_PYTHON3 python3 PATHS /usr/bin NO_DEFAULT_PATH)
-if(NOT ASSAY_PYTHON3)
-  find_program(ASSAY_PYTHON3 python3)
-endif()
-mark_as_advanced(ASSAY_PYTHON3)
+# tests/driver/launch.sh makes this environment, so that the build downloads nothing.
+set(ASSAY_PYTHON3 "${PROJECT_SOURCE_DIR}/build/python/bin/python3")
 
 # The leak checkers of GCC 12 and clang 14 guess the size of a loaded library's
 # thread-local data from its address, and crash when the guess is wrong. Without

@@ -23,7 +23,7 @@ tools/run_tests.sh coverage all "$@" || status=1
 test -e $build/report.xml
 
 echo "== counting; $build/files.csv will have each file's figures"
-gcovr -j "$(nproc)" --exclude tests/ --exclude build/ \
+tools/python.sh -m gcovr -j "$(nproc)" --exclude tests/ --exclude build/ \
     --exclude-directories $build/tests --csv $build/files.csv $build
 # The columns are the file, and total, covered and ratio for lines and branches.
 awk -F , '

@@ -9,19 +9,20 @@ cd "$(dirname "$0")/.."
 
 check_format()
 {
-    git grep --untracked -z -l '' -- '*.c' '*.h' | xargs -0 clang-format --dry-run -Werror
+    git grep --untracked -z -l '' -- '*.c' '*.h' |
+        xargs -0 clang-format-22 --dry-run -Werror
 }
 
 check_python()
 {
-    git grep --untracked -z -l '' -- '*.py' | xargs -0 /usr/bin/python3 -m pyflakes
+    git grep --untracked -z -l '' -- '*.py' | xargs -0 tools/python.sh -m pyflakes
 }
 
 # Of the tools that have any types.
 check_python_types()
 {
     git grep --untracked -z -l -e ') -> ' -- 'tools/*.py' |
-        xargs -0 /usr/bin/python3 -m mypy --strict --cache-dir build/mypy
+        xargs -0 tools/python.sh -m mypy --strict --cache-dir build/mypy
 }
 
 check_shell()

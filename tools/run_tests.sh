@@ -30,6 +30,7 @@ as_sanitized()
 }
 
 rm -f "$report.xml"
+tools/python.sh --install
 tools/build_tests.sh "$preset" "$targets"
 
 echo "== running the tests in $build"

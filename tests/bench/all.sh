@@ -19,8 +19,6 @@ cd "$(dirname "$0")/../.."
 build=$PWD/build/release
 export ASSAY_BIN="$build/cli/assay" ASSAYD_BIN="$build/node/assayd"
 export PYTHONPATH="$PWD/tests"
-# As in the tests: only the distribution's Python has its packages.
-python=$(PATH=/usr/bin:$PATH command -v python3)
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 status=0
@@ -32,7 +30,7 @@ measure()
     program=tests/bench/$1
     shift
     case $program in
-    *.py) "$python" "$program" "$@" ;;
+    *.py) tools/python.sh "$program" "$@" ;;
     *js) tests/browser/run.sh "$program" "$@" ;;
     *) "$build/$program" "$@" ;;
     esac || status=1

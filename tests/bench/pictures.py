@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """pictures.py ASSAY PHOTO...: how often "assay similar" finds the saved photo
 for a changed copy, and how long it takes. The photos must all be different."""

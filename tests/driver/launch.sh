@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Runs the command of a script test, or skips it if something in ASSAY_NEEDS is
-# missing. JavaScript gets Debian's Node if ASSAY_DEBIAN_NODE is set, as in CI.
+# missing. Its python3 has the pinned packages.
 set -eu
 
 for name in ${ASSAY_NEEDS:-}; do
@@ -13,12 +13,6 @@ for name in ${ASSAY_NEEDS:-}; do
     fi
 done
 
-case "${ASSAY_DEBIAN_NODE:+debian}:$* " in
-*" tools/eslint/"* | *" openapi/validate.js "*)
-    # These development tools need a newer Node: see their package.json.
-    ;;
-debian:*".js "* | debian:*".mjs "*)
-    exec "$ASSAY_SOURCE_DIR/tools/with_debian_node.sh" "$@"
-    ;;
-esac
+"$ASSAY_SOURCE_DIR/tools/python.sh" --install
+PATH=${PYTHON3%/*}:$PATH
 exec "$@"

@@ -10,7 +10,7 @@ from driver import SOURCE, check, main, same, until
 from driver.programs import execute
 
 PROJECT = """
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(small NONE)
 enable_testing()
 add_test(NAME good COMMAND sh -c "exit $CODE")
@@ -44,6 +44,8 @@ def new_gate(folder, foreground, background="", left="", right=""):
                  "tools/test_report.py", "tools/progress.sh", "tests/driver/real_data.py"):
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(SOURCE / name, root / name)
+    # The small project needs no Python packages.
+    (root / "tools/python.sh").symlink_to(shutil.which("true"))
     (root / "CMakeLists.txt").write_text(PROJECT)
     (root / "CMakePresets.json").write_text(json.dumps({"version": 6, "configurePresets": [
         {"name": "small", "generator": "Ninja", "binaryDir": "build/small"}]}))

@@ -132,7 +132,7 @@ in_symbols()
     cp "$tools/check_layers.py" tools/
     echo 'int cli_a(void) { return 1; }' >cli/a.c
     echo "$3" >"$2/b.c"
-    printf '%s\n' 'cmake_minimum_required(VERSION 3.25)' 'project(a C)' \
+    printf '%s\n' 'cmake_minimum_required(VERSION 4.4)' 'project(a C)' \
         "add_library(a cli/a.c $2/b.c)" >CMakeLists.txt
     cmake -G Ninja -B build -D CMAKE_EXPORT_COMPILE_COMMANDS=ON >/dev/null
     cmake --build build >/dev/null

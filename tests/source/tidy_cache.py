@@ -10,7 +10,7 @@ from driver import SOURCE, check, main
 from driver.programs import execute
 
 PROJECT = """
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(small C)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 include_directories(include)

@@ -29,7 +29,7 @@ async function picture(who, name, key) {
     scrollBy(0, element.getBoundingClientRect().top - 30);
   });
   await who.page.screenshot({ path });
-  execFileSync("/usr/bin/python3", ["-c", SHRINK, path]);
+  execFileSync(new URL("../../../tools/python.sh", import.meta.url).pathname, ["-c", SHRINK, path]);
 }
 
 const browser = await launch();

@@ -262,7 +262,7 @@ class Schema:
                 for rest in self.walk_array(node[1], scope, value, 0)
             )
         if form == "map":
-            return isinstance(value, dict) and any(
+            return isinstance(value, (dict, frozendict)) and any(
                 not rest
                 for rest in self.walk_map(node[1], scope, value, set(value))
             )

@@ -122,7 +122,7 @@ def encode(value):
         return head(3, len(text)) + text
     if isinstance(value, (list, tuple)):
         return head(4, len(value)) + b"".join(map(encode, value))
-    if isinstance(value, dict):
+    if isinstance(value, (dict, frozendict)):
         pairs = sorted((encode(key), encode(each)) for key, each in value.items())
         return head(5, len(pairs)) + b"".join(key + each for key, each in pairs)
     if isinstance(value, cbor2.CBORTag):

@@ -33,7 +33,7 @@ expect()
 git init -q -b main clone
 cp -R "$root/cmake" "$root/packaging" "$root/.gitattributes" clone
 cat >clone/CMakeLists.txt <<'END'
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(assay VERSION 0.2.0 LANGUAGES NONE)
 install(FILES CMakeLists.txt TYPE DATA COMPONENT programs)
 install(FILES CMakeLists.txt TYPE INCLUDE COMPONENT library)

@@ -124,7 +124,7 @@ await check("a picture is found again, but only by its own desk", async () => {
 noise = Image.frombytes("L", (24, 18), random.Random(1).randbytes(432))
 noise.resize((480, 360)).save(sys.stdout.buffer, sys.argv[1])`;
   const save = async (member, format) => {
-    const bytes = execFileSync("/usr/bin/python3", ["-c", script, format]);
+    const bytes = execFileSync("python3", ["-c", script, format]);
     return (await member.captureFile(new Blob([bytes])))[0];
   };
   const places = [{ capture: await save(ben, "PNG") }];

@@ -29,7 +29,7 @@ execFileSync("openssl", [
 ], { stdio: "ignore" });
 
 const mails = [];
-const mailServer = startProgram("/usr/bin/python3",
+const mailServer = startProgram("python3",
   [join(source, "tests/integration/desk/mail_server.py"), scratch], { stdio: ["ignore", "pipe", 2] });
 createInterface(mailServer.stdout).on("line", (line) => mails.push(JSON.parse(line)));
 const ports = await until("the mail server", () => mails.shift());

@@ -2,8 +2,7 @@
 """What proxies, caches and browsers rely on."""
 
 import gzip
-
-import zstandard
+from compression import zstd
 
 from clients import STYLE, connect, port_of, read_all, serve, status_of
 from driver import SOURCE, check, main, new_ledger, same
@@ -16,7 +15,7 @@ def answers_are_compressed_and_revalidated(room):
     tags = set()
     for accepted, coding, unpack in (
             ("br", None, bytes), ("gzip, zstd;q=0.0", "gzip", gzip.decompress),
-            ("gzip, ZSTD; q=0.5", "zstd", zstandard.decompress)):
+            ("gzip, ZSTD; q=0.5", "zstd", zstd.decompress)):
         first = room.node.request(STYLE, accept_encoding=accepted)
         same(first.headers["Content-Encoding"], coding)
         same(first.headers["Vary"], "Accept-Encoding")
