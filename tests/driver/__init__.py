@@ -23,6 +23,7 @@ ctest sets the environment. To run a script without ctest, set:
 
 from .checks import TIMEOUT_S, check, fail, same, until
 from .clock import Clock, next_second
+from .frozen import Scene
 from .http_client import free_port, request, send
 from .ledger import Ledger, files_with, found_in, new_desk, new_ledger
 from .node import Node, parse_line
@@ -32,7 +33,7 @@ from .runner import main
 
 __all__ = [
     "ASSAY", "ASSAYD", "RELEASED", "SOURCE", "TIMEOUT_S", "TODAY", "Clock",
-    "Ledger", "Node", "Programs", "attempt", "check", "document", "fail",
-    "files_with", "found_in", "free_port", "main", "new_desk", "new_ledger",
-    "next_second", "parse_line", "preloading", "request", "run", "run_daemon",
-    "same", "send", "until"]
+    "Ledger", "Node", "Programs", "Scene", "attempt", "check", "document",
+    "fail", "files_with", "found_in", "free_port", "main", "new_desk",
+    "new_ledger", "next_second", "parse_line", "preloading", "request", "run",
+    "run_daemon", "same", "send", "until"]

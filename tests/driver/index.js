@@ -9,6 +9,7 @@
 //   ASSAY_ONLY             runs only the checks whose names contain this text
 export { TIMEOUT_MS, check, until } from "./checks.js";
 export { Clock } from "./clock.js";
+export { openScene } from "./frozen.js";
 export { getJson, serve } from "./http.js";
 export { Ledger, newLedger } from "./ledger.js";
 export { condition, newHost, startHost, startNode } from "./node.js";

@@ -1,11 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # What is erased stays erased.
-foreach(name IN ITEMS hiding lasting late withdrawing wordings)
+foreach(name IN ITEMS frozen hiding lasting late withdrawing wordings)
   assay_script_test(NAME erasure_${name}
     COMMAND "${ASSAY_PYTHON3}" ${name}.py TIMEOUT 300)
 endforeach()
-assay_released_test(NAME erasure_released
-  COMMAND "${ASSAY_PYTHON3}" released.py)
 
 # Verdicts under review, and corrections.
 assay_released_story(NAME reviewing OLDEST d3d3196

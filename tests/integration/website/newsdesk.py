@@ -83,6 +83,20 @@ class Newsdesk(SiteFollower):
                     if text in json.dumps(each))
 
 
+def frozen_newsdesk(scene):
+    """The desk of a Scene at its time, and its website as the release last saw it.
+    The website is its own proxy, so that the ledger names no port."""
+    desk, saved = Newsdesk(scene.folder), scene.site
+    site = Site(0, *saved["lists"])
+    desk.env = {**desk.env, "ASSAY_PROXY": site.url, "no_proxy": ""}
+    site.url, site.posts, site.has_etags = saved["url"], saved["posts"], saved["has_etags"]
+    site.routes.update({path: tuple(answer) for path, answer in saved["pages"].items()})
+    site.behind_s = scene.age_s()
+    desk.clock.set(-site.behind_s)
+    desk.follow(site)
+    return desk
+
+
 def with_newsdesk(tests):
     """Adapts tests that take a Newsdesk whose two articles are signed."""
     def adapt(test):

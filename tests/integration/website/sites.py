@@ -11,6 +11,7 @@ import sys
 import threading
 import time
 import urllib.parse
+import zlib
 
 from driver import TIMEOUT_S, Clock, Ledger, json_form, same
 
@@ -61,7 +62,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             200, {}, answer)
         body = body.encode() if isinstance(body, str) else body
         if site.has_etags and status == 200:
-            head = {**head, "ETag": f'"{hash(body)}"'}
+            head = {**head, "ETag": f'"{zlib.crc32(body)}"'}
             if self.headers["If-None-Match"] == head["ETag"]:
                 status, body = 304, b""
         site.statuses.append(status)
@@ -89,6 +90,7 @@ class Site(http.server.ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.asked, self.statuses, self.times = [], [], []
         self.has_etags = False
+        self.behind_s = 0  # How far its clock is behind.
         self.posts = {}
         for number in range(count):
             self.post(f"/checks/{number}", at=NOW - (count - number) * DAY)
@@ -112,7 +114,7 @@ class Site(http.server.ThreadingHTTPServer):
 
     def post(self, path, rating="False", at=None):
         """Publishes or changes an article. Without a rating it is bare."""
-        at = at or int(time.time())
+        at = at or int(time.time()) - self.behind_s
         first = self.posts.get(path, {"published": at})["published"]
         self.posts[path] = {"rating": rating, "published": first, "at": at}
 
@@ -167,7 +169,8 @@ class SiteFollower(Ledger):
     def __init__(self, folder):
         self.clock = Clock(folder)
         super().__init__(folder, "ledger", env=self.clock.env)
-        self.init().new_team("Harbor", key="ann")
+        if not self.path.exists():
+            self.init().new_team("Harbor", key="ann")
         self.site = self.url = None
 
     def follow(self, site, path="/"):
