@@ -13,6 +13,7 @@ enum assay_err system_array_push(void *items_pointer, size_t *count,
     memcpy(&items, items_pointer, sizeof(items));
     /* The room doubles, so it can only be used up at a power of two. */
     if (used == 0 || (used >= FIRST_CAP && (used & (used - 1)) == 0)) {
+        /* NOLINTNEXTLINE(bugprone-suspicious-realloc-usage): a copy. */
         items = realloc(items, (used == 0 ? FIRST_CAP : 2 * used) * size);
         if (items == NULL) {
             return ASSAY_E_NOMEM;

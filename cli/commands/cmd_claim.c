@@ -79,7 +79,7 @@ static void hint_at_similar(struct cli_statement *statement,
 static void plan_quoted(struct cli_statement *statement, struct store_act *act,
                         struct assay_bytes typed)
 {
-    const struct assay_claim *claim = statement->request;
+    struct assay_claim *claim = statement->request;
     const struct assay_bytes words = fmt_signed_words(&claim->places[0]).exact;
     char text[ASSAY_TEXT_MAX + 1];
     size_t len = 0;
@@ -93,6 +93,8 @@ static void plan_quoted(struct cli_statement *statement, struct store_act *act,
     }
     text[len] = '\0';
     plan(statement, act, len > 0 ? assay_bytes_of(text) : typed);
+    /* The request outlives the buffer. */
+    claim->text = typed;
 }
 
 static enum cli_exit run(struct cli_context *context,

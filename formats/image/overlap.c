@@ -101,7 +101,8 @@ static bool has_same_ground(const float *a, const float *b, int width)
             sum += a[y * width + x] - b[y * width + x];
         }
     }
-    return (sum < 0 ? -sum : sum) < GROUND_DIFFERENCE_MAX * CELL * CELL;
+    return (sum < 0 ? -sum : sum) <
+           GROUND_DIFFERENCE_MAX * (float)(CELL * CELL);
 }
 
 /* The mean product of two cells, whose rows are width apart. */

@@ -113,10 +113,11 @@ const char *fmt_value_origin(struct fmt_collector *collector, const char *usual)
     }
     /* In the Wayback Machine, a site's paths begin behind its own host. */
     if (archived.len > 0 && site.len > 0) {
+        /* NOLINTNEXTLINE(clang-analyzer-core.NullPointerArithm): a part. */
+        const size_t start = (size_t)(site.data - whole.data);
+
         return fmt_collector_copy(
-            collector,
-            assay_ascii_slice(whole, 0,
-                              (size_t)(site.data - whole.data) + site.len));
+            collector, assay_ascii_slice(whole, 0, start + site.len));
     }
     return fmt_collector_format(collector, "%.*s%.*s", (int)url.scheme.len,
                                 url.scheme.data, (int)url.host.len,

@@ -24,6 +24,7 @@ static uint64_t reach_of(uint64_t n)
     /* RECORDS 3.2: "Otherwise divide n by the largest number of the sequence
      * that is not above n. Divide what remains in the same way until nothing
      * remains; the last divisor is the reach." */
+    /* NOLINTNEXTLINE(clang-analyzer-core.DivideZero): it stops at 1. */
     while (n % size != 0) {
         n %= size;
         while (size > n) {

@@ -203,7 +203,7 @@ static bool wants_typos(void *context)
 {
     struct search *search = context;
 
-    if (search->after.key < SEARCH_LOOSE_FORM + SEARCH_RANK_CLAIM) {
+    if (search->after.key < (int)SEARCH_LOOSE_FORM + SEARCH_RANK_CLAIM) {
         return true;
     }
     search->counted = search->hits->count;

@@ -10,7 +10,7 @@
 
 /* A term is a hash of this many bits. Its lowest bit is its family. */
 #define SEARCH_TERM_BITS 40
-#define SEARCH_TERM_FAMILY(hash) ((size_t)((hash)&1))
+#define SEARCH_TERM_FAMILY(hash) ((size_t)((hash) & 1))
 
 enum search_family { SEARCH_STEMS, SEARCH_PIECES, SEARCH_FAMILIES };
 
@@ -62,6 +62,6 @@ bool search_terms_next_shared(const struct search_terms *a,
 bool search_terms_skip(const struct search_word *word);
 
 /* Whether a new word of a hashtag begins at an offset above 0. */
-bool search_terms_tag_parts_at(struct assay_bytes run, size_t pos);
+bool search_terms_tag_parts_at(struct assay_bytes tag, size_t pos);
 
 #endif

@@ -165,6 +165,7 @@ bool store_succession_find(struct store_act *act, const struct assay_id *claim,
     if (!find_chain(act, claim, &succession_out->chain)) {
         return false;
     }
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): it was found. */
     for (size_t at = 0; at <= succession_out->chain->joined_count; at++) {
         add_claim(act, succession_out,
                   store_chain_at(succession_out->chain, at));

@@ -206,6 +206,7 @@ static size_t count_entries(const char *path)
     size_t count = 0;
 
     assert_non_null(list);
+    /* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): asserted. */
     while (readdir(list) != NULL) {
         count++;
     }

@@ -309,6 +309,7 @@ static size_t count_entries(void)
     test_path(path, dir, "captures");
     DIR *list = opendir(path);
     assert_non_null(list);
+    /* NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): asserted. */
     while (readdir(list) != NULL) {
         count++;
     }
