@@ -8,30 +8,26 @@ import shutil
 from driver import Clock, check, main, new_desk
 from integration.media.films import film, hash_of
 
-SLEEPS = "time.sleep(1000)"
-CRASHES = "os.kill(os.getpid(), 9)"
+SLEEPS = "sleep"
+CRASHES = "kill 9, $$"
 DESTROYS = """
-for harm in (lambda: os.pwrite(0, b"harm", 0), lambda: os.ftruncate(0, 0),
-             lambda: os.open("/dev/stdin", os.O_RDONLY | os.O_TRUNC),
-             lambda: os.open("/dev/stdin", os.O_WRONLY)):
-    try:
-        harm()
-    except OSError:
-        continue
-    os.kill(os.getpid(), 9)
-os.open("/dev/stdin", os.O_RDONLY)
-exit(1)
+use Fcntl;
+use POSIX ();
+kill 9, $$ if POSIX::write(0, "harm", 4) > 0 or truncate STDIN, 0
+    or sysopen my $emptied, "/dev/stdin", O_RDONLY | O_TRUNC
+    or sysopen my $written, "/dev/stdin", O_WRONLY;
+exit 1;
 """
 
 
 def stub(room, script, name="ffmpeg"):
-    """None stands for the real program."""
+    """The script is Perl, which the sandbox can read. None stands for the real program."""
     path = room.folder / name
     path.unlink(missing_ok=True)
     if script is None:
         path.symlink_to(shutil.which(name))
     else:
-        path.write_text(f"#!/usr/bin/python3\nimport os, time\n{script}\n")
+        path.write_text(f"#!/usr/bin/perl\n{script}\n")
         path.chmod(0o755)
 
 

@@ -17,6 +17,9 @@ from integration.media.films import photo_with_position, write
 ARTIST = "Phone of Ann Lee"
 
 # What a program does, and the words that name the cause.
+# The sandbox can read only the system's own programs, such as Perl.
+HANGS = "#!/usr/bin/perl\nsleep"
+MEMFD_CREATE = {"x86_64": 319, "aarch64": 279}
 FAILURES = (("kill -KILL $$", "was killed"), ("kill -TERM $$", "was killed"),
             ("kill -XCPU $$", "too much time"), ("kill -SEGV $$", "has crashed"),
             ("echo Cannot allocate memory >&2; exit 1", "ran out of memory"),
@@ -110,8 +113,7 @@ def a_refused_file_is_not_published(folder, _):
 def an_interrupted_conversion_publishes_nothing(folder, _):
     desk, path = desk_that(folder, "no"), clip(folder)
     before = desk.run("log")
-    script = "#!/usr/bin/python3\nimport signal; signal.pause()"
-    command = desk.spawn(*bringing(path, "player"), env=programs(folder, ffmpeg=script))
+    command = desk.spawn(*bringing(path, "player"), env=programs(folder, ffmpeg=HANGS))
 
     def converts():
         children = pathlib.Path(f"/proc/{command.pid}/task/{command.pid}/children").read_text()
@@ -149,7 +151,7 @@ def releasing_a_position_warns(folder, _):
 def a_probe_that_hangs_is_too_slow(folder, _):
     desk = desk_that(folder, "yes")
     capture = desk.run("capture", clip(folder))
-    env = programs(folder, ffprobe="#!/usr/bin/python3\nimport signal; signal.pause()")
+    env = programs(folder, ffprobe=HANGS)
     check_refusal(desk.attempt(*showing(capture, "player"), env=env), "too much time")
 
 
@@ -159,12 +161,13 @@ def the_number_of_cores_changes_nothing(folder, _):
     desk = desk_that(folder, "yes")
     for cores in 8, 64:
         capture = desk.run("capture", clip(folder, "-metadata", f"title={cores}"))
-        env = programs(folder, **{name: f"""#!/usr/bin/python3
-import os, sys
-fd = os.memfd_create("library", 0)
-os.write(fd, {library})
-os.execve("{shutil.which(name)}", sys.argv,
-          dict(os.environ, CORES="{cores}", LD_PRELOAD=f"/proc/self/fd/{{fd}}"))
+        env = programs(folder, **{name: f"""#!/usr/bin/perl
+my $label = "library";
+my $fd = syscall {MEMFD_CREATE[os.uname().machine]}, $label, 0;
+open my $file, ">&", $fd or die $!;
+syswrite $file, pack "H*", "{library.hex()}" or die $!;
+@ENV{{"CORES", "LD_PRELOAD"}} = ({cores}, "/proc/self/fd/$fd");
+exec "{shutil.which(name)}", @ARGV;
 """ for name in ("ffmpeg", "ffprobe")})
         for how in "player", "picture":
             check_copy(desk, capture, how, env=env)

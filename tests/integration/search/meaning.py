@@ -183,18 +183,15 @@ def a_wrong_model_is_refused_and_the_old_one_stays(folder, _):
 def the_server_is_confined(folder, _):
     corpus, model = SearchCorpus(folder), WordModel()
     program = pathlib.Path(folder, "server")  # Beside the ledger.
-    program.write_text(f"""#!/usr/bin/python3
-import os, socket
-def tries(harm):
-    try:
-        harm()
-    except OSError:
-        return "denied"
-os.write(2, str([tries(harm) for harm in (
-    lambda: socket.create_connection(("127.0.0.1", {model.server_port})),
-    lambda: socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM),
-    lambda: open("../db/data.mdb"), lambda: open("choice"), lambda: open("new", "w"),
-    lambda: os.listdir("../keys"), lambda: os.fstat(3))].count("denied")).encode())
+    program.write_text(f"""#!/usr/bin/perl
+use Socket;
+my $model = pack_sockaddr_in({model.server_port}, INADDR_LOOPBACK);
+print STDERR scalar grep {{ !$_ }} map {{ scalar $_->() }}
+    sub {{ socket(TCP, AF_INET, SOCK_STREAM, 0) && connect(TCP, $model) }},
+    sub {{ socket UDP, AF_UNIX, SOCK_DGRAM, 0 }},
+    sub {{ open FILE, "<", "../db/data.mdb" }}, sub {{ open FILE, "<", "choice" }},
+    sub {{ open FILE, ">", "new" }}, sub {{ opendir KEYS, "../keys" }},
+    sub {{ open FILE, "<&", 3 }};
 """)
     program.chmod(0o755)
     corpus.run("model", "use", corpus.write("some.gguf", "GGUF"),

@@ -6,6 +6,7 @@
 #include "system/temporary.h"
 #include "testing.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <sched.h>
 #include <stdio.h>
@@ -13,10 +14,11 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+/* The scripts are Perl: the sandbox reads only the system's own programs. */
 static void expect(const char *script, unsigned time_max_s, enum assay_err err,
                    const char *complaint)
 {
-    const char *const argv[] = {"/usr/bin/python3", "-", NULL};
+    const char *const argv[] = {"/usr/bin/perl", "-", NULL};
     struct system_output result = {0};
 
     assert_int_equal(
@@ -32,31 +34,32 @@ static void expect(const char *script, unsigned time_max_s, enum assay_err err,
 static void a_program_gets_no_socket(void **state)
 {
     (void)state;
-    expect("import socket", 100, ASSAY_OK, NULL);
-    expect("import socket; socket.socket()", 100, ASSAY_E_MALFORMED,
-           "permissionerror");
+    expect("use Socket", 100, ASSAY_OK, NULL);
+    expect("use Socket; socket S, AF_INET, SOCK_STREAM, 0 or die $!", 100,
+           ASSAY_E_MALFORMED, "not permitted");
 }
 
 static void a_program_signals_and_starts_no_other(void **state)
 {
     (void)state;
-    expect("import os; os.kill(os.getpid(), 0)", 100, ASSAY_OK, NULL);
-    expect("import os; os.kill(os.getppid(), 0)", 100, ASSAY_E_MALFORMED,
-           "permissionerror");
-    expect("import os; os.fork()", 100, ASSAY_E_MALFORMED, "permissionerror");
+    expect("kill 0, $$ or die $!", 100, ASSAY_OK, NULL);
+    expect("kill 0, getppid or die $!", 100, ASSAY_E_MALFORMED,
+           "not permitted");
+    expect("fork // die $!", 100, ASSAY_E_MALFORMED, "not permitted");
 }
 
 static void a_program_cannot_reach_a_key(void **state)
 {
-    static const char *const tries[] = {"open(key)",
-                                        "open(key, 'a')",
-                                        "open(key + '2', 'w')",
-                                        "os.listdir(folder)",
-                                        "os.remove(key)",
-                                        "os.truncate(key, 0)",
-                                        "os.chmod(key, 0o644)",
-                                        "open(f'/proc/{os.getppid()}/environ')",
-                                        "open(f'/proc/self/root{key}')"};
+    static const char *const tries[] = {
+        "open F, '<', $key",
+        "open F, '>>', $key",
+        "open F, '>', $key . 2",
+        "opendir F, $folder",
+        "unlink $key",
+        "truncate $key, 0",
+        "chmod 0644, $key",
+        "open F, '<', '/proc/' . getppid . '/environ'",
+        "open F, '<', '/proc/self/root' . $key"};
     char text[2 * PATH_MAX];
     char *folder = NULL;
 
@@ -65,11 +68,11 @@ static void a_program_cannot_reach_a_key(void **state)
     (void)snprintf(text, sizeof(text), "%s/ann.key", folder);
     assert_int_equal(close(creat(text, 0600)), 0);
     for (size_t i = 0; i < sizeof(tries) / sizeof(tries[0]); i++) {
-        (void)snprintf(
-            text, sizeof(text),
-            "import os; folder = '%s'; key = folder + '/ann.key'; %s", folder,
-            tries[i]);
-        expect(text, 100, ASSAY_E_MALFORMED, "permissionerror");
+        (void)snprintf(text, sizeof(text),
+                       "$folder = '%s'; $key = $folder . '/ann.key'; "
+                       "%s or die $! == %d || $! == %d ? 'refused' : $!",
+                       folder, tries[i], EPERM, EACCES);
+        expect(text, 100, ASSAY_E_MALFORMED, "refused");
     }
     assert_int_equal(system_temporary_remove(folder), ASSAY_OK);
     free(folder);
@@ -79,8 +82,8 @@ static void a_program_inherits_no_file_and_no_variable(void **state)
 {
     (void)state;
     assert_int_equal(dup2(STDERR_FILENO, 40), 40);
-    expect("import os; os.fstat(40)", 100, ASSAY_E_MALFORMED, "bad file");
-    expect("import os; os.environ['PATH']", 100, ASSAY_E_MALFORMED, "keyerror");
+    expect("open F, '>&', 40 or die $!", 100, ASSAY_E_MALFORMED, "bad file");
+    expect("$ENV{PATH} // die 'unset'", 100, ASSAY_E_MALFORMED, "unset");
 }
 
 static bool opens_nothing(void *path)
@@ -103,14 +106,14 @@ static void a_function_can_only_write_its_output(void **state)
 static void a_high_exit_code_is_not_taken_for_a_signal(void **state)
 {
     (void)state;
-    expect("import os; os._exit(234)", 100, ASSAY_E_MALFORMED, NULL);
-    expect("import os; os._exit(128 + 15)", 100, ASSAY_E_MALFORMED, NULL);
+    expect("exit 234", 100, ASSAY_E_MALFORMED, NULL);
+    expect("exit 128 + 15", 100, ASSAY_E_MALFORMED, NULL);
 }
 
 static void an_interrupt_is_not_taken_for_a_limit(void **state)
 {
     (void)state;
-    expect("import os; os.kill(os.getpid(), 15)", 100, ASSAY_E_STOPPED, NULL);
+    expect("kill 15, $$", 100, ASSAY_E_STOPPED, NULL);
 }
 
 /* As the processes that parse pasted pages and draw pictures. */
@@ -172,10 +175,11 @@ static void a_parser_cannot_count_the_cores(void **state)
 static void time_memory_and_output_are_limited(void **state)
 {
     (void)state;
-    expect("import signal; signal.pause()", 1, ASSAY_E_LIMIT, NULL);
-    expect("bytes(2 << 30)", 100, ASSAY_E_MALFORMED, "memoryerror");
-    expect("for _ in range(99): print('x' * 2**20)", 100, ASSAY_E_MALFORMED,
-           "too large");
+    expect("sleep", 1, ASSAY_E_LIMIT, NULL);
+    expect("$size = 2 << 30; $text = 'x' x $size", 100, ASSAY_E_LIMIT,
+           "out of memory");
+    expect("$SIG{XFSZ} = 'IGNORE'; print 'x' x 2**20 or die $! for 1 .. 99",
+           100, ASSAY_E_MALFORMED, "too large");
 }
 
 /* The job makes progress in its first twenty steps. */
@@ -194,8 +198,7 @@ static void a_job_ends_once_it_makes_no_progress(void **state)
     FILE *output = tmpfile();
     uint64_t steps = 0;
     const struct system_sandbox_job job = {
-        .argv = (const char *[]){"/usr/bin/python3", "-c",
-                                 "import signal; signal.pause()", NULL},
+        .argv = (const char *[]){"/bin/sleep", "infinity", NULL},
         .input = fileno(input),
         .output = fileno(output),
         .output_max = 1,
