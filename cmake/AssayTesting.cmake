@@ -31,14 +31,10 @@ add_dependencies(tsan_tests assay assayd)
 # tests/driver/launch.sh makes this environment, so that the build downloads nothing.
 set(ASSAY_PYTHON3 "${PROJECT_SOURCE_DIR}/build/python/bin/python3")
 
-# The leak checkers of GCC 12 and clang 14 guess the size of a loaded library's
-# thread-local data from its address, and crash when the guess is wrong. Without
-# intercept_tls_get_addr they search that data like the loader's other memory.
 string(JOIN ":" ASSAY_ASAN_OPTIONS
   detect_stack_use_after_return=1
   strict_string_checks=1
-  handle_sigill=1
-  intercept_tls_get_addr=0)
+  handle_sigill=1)
 
 # No test sees the user's home, ledger or keys.
 function(assay_test_environment name labels timeout)

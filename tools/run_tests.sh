@@ -17,18 +17,6 @@ build=build/$preset
 report=${ASSAY_REPORT:-$PWD/$build/report}
 jobs=${ASSAY_JOBS:-$(nproc)}
 
-# The sanitizers of these compilers do not know where an address space that is
-# shuffled by more than 28 bits puts things. Only root can read that number.
-as_sanitized()
-{
-    bits=$(cat /proc/sys/vm/mmap_rnd_bits 2>/dev/null || echo 32)
-    if [ "$bits" -gt 28 ] && setarch -R true 2>/dev/null; then
-        setarch -R "$@"
-    else
-        "$@"
-    fi
-}
-
 rm -f "$report.xml"
 tools/python.sh --install
 tools/build_tests.sh "$preset" "$targets"
@@ -36,7 +24,7 @@ tools/build_tests.sh "$preset" "$targets"
 echo "== running the tests in $build"
 # More tests than cores, since many wait for disks and timers.
 status=0
-as_sanitized ctest --test-dir "$build" --no-tests=error --no-label-summary \
+ctest --test-dir "$build" --no-tests=error --no-label-summary \
     --progress --output-on-failure --output-junit "$report.xml" \
     --test-output-truncation head -j $((jobs * 3)) "$@" || status=1
 python3 tools/test_report.py "$report.xml" || status=1

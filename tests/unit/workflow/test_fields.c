@@ -115,10 +115,7 @@ static size_t mark_members(struct full_check *check)
 {
     memset(check, 0xff, sizeof(*check));
 #if __has_builtin(__builtin_clear_padding)
-    /* One by one, since gcc 12 misses padding that follows a long array. */
-    __builtin_clear_padding(&check->claim);
-    __builtin_clear_padding(&check->source);
-    __builtin_clear_padding(&check->verdict);
+    __builtin_clear_padding(check);
     return 0;
 #else
     return _Alignof(struct full_check) - 1;
