@@ -69,11 +69,9 @@ enum cli_exit cli_client_order_if_needed(struct cli_client *client,
 
 /* --control, for the tables of options. */
 #define CLI_CLIENT_OPTION                                                      \
-    {                                                                          \
-        "control", "PATH",                                                     \
-            "the node's socket (default: $ASSAY_CONTROL, or "                  \
-            "control.sock in the ledger's folder)",                            \
-            false, false                                                       \
-    }
+    {"control", "PATH",                                                        \
+     "the node's socket (default: $ASSAY_CONTROL, or "                         \
+     "control.sock in the ledger's folder)",                                   \
+     false, false}
 
 #endif

@@ -11,13 +11,11 @@
 #include <limits.h>
 
 #define CLI_FETCH_DAY_OPTION                                                   \
-    {                                                                          \
-        "day", "DATE",                                                         \
-            "restore a repository's last backup of this day, or up to this "   \
-            "time (default: the "                                              \
-            "newest)",                                                         \
-            false, false                                                       \
-    }
+    {"day", "DATE",                                                            \
+     "restore a repository's last backup of this day, or up to this "          \
+     "time (default: the "                                                     \
+     "newest)",                                                                \
+     false, false}
 
 /* assay restore begins a note so. assay host setup moves the settings on. */
 #define CLI_FETCH_SETTINGS_NOTE "The settings are in "

@@ -102,8 +102,8 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
 
 static json_t *entry_of(struct fmt_doc *doc, const struct shown *shown)
 {
-    static const char *const orders[] = {
-        [STORE_ORDER_ERASE] = "erase", [STORE_ORDER_LIFT] = "undo"};
+    static const char *const orders[] = {[STORE_ORDER_ERASE] = "erase",
+                                         [STORE_ORDER_LIFT] = "undo"};
     const struct store_erased *entry = &shown->entry;
     json_t *object = fmt_doc_object(doc);
 

@@ -111,7 +111,7 @@ static void write_pair(const struct session *session,
     }
     cli_putf(&term, CLI_BOLD, "Pair %" PRIu64 ": %s", session->pair_count,
              match->other->closeness > SEARCH_CLOSE ? "related in meaning"
-             : match->hits->is_similar              ? "similar words"
+             : match->hits->is_similar ? "similar words"
                                        : "seen at the same address");
     cli_end(&term);
     for (size_t i = 0; i < 2; i++) {

@@ -11,10 +11,8 @@
 #include "system/array.h"
 
 #define CLI_KEEP_OPTION                                                        \
-    {                                                                          \
-        "keep", "PART", "leave this part of the claim public (repeatable)",    \
-            false, true                                                        \
-    }
+    {"keep", "PART", "leave this part of the claim public (repeatable)",       \
+     false, true}
 
 #define CLI_KEEP_WITH_UNDO                                                     \
     "--undo gives back all that was taken. Leave --keep out."

@@ -29,10 +29,8 @@ enum cli_exit cli_root_keys_make(struct cli_context *context,
                                  struct store_key_info *info_out);
 
 #define CLI_ROOT_KEYS_OPTION                                                   \
-    {                                                                          \
-        "no-passphrase", NULL, "store the spare key without a passphrase",     \
-            false, false                                                       \
-    }
+    {"no-passphrase", NULL, "store the spare key without a passphrase", false, \
+     false}
 
 /* Calls the key that is called after NAME.next-TEAM, and says where it
  * belongs. What cannot be renamed is said, and where to find it: the record

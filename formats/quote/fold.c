@@ -68,7 +68,7 @@ static uint8_t level_form(uint32_t code_point)
     for (size_t i = 0;
          code_point >= 0xb2 && code_point <= 0x208b && shifted[i] != 0; i++) {
         if (shifted[i] == code_point) {
-            return (uint8_t) "0123456789+-"[i % 12];
+            return (uint8_t)"0123456789+-"[i % 12];
         }
     }
     return 0;

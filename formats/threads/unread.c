@@ -13,12 +13,7 @@
 #define PAGE_MARK "-pre-plain-text="
 
 #define MARK(offset, bytes)                                                    \
-    {                                                                          \
-        offset,                                                                \
-        {                                                                      \
-            (const uint8_t *)(bytes), sizeof(bytes) - 1                        \
-        }                                                                      \
-    }
+    {offset, {(const uint8_t *)(bytes), sizeof(bytes) - 1}}
 
 /* gzip, bzip2, xz, Zstandard, 7-Zip, RAR and tar: no reader looks inside. */
 static const struct {

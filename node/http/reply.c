@@ -120,8 +120,8 @@ static const char *policy_of(const struct web_response *response,
 static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
                         const char *range)
 {
-    static const char *const codings[] = {
-        [NODE_GZIP] = "gzip", [NODE_ZSTD] = "zstd"};
+    static const char *const codings[] = {[NODE_GZIP] = "gzip",
+                                          [NODE_ZSTD] = "zstd"};
     const struct web_response *from = &reply->response;
     const struct terms *its = &terms[from->exposure];
     const bool is_cached = reply->tag[0] != '\0';

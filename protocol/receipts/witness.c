@@ -208,8 +208,8 @@ const char *assay_witness_state_name(enum assay_witness_state state)
 
 const char *assay_dating_name(enum assay_dating dating)
 {
-    static const char *const names[] = {
-        [ASSAY_DATING_OLDER] = "older", [ASSAY_DATING_LATE] = "late"};
+    static const char *const names[] = {[ASSAY_DATING_OLDER] = "older",
+                                        [ASSAY_DATING_LATE] = "late"};
 
     return names[dating];
 }

@@ -18,10 +18,7 @@
 #define ASSAY_COSE_SIGN1 18
 
 /* The header map {1: -8, 4: key}: what stands before the key, and the whole. */
-#define ASSAY_PROTECTED_HEAD                                                   \
-    {                                                                          \
-        0xa2, 0x01, 0x27, 0x04, 0x58, 0x20                                     \
-    }
+#define ASSAY_PROTECTED_HEAD {0xa2, 0x01, 0x27, 0x04, 0x58, 0x20}
 #define ASSAY_PROTECTED_HEAD_SIZE 6
 #define ASSAY_PROTECTED_SIZE (ASSAY_PROTECTED_HEAD_SIZE + ASSAY_KEY_SIZE)
 

@@ -24,7 +24,7 @@
 /* How often a wording has a term, from 1 on, and its length in the term's
  * family. */
 #define SEARCH_POSTING_SHAPE(count, length)                                    \
-    ((length)*SEARCH_POSTING_COUNTS + (count)-1)
+    ((length) * SEARCH_POSTING_COUNTS + (count) - 1)
 
 struct search_posting {
     size_t index; /* Of the wording, in its block. */

@@ -13,10 +13,8 @@ struct field {
 };
 
 #define FIELD(type, member, name, is_equal)                                    \
-    {                                                                          \
-        name, is_equal, offsetof(struct type, member),                         \
-            sizeof(((struct type *)NULL)->member)                              \
-    }
+    {name, is_equal, offsetof(struct type, member),                            \
+     sizeof(((struct type *)NULL)->member)}
 
 static bool same_text(const void *a, const void *b)
 {

@@ -32,7 +32,7 @@ struct walk {
     struct step {
         struct assay_id_entry entry;
         struct step *next; /* To be looked at. */
-    } * pending;
+    } *pending;
     size_t count;
 };
 

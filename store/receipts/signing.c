@@ -455,7 +455,7 @@ static enum assay_err gather_heads(struct step *step)
 
 static enum assay_err gather(struct step *step)
 {
-    static enum assay_err (*const parts[])(struct step * step) = {
+    static enum assay_err (*const parts[])(struct step *step) = {
         choose_teams, load_ranking,   rewind_if_changed, find_times,
         heed_ties,    gather_records, gather_standby,    gather_heads};
     enum assay_err err =

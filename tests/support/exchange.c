@@ -17,7 +17,7 @@ struct flight {
         size_t len;
         bool is_record;
         struct assay_sync_item item; /* envelope.len, then body.len bytes. */
-    } * pieces;
+    } *pieces;
     size_t count;
     size_t piece_room;
 };

@@ -62,7 +62,7 @@ static void the_same_characters_are_codes_elsewhere(void **state)
         "د\u200cب",       "ب\u200c",
         "ب\u200c\u200cب", "क\u200dष",
         "a\u094d\u200db", "क्\u200d\u200dष",
-        "👩\u200c🚀",       "👩\u200d",
+        "👩\u200c🚀",     "👩\u200d",
         "\xff\u200d",     "🏴\U000e0068\U000e0069\U000e007f",
         "Desk · true"};
     (void)state;

@@ -423,7 +423,8 @@ static void a_printed_list_has_escapes(void **state)
     lists(fmt_lists_topics, "['d\\'Ivoire', \"l'eau\", 'a\\xa0b', 'c\\n']",
           "d'Ivoire l'eau a\u00a0b c ");
     lists(fmt_lists_topics, "['C:\\\\', 'a\\q', 'cut\\", "C:\\ a\\q cut\\ ");
-    lists(fmt_lists_topics, "['a\\U0001f600b', '\\Unknown']", "a😀b \\Unknown ");
+    lists(fmt_lists_topics, "['a\\U0001f600b', '\\Unknown']",
+          "a😀b \\Unknown ");
     assert_false(fmt_lists_topics(
         &table, assay_bytes_of("['a\\x00b', 'a\\nb', 'a\\u0085b', 'ok']"),
         &texts));

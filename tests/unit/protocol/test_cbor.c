@@ -11,10 +11,7 @@
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 /* Bytes written as a C string, zeros included. */
-#define BYTES(text)                                                            \
-    {                                                                          \
-        (const uint8_t *)(text), sizeof(text) - 1                              \
-    }
+#define BYTES(text) {(const uint8_t *)(text), sizeof(text) - 1}
 
 /* An item and what becomes of it. */
 struct refusal {

@@ -13,10 +13,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
-#define BYTES(text)                                                            \
-    {                                                                          \
-        (const uint8_t *)(text), sizeof(text) - 1                              \
-    }
+#define BYTES(text) {(const uint8_t *)(text), sizeof(text) - 1}
 
 static enum assay_err skip_whole(struct assay_bytes item)
 {

@@ -22,9 +22,7 @@ struct refusal {
 
 /* A message that stands in the test as a string of bytes. */
 #define REFUSAL(what, bytes, err, rule)                                        \
-    {                                                                          \
-        what, (const uint8_t *)(bytes), sizeof(bytes) - 1, err, rule           \
-    }
+    {what, (const uint8_t *)(bytes), sizeof(bytes) - 1, err, rule}
 
 /* Opens bytes and reads them; what either says. */
 enum assay_err read_message(struct assay_bytes bytes, read_fn read,
