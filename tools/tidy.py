@@ -19,7 +19,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from tidy_cache import TidyCache
+from tidy_cache import PROGRAM, TidyCache
 
 ROOT = Path(__file__).resolve().parent.parent
 BUILD = ROOT / "build/tidy"
@@ -31,8 +31,8 @@ LAST_CHANGED_COUNT = 60
 
 
 def configure() -> list[Path]:
-    """Returns the build's files. Leaves one command for each: from the second on,
-    clang-tidy 14 takes every va_list for uninitialised."""
+    """Returns the build's files. Leaves one command for each, so that a file that
+    several programs share is checked once."""
     subprocess.run(["cmake", "--preset", "tidy"], cwd=ROOT, check=True,
                    stdout=subprocess.DEVNULL)
     path = BUILD / "compile_commands.json"
@@ -59,7 +59,7 @@ def check(file: Path, is_older: bool, cache: TidyCache) -> bool:
     options = SMALL_BUDGET if is_older else []
     if cache.has_passed(file, []) or cache.has_passed(file, options):
         return True
-    done = subprocess.run(["clang-tidy", "--quiet", "-p", BUILD, *options, file],
+    done = subprocess.run([PROGRAM, "--quiet", "-p", BUILD, *options, file],
                           capture_output=True, text=True, check=False)
     if done.returncode == 0:
         cache.note_pass(file, options)

@@ -15,6 +15,8 @@ import shutil
 import subprocess
 from pathlib import Path
 
+PROGRAM = "clang-tidy-22"
+
 
 def digest(path: Path) -> str:
     return hashlib.sha256(path.read_bytes()).hexdigest()
@@ -42,7 +44,7 @@ def includes_in(commands: Path, scanner: Path) -> dict[Path, list[Path]]:
 
 class TidyCache:
     def __init__(self, root: Path, commands: Path):
-        program = Path(shutil.which("clang-tidy") or "clang-tidy").resolve()
+        program = Path(shutil.which(PROGRAM) or PROGRAM).resolve()
         self.root = root
         self.folder = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache",
                            "assay-tidy")

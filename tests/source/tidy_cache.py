@@ -54,7 +54,7 @@ def only_the_same_inputs_pass_again(folder, _start):
             check("passed 0 of 1" in printed, printed)
 
 
-if not shutil.which("clang-tidy"):
-    print("clang-tidy is missing.")
+if not shutil.which("clang-tidy-22"):
+    print("clang-tidy-22 is missing.")
     sys.exit(1 if os.environ.get("CI") == "true" else 77)
 main([only_the_same_inputs_pass_again])
