@@ -7,10 +7,9 @@
 #   npm_run.sh FOLDER SCRIPT ARGUMENT...
 #   npm_run.sh FOLDER PATH/package.json      only installs
 #
-# Exits 77, which ctest shows as skipped, where node, npm or the registry cannot
-# be reached, or Node is older than "engines" in the package.json beside the
-# script; with CI=true that is a failure. A package that is not the pinned one
-# always is.
+# Exits 77, which ctest shows as skipped, where Node.js is missing or too old, or
+# the registry cannot be reached; with CI=true that is a failure. A package that is
+# not the pinned one always is.
 set -eu
 
 here=$(cd "$(dirname "$2")" && pwd)
@@ -28,18 +27,10 @@ skip()
     exit 77
 }
 
-command -v node >/dev/null 2>&1 || skip "node is not installed"
-command -v npm >/dev/null 2>&1 || skip "npm is not installed"
-
-# Only our own "engines" counts, in the form ">=26". Some dependencies ask for a
-# newer Node than they need, and npm's --engine-strict would refuse them.
-needed=$(node -p 'require(process.argv[1]).engines?.node ?? ">=0"' \
-    "$here/package.json")
-needed=${needed#>=}
-found=$(node -p 'process.versions.node')
-if [ "${found%%.*}" -lt "$needed" ]; then
-    skip "$script needs Node $needed or newer, but this is Node $found"
-fi
+lacking=$("$(dirname "$0")/check_tools.sh" node 2>&1) || {
+    echo "$lacking"
+    skip "Node.js is missing or too old"
+}
 
 install()
 {

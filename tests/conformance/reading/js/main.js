@@ -5,16 +5,7 @@
 // Runs compare.js with a TextDecoder that follows the Encoding Standard, as
 // browsers do. Node's own deviates from it. Run through tools/npm_run.sh.
 import { pathToFileURL } from "node:url";
-import { toUSVString } from "node:util";
+import { TextDecoder } from "@exodus/bytes/encoding.js";
 
-// That decoder needs these methods, and Node 18 lacks them.
-String.prototype.toWellFormed ??= function () {
-  return toUSVString(this);
-};
-String.prototype.isWellFormed ??= function () {
-  return toUSVString(this) === this;
-};
-
-const { TextDecoder } = await import("@exodus/bytes/encoding.js");
 globalThis.TextDecoder = TextDecoder;
 await import(pathToFileURL(`${process.argv[3]}/tests/conformance/reading/js/compare.js`));
