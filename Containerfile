@@ -6,13 +6,21 @@
 
 ARG BASE=debian:13-slim
 
+# To use a micromamba of your own, give a folder that has it as bin/micromamba:
+# --build-context micromamba=FOLDER
+FROM docker.io/mambaorg/micromamba:2 AS micromamba
+
 # To skip this stage, give a folder with an assay.deb that was built for BASE:
 # --build-context compiled=FOLDER
 FROM ${BASE} AS compiled
 WORKDIR /source
 COPY tools/install_deps.sh tools/progress.sh tools/
 RUN tools/install_deps.sh build && \
-    apt-get install -qq --no-install-recommends dpkg-dev file
+    apt-get install -qq --no-install-recommends ca-certificates dpkg-dev file
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
+COPY tools/conda_tools.sh tools/
+RUN tools/conda_tools.sh /opt/tools gcc cmake
+ENV PATH=/opt/tools/bin:$PATH
 COPY . .
 RUN cmake --preset package -D CMAKE_C_FLAGS_RELWITHDEBINFO="-O2 -DNDEBUG" && \
     cmake --build build/package --target package && \

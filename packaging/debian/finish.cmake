@@ -3,6 +3,7 @@
 # CPack packs them. Each component has a folder of its own.
 find_program(gzip gzip REQUIRED)
 find_program(strip strip REQUIRED)
+find_program(readelf readelf REQUIRED)
 
 # Leave only today's packages in the build folder, so that assay_*.deb names one.
 file(GLOB earlier "${CPACK_PACKAGE_DIRECTORY}/assay_*.deb"
@@ -29,6 +30,17 @@ foreach(component IN LISTS CPACK_COMPONENTS_ALL)
   file(GLOB pages "${folder}/share/man/*/*")
   execute_process(COMMAND "${gzip}" -9n "${documents}/changelog" ${pages}
     COMMAND_ERROR_IS_FATAL ANY)
+
+  # A compiler that is not Debian's may tie the programs to its own folder.
+  file(GLOB programs "${folder}/bin/*" "${folder}/sbin/*")
+  foreach(program IN LISTS programs)
+    execute_process(COMMAND "${readelf}" --dynamic "${program}"
+      OUTPUT_VARIABLE dynamic ERROR_QUIET)
+    if(dynamic MATCHES "\\(R(UN)?PATH\\)[^\n]*|libgcc_s[^]]*|libatomic[^]]*")
+      message(FATAL_ERROR "${program} depends on its compiler's libraries: "
+        "${CMAKE_MATCH_0}\nBuild with a compiler as tools/conda_tools.sh sets it up.")
+    endif()
+  endforeach()
 
   # CPack strips the programs alone.
   file(GLOB_RECURSE archives "${folder}/lib/*.a")

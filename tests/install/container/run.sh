@@ -39,6 +39,7 @@ apart()
 for program in debootstrap iptables podman runc; do
     command -v $program >/dev/null || skip "$program is not installed"
 done
+[ $# -gt 0 ] || command -v micromamba >/dev/null || skip "micromamba is not installed"
 apart --net true || skip "this system allows no namespaces"
 "$root/tests/browser/run.sh" --eval ''
 
@@ -64,6 +65,11 @@ apart --net podman run --rm --pull=never --publish 127.0.0.1:8420:8420 "$base" t
 if [ $# -gt 0 ]; then
     install -D -m 644 "$1" "$work/package/assay.deb"
     set -- --build-context "compiled=$work/package" --build-arg EXTRAS=
+else
+    # The build reaches conda-forge with the certificates that this machine trusts.
+    install -D "$(command -v micromamba)" "$work/micromamba/bin/micromamba"
+    set -- --build-context "micromamba=$work/micromamba" --volume \
+        /etc/ssl/certs/ca-certificates.crt:/usr/local/share/ca-certificates/host.crt:ro
 fi
 echo "-- build the image"
 apart -- podman build --format docker --pull-never --network=host --tag localhost/assay \
