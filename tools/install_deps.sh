@@ -1,7 +1,8 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Installs the distribution's packages that are missing, and nothing else.
+# Installs the distribution's packages that are missing, and nothing else. GCC,
+# CMake, Node.js and Python are not among them: see check_tools.sh.
 #
 #   tools/install_deps.sh [--list] [GROUP]...      no group: all but release
 #
@@ -18,36 +19,28 @@
 # package is missing and can't be installed.
 set -eu
 
-minimal="gcc libc6-dev cmake ninja-build pkg-config esbuild libsodium-dev
+minimal="binutils libc6-dev ninja-build pkg-config esbuild libsodium-dev
     nettle-dev liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
     libmicrohttpd-dev libunistring-dev libssl-dev libwslay-dev libidn2-dev
     uthash-dev libcmark-dev"
 build_optional="scdoc libcurl4-openssl-dev zlib1g-dev libicu-dev libbrotli-dev
     libzstd-dev libsqlite3-dev libstemmer-dev libexpat1-dev libzip-dev
     libseccomp-dev libgd-dev libxlsxwriter-dev libheif-dev libpango1.0-dev"
-test="binutils fonts-noto-core iproute2 libcmocka-dev libnss3-tools netbase
-    openssl poppler-utils python3 python3-aiosmtpd python3-cbor2
-    python3-cryptography python3-feedparser python3-jsonschema python3-openpyxl
-    python3-pil python3-zstandard util-linux"
+test="fonts-noto-core iproute2 libcmocka-dev libnss3-tools netbase
+    openssl poppler-utils util-linux"
 test_optional="chromium chromium-headless-shell chromium-sandbox ffmpeg
     libheif-examples"
-extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr g++ python3-googleapi
+extra="clang-22 clang-tidy-22 debootstrap dpkg-dev file firefox-esr
     git graphviz haproxy make mariadb-server-core php-cli php-mysql php-xml systemd
     systemd-container tesseract-ocr tesseract-ocr-ara tesseract-ocr-deu
     nftables webkit2gtk-driver wget xvfb zsh
     containernetworking-plugins iptables podman restic runc"
 wordpress="wordpress wordpress-theme-twentytwentythree libjs-underscore"
-lint="gcovr git clang clang-format clang-tidy libclang-rt-dev llvm mypy python3
-    python3-pyflakes shellcheck wrk"
+lint="git clang-22 clang-format-22 clang-tidy-22 clang-tools-22 libclang-rt-22-dev
+    llvm-22 shellcheck wrk"
 packaging="binutils ccache debootstrap dpkg-dev file git iproute2 lintian openssl
     systemd-container util-linux"
-release="gcc-aarch64-linux-gnu libc6-dev-arm64-cross mmdebstrap qemu-user"
-
-# Whoever offers npm, offers node: the distribution's would be in its way.
-if ! command -v npm >/dev/null 2>&1; then
-    test="$test nodejs npm"
-    packaging="$packaging nodejs"
-fi
+release="binutils-aarch64-linux-gnu clang-22 mmdebstrap qemu-user"
 
 # From Debian 13 on, libheif's encoders and promtool are packages of their own.
 promtool=prometheus

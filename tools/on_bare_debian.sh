@@ -7,6 +7,7 @@
 #   tools/on_bare_debian.sh bookworm|trixie COMMAND
 #   tools/on_bare_debian.sh --cached COMMAND
 #
+# The system borrows this machine's GCC, CMake, Node.js and Python (lend_tools.sh).
 # The command finds build/ empty, apart from the reports in build/ci. With
 # --cached, the system is of this machine's release. If CCACHE_DIR is set, it also
 # gets ccache, with this machine's cache and settings.
@@ -30,13 +31,15 @@ system=$(mktemp -d "$PWD/build/bare/system.XXXXXX")
 trap 'rm -rf "$system"' EXIT
 trap 'exit 1' HUP INT TERM
 tar -C "$system" -xf "$archive"
-# npm reaches its registry with the certificates that this machine trusts.
+tools/lend_tools.sh "$system" gcc cmake node python
+# npm and pip reach their registries with the certificates that this machine trusts.
 cp /etc/ssl/certs/ca-certificates.crt "$system/etc/host-certificates.crt"
 export -p | grep '^export CCACHE_' >"$system/etc/host-ccache.sh" || :
 
 # What the command mounts or starts ends with it. After chroot, Linux would refuse
 # the user namespaces of Chromium's sandbox.
-unshare --mount --pid --fork --kill-child env -i HOME=/root PATH=/usr/sbin:/usr/bin \
+unshare --mount --pid --fork --kill-child env -i HOME=/root \
+    PATH=/usr/local/bin:/usr/sbin:/usr/bin PIP_CERT=/etc/host-certificates.crt \
     ${CI:+"CI=$CI"} ${ASSAY_WERROR:+"ASSAY_WERROR=$ASSAY_WERROR"} \
     ${ASSAY_REPORT:+"ASSAY_REPORT=$ASSAY_REPORT"} \
     NODE_EXTRA_CA_CERTS=/etc/host-certificates.crt sh -ec '

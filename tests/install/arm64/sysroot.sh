@@ -11,8 +11,9 @@ test ! -e "$sysroot" || exit 0
 
 rm -rf "$sysroot.new"
 mkdir -p build
+# clang links with the start files that come with the package gcc.
 mmdebstrap --quiet --variant=extract --architectures=arm64 --skip=check/qemu \
-    --include="$(tools/install_deps.sh --list build test | grep -e '-dev$')" \
+    --include=gcc --include="$(tools/install_deps.sh --list build test | grep -e '-dev$')" \
     "$(. /etc/os-release && echo "$VERSION_CODENAME")" "$sysroot.new"
 
 cd "$sysroot.new"

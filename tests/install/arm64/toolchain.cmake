@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-# Debian's cross compiler, with the arm64 libraries that sysroot.sh has unpacked.
+# clang, with the arm64 libraries that sysroot.sh has unpacked. Debian has no GCC 16
+# that compiles for arm64.
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
-set(CMAKE_C_COMPILER aarch64-linux-gnu-gcc)
+set(CMAKE_C_COMPILER clang-22)
+set(CMAKE_C_COMPILER_TARGET aarch64-linux-gnu)
 cmake_path(SET CMAKE_SYSROOT NORMALIZE
   "${CMAKE_CURRENT_LIST_DIR}/../../../build/arm64-sysroot")
 # The processor of a Raspberry Pi 4. Emulating the pointer authentication of

@@ -51,6 +51,43 @@ def warnings_are_errors_only_on_request(folder, _start):
     assert "-Werror" not in commands.read_text()
 
 
+def stand_ins(folder, **outputs):
+    """An environment in which each named program only prints its output."""
+    for name, output in outputs.items():
+        path = pathlib.Path(folder, name)
+        path.write_text(f"#!/bin/sh\necho '{output}'\n" if output else "#!/bin/sh\nexit 127\n")
+        path.chmod(0o700)
+    return {"PATH": f"{folder}:{os.environ['PATH']}"}
+
+
+def old_tools_are_named_before_anything_is_installed(folder, _start):
+    # The clone lacks tools/install_deps.sh, so going on would add a message.
+    clone = pathlib.Path(folder, "clone")
+    (clone / "tools").mkdir(parents=True)
+    for name in "run", "test", "tools/check_tools.sh", ".python-version":
+        shutil.copy(SOURCE / name, clone / name)
+    env = stand_ins(folder, cc="15.2.0", cmake="cmake version 4.3.9", node="v9.1.0", python3="")
+    advice = " on the PATH; see docs/engineers/building.md.\n"
+    for script, tools in (
+            ("run", "GCC 16 (found 15.2.0) and CMake 4.4 (found 4.3.9)"),
+            ("test", "GCC 16 (found 15.2.0), CMake 4.4 (found 4.3.9), "
+                     "Node.js 26 (found 9.1.0) and Python 3.15 (found none)")):
+        done = execute([clone / script], 4, env=env)
+        same(done.stdout + done.stderr, f"Assay needs {tools}{advice}")
+    assert not (clone / "build").exists()
+    env = stand_ins(folder, cc="16.0.0", cmake="cmake version 4.10.0", node="v100.0.0",
+                    python3="Python 3.15.0")
+    execute([clone / "tools/check_tools.sh", "cc", "cmake", "node", "python"], 0, env=env)
+
+
+def cmake_refuses_an_old_gcc(folder, _start):
+    compiler = pathlib.Path(folder, "old-gcc")
+    compiler.write_text('#!/bin/sh\nexec gcc -U__GNUC__ -D__GNUC__=15 "$@"\n')
+    compiler.chmod(0o700)
+    said = configure(folder, "debug", f"-DCMAKE_C_COMPILER={compiler}", code=1).stderr
+    assert "Assay needs GCC 16" in said and "is version 15." in " ".join(said.split()), said
+
+
 def progress_shows_while_the_build_runs(folder, _start):
     gate, log = pathlib.Path(folder, "gate"), pathlib.Path(folder, "log")
     os.mkfifo(gate)
@@ -119,4 +156,5 @@ def a_clone_made_on_windows_keeps_its_line_ends(folder, _start):
 main([only_optional_packages_are_left_out, a_clone_made_on_windows_keeps_its_line_ends,
       all_missing_libraries_are_named_at_once, warnings_are_errors_only_on_request,
       progress_shows_while_the_build_runs, progress_reads_apt_in_any_locale,
-      an_lmdb_with_other_files_is_refused])
+      an_lmdb_with_other_files_is_refused, old_tools_are_named_before_anything_is_installed,
+      cmake_refuses_an_old_gcc])

@@ -94,9 +94,9 @@ dpkg-deb -Znone -b "$work/old" "$work/root/old.deb" >/dev/null
     </dev/null)
 
 echo "-- set up booted systems, and run an alliance on them"
-export ASSAY_SOURCE_DIR="$root" RELEASED_DIR="$root/build/released/48cc4dc"
+export ASSAY_SOURCE_DIR="$root" RELEASED_DIR="$root/build/released/ea1367b3"
 export RELEASED_ASSAY="$RELEASED_DIR/assay" RELEASED_ASSAYD="$RELEASED_DIR/assayd"
-quietly released sh tests/releases/build.sh 48cc4dc
+quietly released sh tests/releases/build.sh ea1367b3
 for story in setup alliance; do
     "$here/servers.sh" "$build"/assay_*.deb "$here/$story.js" </dev/null
 done

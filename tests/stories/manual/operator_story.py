@@ -539,7 +539,6 @@ def protect_the_node_key():
 
 def do_without_the_package():
     remove_everything()
-    sh("apt-get install cmake")
     follow("operations", "cmake --install")
     follow("operations", "useradd")
     assert node_id().startswith("node1")

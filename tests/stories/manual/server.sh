@@ -29,7 +29,7 @@ if [ ! -e "$empty" ]; then
     echo 'APT::Get::Assume-Yes "1"; APT::Install-Recommends "0";' \
         >"$empty.new/etc/apt/apt.conf.d/unattended"
     apart env -u TMPDIR DEBIAN_FRONTEND=noninteractive chroot "$empty.new" sh -c \
-        "apt-get update && apt-get install systemd dbus python3 nodejs ca-certificates"
+        "apt-get update && apt-get install systemd dbus ca-certificates"
     mv "$empty.new" "$empty"
 fi
 
@@ -38,9 +38,10 @@ apart cpack --config "$ASSAY_BINARY_DIR/CPackConfig.cmake" -B "$work/package" \
 # The container has no network, so apt finds the packages in its cache.
 cp "$work"/package/assay_*.deb "$empty/tmp/assay.deb"
 apart env -u TMPDIR chroot "$empty" sh -c "apt-get update &&
-    apt-get install --download-only /tmp/assay.deb cmake nginx caddy"
+    apt-get install --download-only /tmp/assay.deb nginx caddy"
 
 cp -a "$empty" "$root"
+"$ASSAY_SOURCE_DIR/tools/lend_tools.sh" "$root" cmake node python
 mkdir "$root/steps" "$root/root/build" "$root/etc/systemd/system.conf.d"
 cp "$work"/package/assay_*.deb "$root/steps"
 cp "$1" "$root/steps/set_clock.so"
