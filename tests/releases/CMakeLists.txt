@@ -1,64 +1,58 @@
 # SPDX-License-Identifier: Apache-2.0
-# What released versions offered and stored still works.
-foreach(release IN LISTS ASSAY_RELEASES ASSAY_LAST_RELEASE)
-  assay_script_test(NAME release_build_${release}
-    COMMAND sh build.sh ${release} TIMEOUT 900)
-  assay_release_environment(release_build_${release} ${release})
-  set_tests_properties(release_build_${release} PROPERTIES
-    FIXTURES_SETUP ${release})
-endforeach()
+# What every release has stored opens, and programs for the last one keep working.
 
-# stored_test(NAME SINCE COMMAND…) runs a command on the folder of each release
-# since that one. Only the newest release's data is opened for every change.
-function(stored_test name since)
-  assay_releases_since(${since} releases)
-  list(GET releases -1 newest)
+# The commits that users have, oldest first. Each has a folder here.
+set(releases d3d3196 48cc4dc 9f9045c 81f50ab 88bb042 3eb75266 ea1367b3)
+
+# stored_test(NAME PART EXTRA COMMAND…) runs a command on the folder of each
+# release that has this part. EXTRA says which of these tests ./test leaves out:
+# NONE, OLDER or ALL.
+function(stored_test name part extra)
   foreach(release IN LISTS releases)
+    if(NOT EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${release}/${part}")
+      continue()
+    endif()
     assay_script_test(NAME ${name}_${release} COMMAND ${ARGN} ${release})
-    if(NOT release STREQUAL newest)
+    if(extra STREQUAL "ALL" OR
+        (extra STREQUAL "OLDER" AND NOT release STREQUAL ASSAY_LAST_RELEASE))
       assay_label(extra ${name}_${release})
     endif()
   endforeach()
 endfunction()
 
-stored_test(release_stored d3d3196 "${ASSAY_PYTHON3}" stored.py)
-stored_test(release_stored_servers 9f9045c "${ASSAY_PYTHON3}" stored_servers.py)
-stored_test(release_stored_private 81f50ab "${ASSAY_PYTHON3}" stored_private.py)
-stored_test(release_stored_desk 81f50ab sh ../browser/run.sh stored_desk.js)
-stored_test(release_stored_edits 88bb042 "${ASSAY_PYTHON3}" stored_edits.py)
-stored_test(release_stored_work 3eb75266 "${ASSAY_PYTHON3}" stored_work.py)
-
-assay_released_test(NAME release_added_keys
-  COMMAND "${ASSAY_PYTHON3}" added_keys.py $<TARGET_FILE:make_added>
-    "${PROJECT_SOURCE_DIR}/tests/vectors/bodies/added_keys.json")
-assay_released_test(NAME release_exchange
-  COMMAND "${ASSAY_PYTHON3}" exchange.py)
-assay_released_test(NAME release_joining SINCE 88bb042
-  COMMAND "${ASSAY_PYTHON3}" joining.py)
-assay_released_test(NAME release_peers COMMAND "${ASSAY_PYTHON3}" peers.py)
-assay_released_test(NAME release_records
-  COMMAND "${ASSAY_PYTHON3}" story.py)
-
-# The first release had no desk app, and no import of checks.
-assay_released_test(NAME release_browser_profile SINCE 48cc4dc TIMEOUT 600
-  COMMAND sh ../browser/run.sh browser_profile.mjs)
-assay_released_test(NAME release_import_marks SINCE 48cc4dc
-  COMMAND "${ASSAY_PYTHON3}" import_marks.py)
-assay_released_test(NAME release_checks SINCE 48cc4dc
-  COMMAND "${ASSAY_PYTHON3}" checks.py)
-assay_released_story(NAME release_moving OLDEST 48cc4dc TIMEOUT 600
-  COMMAND env ASSAY_ONLY=peers sh ../browser/run.sh ../integration/desk/moving.js)
-
-# The second had no partners, mirrors, buckets or websites.
-foreach(name bucket imports)
-  assay_released_test(NAME release_upgraded_${name} SINCE 9f9045c TIMEOUT 600
-    COMMAND "${ASSAY_PYTHON3}" upgraded_${name}.py)
+stored_test(release_stored ledger.tar.gz NONE "${ASSAY_PYTHON3}" stored.py)
+foreach(part servers edits work changes)
+  stored_test(release_stored_${part} ${part} OLDER
+    "${ASSAY_PYTHON3}" stored_${part}.py)
 endforeach()
-assay_released_story(NAME release_upgraded_mirrors OLDEST 9f9045c TIMEOUT 600
-  COMMAND "${ASSAY_PYTHON3}" upgraded_mirrors.py)
-assay_released_story(NAME release_upgraded_servers OLDEST 9f9045c TIMEOUT 600
+stored_test(release_stored_private desk OLDER
+  "${ASSAY_PYTHON3}" stored_private.py)
+stored_test(release_stored_desk desk OLDER sh ../browser/run.sh stored_desk.js)
+stored_test(release_stored_browser browser ALL
+  sh ../browser/run.sh stored_browser.mjs)
+stored_test(release_stored_bucket bucket.tar.gz ALL
+  "${ASSAY_PYTHON3}" stored_bucket.py)
+
+assay_script_test(NAME release_stored_scenes
+  COMMAND "${ASSAY_PYTHON3}" stored_scenes.py)
+assay_script_test(NAME release_changed_lines
+  COMMAND "${ASSAY_PYTHON3}" changed_lines.py ea1367b3)
+
+set(build release_build_${ASSAY_LAST_RELEASE})
+assay_script_test(NAME ${build} TIMEOUT 900
+  COMMAND sh build.sh ${ASSAY_LAST_RELEASE})
+assay_release_environment(${build} ${ASSAY_LAST_RELEASE})
+set_tests_properties(${build} PROPERTIES FIXTURES_SETUP ${ASSAY_LAST_RELEASE})
+
+assay_test_beside_release(NAME release_manual TIMEOUT 600
+  COMMAND "${ASSAY_PYTHON3}" manual.py "${CMAKE_C_COMPILER}" ${ASSAY_RUNTIME_FLAG})
+assay_needs(libxlsxwriter-dev release_manual)
+assay_test_beside_release(NAME release_new_records
+  COMMAND "${ASSAY_PYTHON3}" new_records.py $<TARGET_FILE:make_added>
+    "${PROJECT_SOURCE_DIR}/tests/vectors/bodies/added_keys.json")
+foreach(name exchange joining upgraded_mirrors)
+  assay_test_beside_release(NAME release_${name} TIMEOUT 600
+    COMMAND "${ASSAY_PYTHON3}" ${name}.py)
+endforeach()
+assay_test_beside_release(NAME release_upgraded_servers TIMEOUT 600
   COMMAND sh ../browser/run.sh upgraded_servers.js)
-assay_released_test(NAME release_older_room SINCE 9f9045c
-  COMMAND "${ASSAY_PYTHON3}" ../integration/cli/cli_short_ways.py --released)
-assay_released_story(NAME release_older_mirror OLDEST 9f9045c 81f50ab TIMEOUT 600
-  COMMAND sh ../browser/run.sh older_mirror.js)

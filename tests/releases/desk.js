@@ -39,14 +39,14 @@ export const webhook = await serve(async (request, response) => {
 async function serveMail() {
   const request = "req -x509 -newkey ed25519 -nodes -subj /CN=mail -keyout key.pem -out cert.pem";
   execFileSync("openssl", request.split(" "), { cwd: scratch, stdio: "ignore" });
-  const server = startProgram("/usr/bin/python3",
+  const server = startProgram(process.env.PYTHON3,
     [join(source, "tests/integration/desk/mail_server.py"), scratch], { stdio: ["ignore", "pipe", 2] });
   createInterface(server.stdout).on("line", (line) => mails.push(JSON.parse(line)));
   const ports = await until("the mail server", () => mails.shift());
   return `smtp://127.0.0.1:${ports.plain}`;
 }
 
-const clock = new Clock();
+export const clock = new Clock();
 
 export async function startDesk(ledger, program) {
   const mail = `[mail]\nserver = ${await serveMail()}\nfrom = desk@example.org`;

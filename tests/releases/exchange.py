@@ -8,7 +8,7 @@ import statistics
 import threading
 import time
 
-from driver import RELEASED, TIMEOUT_S, TODAY, check, main, new_ledger
+from driver import RELEASED, TIMEOUT_S, TODAY, check, main, new_ledger, same
 
 # Timed in each direction.
 RECORDS = 20
@@ -119,6 +119,9 @@ def check_pair(folder, start, versions):
     for end in (0, -1):
         pair.pass_record(end)
         pair.pass_capture(end, b"From %d." % end)
+    for ledger, partner in zip(pair.ledgers, versions[::-1]):
+        (peer,) = ledger.json("peers")["peers"]
+        same(peer["version"], partner.run("--version").split()[1])
     pair.end()
 
 

@@ -2,7 +2,7 @@
 //
 // Keeps a desk that a release's app founded, for stored_desk.js and stored_private.py.
 //
-//   RELEASED_DIR=$PWD/build/released/COMMIT node keep_desk.js FOLDER
+//   run.sh keep_desk.js FOLDER
 //
 // FOLDER is tests/releases/COMMIT; the files go into its new subfolder desk.
 import fs from "node:fs";
@@ -20,7 +20,7 @@ const CHAT = `14/03/2026, 09:10 - Ottilie: Meet me at the quillwort pond.
 
 const released = (name) => join(process.env.RELEASED_DIR, name);
 const folder = resolve(process.argv[2], "desk");
-const { pack, keepJson, keepAnswers } = keepIn(folder);
+const { pack, keepJson } = keepIn(folder);
 const app = await appOf(released("source"));
 const ledger = new Ledger("desk", { program: released("assay") });
 const { run } = ledger;
@@ -85,6 +85,4 @@ fs.writeFileSync(join(folder, "ann.key"), annKey.file);
 const { code, emergencyCode } = recovery;
 keepJson("made", { team, grant, code, emergencyCode, webhook, takenDown, named, blackedOut, chat, chatFile });
 pack("desk", "ledger.tar.gz");
-const claims = [...takenDown, shownAgain, ...blackedOut, chat];
-keepAnswers("answers", ledger, ["stats", "room list", ...claims.map((claim) => `chain ${claim}`)]);
 process.exit();

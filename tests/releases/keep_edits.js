@@ -2,7 +2,7 @@
 //
 // Keeps checks that a release's app has edited and withdrawn, for stored_edits.py.
 //
-//   RELEASED_DIR=$PWD/build/released/COMMIT node keep_edits.js FOLDER
+//   run.sh keep_edits.js FOLDER
 //
 // FOLDER is tests/releases/COMMIT; the files go into its new subfolder edits.
 import { join, resolve } from "node:path";
@@ -11,7 +11,7 @@ import { client, newKey } from "../integration/desk/support.js";
 import { keepIn } from "./keeping.js";
 import { RELEASED, Server, hostDesk, releasedConnect } from "./servers.js";
 
-const { pack, keepJson, keepAnswers } = keepIn(resolve(process.argv[2], "edits"));
+const { pack, keepJson } = keepIn(resolve(process.argv[2], "edits"));
 const server = await new Server("server").start(RELEASED);
 const { team, root, logIn } = await hostDesk(server, "Harbor");
 const ann = await logIn();
@@ -92,7 +92,3 @@ await server.node.stop();
 server.run("prove", corrected.wordings.at(-1), "-o", join(resolve(process.argv[2]), "edits/corrected.proof"));
 keepJson("made", { team, checks });
 pack("server", "ledger.tar.gz");
-keepAnswers("answers", server.ledger, [
-  "stats", "room list", "list waiting", "list verdicts",
-  ...Object.values(checks).flatMap(({ wordings }) => wordings.map((claim) => `chain ${claim}`)),
-]);

@@ -2,24 +2,23 @@
 //
 // Keeps what a release's server and its mirror store, for stored_servers.py.
 //
-//   RELEASED_DIR=$PWD/build/released/COMMIT node keep_servers.js FOLDER
+//   run.sh keep_servers.js FOLDER
 //
 // FOLDER is tests/releases/COMMIT; the files go into its new subfolder servers.
 import assert from "node:assert/strict";
 import fs from "node:fs";
 import { join, resolve } from "node:path";
 
-import { Ledger, until } from "../driver/index.js";
+import { until } from "../driver/index.js";
 import { chainAt, names, proofAt, witnessed } from "../integration/time/desks.js";
 import { keepIn } from "./keeping.js";
 import { RELEASED, Server, WITNESSES, setUpServers } from "./servers.js";
 
 const folder = resolve(process.argv[2], "servers");
-const releasedLedger = (name) => new Ledger(name, { program: RELEASED.assay });
 
-/** A draft, a hidden and an erased check, and a reader's report. Returns the claims. */
+/** A draft, a hidden and an erased check, and a reader's report. */
 async function addPrivateWork(north, pier) {
-  const draft = north.write("The quillwort draft is not ready.");
+  north.write("The quillwort draft is not ready.");
   const hidden = north.publish("The hidden quillwort is blooming.");
   const erased = north.publish("Tim Featherstone rang the bell.");
   for (const made of [hidden, erased]) await witnessed(north, made, WITNESSES);
@@ -28,7 +27,6 @@ async function addPrivateWork(north, pier) {
   north.run("room", "release", pier.capture);
   const body = new URLSearchParams({ text: "It was mended in June.", team: north.team });
   assert.ok((await fetch(`${north.url}claim/${pier.claim}/report/`, { method: "POST", body })).ok);
-  return [draft, hidden, erased].map(({ claim }) => claim);
 }
 
 async function addMirror(first, pier) {
@@ -41,13 +39,13 @@ async function addMirror(first, pier) {
   return mirror;
 }
 
-const { pack, keepJson, keepAnswers } = keepIn(folder);
+const { pack } = keepIn(folder);
 const { north, south, west, pier } = await setUpServers();
 const opinion = south.run("verdict", "add", pier.claim, "--rating", "true", "--rationale", "It is.");
 // North signs for two desks, and its receipt may bear either name.
 await until("north's receipt", async () => (await chainAt(north, pier.claim)).verdicts.some(
   ({ record, witnesses }) => record.id === opinion && /^(Dune|Harbor) sound$/.test(names(witnesses))));
-const claims = [pier.claim, ...(await addPrivateWork(north, pier))];
+await addPrivateWork(north, pier);
 const mirror = await addMirror(north, pier);
 fs.writeFileSync(join(folder, "receipts.proof"), await proofAt(north, pier.claim));
 for (const { node } of [mirror, north, south, west]) await node.stop();
@@ -57,16 +55,3 @@ north.run("desk", "backup", join(folder, "harbor.desk"), "--team", "Harbor");
 pack("north", "server.tar.gz");
 pack("mirror", "mirror.tar.gz");
 pack("backup", "backup.tar.gz");
-
-const commands = [
-  "stats", "partner list", "host list", "trust list", "desk list --team Harbor", "list waiting",
-  "room list", "room reports", "erasures list", ...claims.map((claim) => `chain ${claim} --team Harbor`),
-];
-const [restored, moved] = ["restored", "moved"].map(releasedLedger);
-restored.run("restore", "backup");
-moved.run("desk", "restore", join(folder, "harbor.desk"));
-keepAnswers("server", north.ledger, commands);
-keepAnswers("mirror", mirror.ledger, commands);
-keepAnswers("backup", restored, commands);
-keepAnswers("desk", moved, commands);
-keepJson("proof", releasedLedger("none").json("verify", join(folder, "receipts.proof")));

@@ -7,20 +7,17 @@ FOLDER is tests/releases/COMMIT; the files go into its new subfolder work.
 README.md has the environment.
 """
 
-import json
-import os
 import pathlib
-import shutil
+import re
 import sys
 import tempfile
 import time
 
 from integration.website.sites import DAY
-from driver import Ledger, Node, Programs, files_with, new_desk, same
+from driver import RELEASED, Ledger, Node, files_with, new_desk, same
+from releases import kept
 from releases.work_imports import import_sheet, import_website, new_website
 
-built = pathlib.Path(os.environ["RELEASED_DIR"])
-release = Programs(built / "assay", built / "assayd", built.name)
 KEPT = pathlib.Path(sys.argv[1], "work").resolve()
 NOW = int(time.time())
 HOUR_OF_SCHEDULE = NOW + 7 * DAY
@@ -97,31 +94,21 @@ def import_checks(desk):
     import_website(desk, new_website(NOW), new=2)
 
 
-def keep_json(name, value):
-    (KEPT / f"{name}.json").write_text(json.dumps(value, indent=1) + "\n", encoding="utf-8")
-
-
 def keep(desk, laptop, valley):
     KEPT.mkdir()
-    keep_json("made", {"teams": [desk.team, valley.team], "time": NOW,
-                       "hour": HOUR_OF_SCHEDULE, "checks": checks})
-    # Later versions may show the parts of a check that is taken down differently.
-    chains = [f"chain {each['claim']}" for name, each in checks.items()
-              if name not in ("whole", "fare", "pier")]
-    commands = ["log --limit 1000", "stats", "list waiting", "list stale", "imports list",
-                "desk list", f"team show {desk.team}", *chains]
-    keep_json("answers", {command: desk.json(*command.split()) for command in commands})
-    same(files_with(desk, "127.0.0.1"), [])
+    kept.write_made(KEPT, teams=[desk.team, valley.team], time=NOW, hour=HOUR_OF_SCHEDULE,
+                    checks=checks)
+    # A test starts its node, which must have nobody to dial.
+    stored = b"".join(file.read_bytes() for file in files_with(desk, "127.0.0.1"))
+    same(set(re.findall(rb"127\.0\.0\.1[:0-9]*", stored)) - {desk.node.http_address().encode()}, set())
     for ledger in desk, laptop:
-        for path in str(ledger.folder), str(built):
-            same([*files_with(ledger, path), *files_with(KEPT, path)], [])
-        shutil.make_archive(KEPT / ledger.path.name, "gztar", ledger, owner="root", group="root")
+        kept.pack(ledger, KEPT / f"{ledger.path.name}.tar.gz")
 
 
 def main(folder):
-    env = {**os.environ, "PATH": f"{built}:{os.environ['PATH']}"}  # For the node of assay sync.
-    desk, laptop = (Ledger(folder, name, release, env) for name in ("desk", "laptop"))
-    valley = new_desk(folder, "valley", release)
+    env = kept.with_own_node(RELEASED)
+    desk, laptop = (Ledger(folder, name, RELEASED, env) for name in ("desk", "laptop"))
+    valley = new_desk(folder, "valley", RELEASED)
     desk.run("init", "--name", "Harbor Desk")
     desk.team = desk.json("team", "list")["teams"][0]["id"]
     desk.run("team", "profile", "--hold", "yes")

@@ -1,12 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Writes a release's ledgers and answers to a folder, without this machine's paths.
+// Writes a release's ledgers and ids to a folder, without local paths, and unpacks them.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import { join } from "node:path";
 
 import { Ledger, scratch } from "../driver/index.js";
+
+/** Into a new folder of that name in the scratch folder, whose path it returns. */
+export function unpack(archive, name) {
+  const folder = join(scratch, name);
+  fs.mkdirSync(folder);
+  execFileSync("tar", ["--no-same-owner", "-xzf", archive, "-C", folder]);
+  return folder;
+}
 
 export function keepIn(folder) {
   fs.mkdirSync(folder);
@@ -25,11 +33,5 @@ export function keepIn(folder) {
     fs.writeFileSync(join(folder, `${name}.json`), `${text}\n`);
   }
 
-  /** An empty list exits with 1, and is an answer too. */
-  function keepAnswers(name, ledger, commands) {
-    const ask = (command) => JSON.parse(ledger.attempt(...command.split(" "), "--json").stdout);
-    keepJson(name, Object.fromEntries(commands.map((command) => [command, ask(command)])));
-  }
-
-  return { pack, keepJson, keepAnswers };
+  return { pack, keepJson };
 }

@@ -5,114 +5,100 @@
 """
 
 import gzip
-import json
-import os
+import hashlib
 import pathlib
+import re
 import shutil
 import sys
 
-from driver import Ledger, check, main, new_ledger
-from releases import answers, routes
+from driver import check, main, same
+from releases import kept, lines
 
 STORED = pathlib.Path(sys.argv[1])
+LINES = lines.read(STORED / "ledger.txt")
 TEAM = "Harbor Desk"
+
+# The kept ledgers have this word only in drafts and hidden records.
+SECRET = b"quillwort"
 
 
 def open_ledger(folder):
-    shutil.unpack_archive(STORED / "ledger.tar.gz", folder)
-    return Ledger(folder, "ledger")
-
-
-def stored_answer(name):
-    path = STORED / "answers" / f"{name}.json"
-    return json.loads(path.read_text(encoding="utf-8"))
+    return kept.main_ledger(STORED, folder)
 
 
 def copy_folder(name, ledger, to):
-    shutil.copytree(os.path.join(ledger, name), os.path.join(to, name),
-                    dirs_exist_ok=True)
+    shutil.copytree(ledger.path / name, to.path / name, dirs_exist_ok=True)
 
 
 def restore_backup(folder):
-    copy = os.path.join(folder, "backup.mdb")
-    with gzip.open(STORED / "backup.mdb.gz") as packed, open(copy, "wb") as to:
-        shutil.copyfileobj(packed, to)
-    ledger = Ledger(folder, "restored")
-    ledger.run("restore", copy)
-    beside = open_ledger(folder)
-    copy_folder("keys", beside, ledger)
-    copy_folder("captures", beside, ledger)
+    original = open_ledger(folder)
+    ledger = kept.beside(original, "restored")
+    backup = gzip.decompress((STORED / "backup.mdb.gz").read_bytes())
+    ledger.run("restore", ledger.write("backup.mdb", backup))
+    ledger.run("resume")
+    copy_folder("keys", original, ledger)
+    copy_folder("captures", original, ledger)
     return ledger
 
 
 def import_export(folder, file):
-    ledger = new_ledger(folder, "imported")
-    copy_folder("keys", open_ledger(folder), ledger)
-    ledger.run("import", str(file))
+    original = open_ledger(folder)
+    ledger = kept.beside(original, "imported").init()
+    copy_folder("keys", original, ledger)
+    ledger.run("import", file)
     # What was erased in the other ledger alone, this one still has to erase.
-    for record in stored_answer("log")["records"]:
+    for record in lines.ask(original, "log")["records"]:
         erasure = record["state"]["erasure"]
         if erasure and not erasure["by"]:
             ledger.run("erase", record["id"], "--reason", erasure["reason"])
     return ledger
 
 
-def check_answers(ledger, ignored=answers.MEASURED):
-    """Each file is named after the command that gave the answer."""
-    for path in sorted((STORED / "answers").iterdir()):
-        command = path.stem.split(".")
-        if command == ["verify"]:
-            command.append(str(STORED / "proof.assay"))
-        now = answers.ask(ledger, *command)
-        lines = answers.lost(stored_answer(path.stem), now, ignored)
-        check(not lines, "\n".join([path.name, *lines]))
-
-
 def check_ledger(ledger):
-    told = answers.ask(ledger, "check")
-    check(not told["problems"], told)
+    same(ledger.json("check")["problems"], [])
     ledger.run("verify", "--all")
 
 
 def the_ledger_says_what_it_said(folder, _start):
     ledger = open_ledger(folder)
-    check_answers(ledger)
+    lines.compare(LINES, lines.of_ledger(ledger))
     check_ledger(ledger)
 
 
 def the_backup_says_what_it_said(folder, _start):
+    """Only a schedule stops, since it may have been cancelled after the backup."""
     ledger = restore_backup(folder)
-    check_answers(ledger)
+    stopped = [each.replace("| for: hour |", "| for: stopped |") for each in LINES]
+    lines.compare(stopped, lines.of_ledger(ledger))
     check_ledger(ledger)
 
 
 def the_public_export_has_all_but_drafts(folder, _start):
-    def bodies(log):
-        return {record["id"]: record["state"]["is_waiting"] or record["body"]
-                for record in log["records"]}
+    """Nor does it have the names of members."""
+    def published(found):
+        return [re.sub(r" \| by: [^|]*", " ", each) for each in found
+                if each.startswith("record ") and "is_waiting" not in each]
 
     ledger = import_export(folder, STORED / "all.assay")
-    lines = answers.lost(bodies(stored_answer("log")),
-                         bodies(answers.ask(ledger, "log")))
-    check(not lines, "\n".join(lines))
+    lines.compare(published(LINES), published(lines.of_ledger(ledger)))
     check_ledger(ledger)
 
 
 def the_export_says_what_it_said(folder, _start):
     file = STORED / "unpublished.assay"
     ledger = import_export(folder, file if file.exists() else STORED / "all.assay")
-    check_answers(ledger, answers.LOCAL)
+    lines.compare(lines.travelling(LINES), lines.travelling(lines.of_ledger(ledger)))
     check_ledger(ledger)
+
+
+def the_proofs_say_what_they_said(folder, _start):
+    lines.compare(lines.read(STORED / "proofs.txt"), kept.proof_lines(STORED, folder))
 
 
 def the_ledger_can_be_written_on(folder, _start):
     """By a plain key, by one with a passphrase, and by the next root key."""
     ledger = open_ledger(folder)
-    secret = os.path.join(folder, "passphrase")
-    with open(os.open(secret, os.O_CREAT | os.O_WRONLY, 0o600), "w",
-              encoding="utf-8") as file:
-        file.write("a pass phrase\n")
-    os.environ["ASSAY_PASSPHRASE_FILE"] = secret
+    ledger.env["ASSAY_PASSPHRASE_FILE"] = ledger.write("passphrase", "a pass phrase\n")
     claim = ledger.claims()[0]
     written = {
         ledger.run("--as", key, "--team", TEAM, "verdict",
@@ -120,9 +106,8 @@ def the_ledger_can_be_written_on(folder, _start):
         for key in ("ann", "sealed")
     }
     ledger.run("--team", TEAM, "team", "rotate")
-    del os.environ["ASSAY_PASSPHRASE_FILE"]
     standing = {record["id"] for record
-                in answers.ask(ledger, "list", "verdicts")["records"]
+                in ledger.json("list", "verdicts", "--limit", 1000)["records"]
                 if record["state"]["stands"]}
     check(written <= standing, f"{written - standing} do not stand")
     check_ledger(ledger)
@@ -139,32 +124,29 @@ def its_node_keeps_its_name(folder, start):
     check(key.read_bytes() == before, "the node has another key")
 
 
-def its_routes_answer_as_they_did(folder, start):
-    node = routes.serve(open_ledger(folder), start)
-    for path, then in json.loads((STORED / "routes.json").read_bytes()).items():
-        now = routes.describe(node, path)
-        gone = set(then.pop("members", [])) - set(now.pop("members", []))
-        check(now == then, f"{path} was {then}, now is {now}")
-        check(not gone, f"{path} has lost {sorted(gone)}")
+def its_routes_keep_their_bytes_and_show_no_draft(folder, start):
+    ledger = open_ledger(folder)
+    ledger.run("search", "ferry")  # This brings the search index up to date.
+    node = start(ledger, ledger.configure("[http]", "listen = 127.0.0.1:0"))
+    for route in lines.read(STORED / "routes.txt"):
+        path, _, sha256 = route.partition(" ")
+        status, body = node.get(path)
+        same((path, status), (path, 200))
+        check(SECRET not in body.lower(), f"{path} shows what is not public")
+        check(sha256 in ("", hashlib.sha256(body).hexdigest()), f"{path} has other bytes")
     node.end()
-
-
-def its_small_proof_verifies(folder, _start):
-    told = answers.ask(Ledger(folder), "verify", str(STORED / "small.proof"))
-    check(told["is_good"], told)
 
 
 def its_sheet_does_not_come_in_twice(folder, _start):
     ledger = open_ledger(folder)
     ledger.run("--as", "other", "import", "--own", str(STORED / "sheet.csv"))
-    check_answers(ledger)
+    lines.compare(LINES, lines.of_ledger(ledger))
 
 
 # Not every release could write these files.
 TESTS_BY_FILE = {
     "unpublished.assay": the_public_export_has_all_but_drafts,
-    "routes.json": its_routes_answer_as_they_did,
-    "small.proof": its_small_proof_verifies,
+    "routes.txt": its_routes_keep_their_bytes_and_show_no_draft,
     "sheet.csv": its_sheet_does_not_come_in_twice,
 }
 
@@ -173,6 +155,7 @@ if __name__ == "__main__":
         the_ledger_says_what_it_said,
         the_backup_says_what_it_said,
         the_export_says_what_it_said,
+        the_proofs_say_what_they_said,
         the_ledger_can_be_written_on,
         its_node_keeps_its_name,
         *(test for name, test in TESTS_BY_FILE.items()

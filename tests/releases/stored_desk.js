@@ -4,21 +4,26 @@
 //
 //   stored_desk.js FOLDER
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import { join } from "node:path";
 
 import { client, hire, logIn, refuses, report } from "../integration/desk/support.js";
 import { Ledger, check, source } from "../driver/index.js";
-import { PASSPHRASE, appOf, mails, noticed, posts, startDesk, webhook } from "./desk.js";
+import { PASSPHRASE, appOf, clock, mails, noticed, posts, startDesk, webhook } from "./desk.js";
+import { unpack } from "./keeping.js";
 
 const stored = (name) => fs.readFileSync(join(process.argv[2], "desk", name));
 const made = JSON.parse(stored("made.json"));
 const recovery = stored("harbor.recovery");
 const app = await appOf(source);
-const ledger = new Ledger("desk");
-fs.mkdirSync(ledger.folder);
-execFileSync("tar", ["-xz", "-C", ledger.folder], { input: stored("ledger.tar.gz") });
+const ledger = new Ledger("desk", { env: clock.env });
+unpack(join(process.argv[2], "desk/ledger.tar.gz"), "desk");
+
+// The node and the app's client go on from the day when the desk was kept.
+const realNow = Date.now;
+const ageMs = realNow() - fs.statSync(join(ledger.folder, "db/data.mdb")).mtimeMs - 3600_000;
+clock.set(-Math.floor(ageMs / 1000));
+Date.now = () => realNow() - Math.floor(ageMs);
 
 // Another program may have the webhook's old port by now.
 const notices = join(ledger.folder, "reports/notices", made.team);

@@ -7,18 +7,15 @@ the work on them can go on.
 keep_edits.js wrote its subfolder edits.
 """
 
-import json
 import pathlib
-import re
-import shutil
 import sys
 
 from integration.backup.ledgers import check_whole
-from driver import Ledger, check, found_in, main, new_ledger, same
-from releases import answers
+from driver import found_in, main, same
+from releases import kept, lines
 
 STORED = pathlib.Path(sys.argv[1], "edits")
-MADE = json.loads((STORED / "made.json").read_bytes())
+MADE = kept.read_made(STORED)
 CHECKS = MADE["checks"]
 DRAFT, LATE = "quillwort", "Featherstone"
 HEADINGS = {
@@ -32,9 +29,7 @@ HEADINGS = {
 
 
 def unpack(folder):
-    desk = Ledger(folder)
-    shutil.unpack_archive(STORED / "ledger.tar.gz", desk.path)
-    return desk
+    return kept.unpack(STORED / "ledger.tar.gz", folder)
 
 
 def write_site(ledger):
@@ -46,32 +41,24 @@ def check_headings(site, **changed):
     """Every address that a check has had gives the same heading."""
     for name, wanted in {**HEADINGS, **changed}.items():
         for claim in CHECKS[name]["wordings"]:
-            page = (site / "claim" / claim / "index.html").read_text(encoding="utf-8")
-            heading = re.sub(r"<[^>]*>|&nbsp;", " ", re.search(r"<h1.*</h1>", page)[0])
-            same((name, " ".join(heading.split())), (name, wanted))
+            same((name, lines.heading(site / "claim" / claim / "index.html")), (name, wanted))
 
 
 def the_desk_says_what_it_said(folder, _start):
     desk = unpack(folder)
-    for command, then in json.loads((STORED / "answers.json").read_bytes()).items():
-        same(answers.lost(then, desk.json(*command.split()), where=command), [])
+    lines.compare(lines.read(STORED / "ledger.txt"), lines.of_ledger(desk))
     check_whole(desk)
 
 
 def the_desk_and_a_partner_show_the_last_published_version(folder, _start):
-    desk, partner = unpack(folder), new_ledger(folder, "partner").trust(MADE["team"])
+    desk = unpack(folder)
+    partner = kept.beside(desk, "partner").init().trust(MADE["team"])
     partner.run("import", desk.export())
     for site in map(write_site, (desk, partner)):
         check_headings(site)
         same(found_in(site, {DRAFT, LATE}), set())
         same(found_in(site / "corrections", {"bridge", "ferry", "school", "tram"}),
              {"bridge", "tram"})
-
-
-def the_proof_has_the_correction(folder, _start):
-    told = Ledger(folder).json("verify", STORED / "corrected.proof")
-    check(told["is_good"], told)
-    same([verdict["rating"] for verdict in told["claims"][0]["verdicts"]], ["true"])
 
 
 def the_waiting_edit_can_be_approved(folder, _start):
@@ -95,5 +82,5 @@ def an_edited_check_can_be_corrected_again(folder, _start):
 
 
 main([the_desk_says_what_it_said, the_desk_and_a_partner_show_the_last_published_version,
-      the_proof_has_the_correction, the_waiting_edit_can_be_approved,
+      the_waiting_edit_can_be_approved,
       the_late_edit_can_be_let_out, an_edited_check_can_be_corrected_again])

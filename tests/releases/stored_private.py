@@ -7,37 +7,33 @@ keep_desk.js wrote its subfolder desk. Start no node here: it would call the old
 webhook.
 """
 
-import json
 import pathlib
-import shutil
 import sys
 
 from integration.backup.ledgers import check_whole
-from driver import Ledger, found_in, main, new_ledger, same
-from releases import answers
+from driver import found_in, main, same
+from releases import kept, lines
 
 STORED = pathlib.Path(sys.argv[1], "desk")
-MADE = json.loads((STORED / "made.json").read_bytes())
+MADE = kept.read_made(STORED)
 TAKEN_DOWN = "lodger"
 PRIVATE = {"Featherstone", "Ottilie", "Barnaby", "quillwort"}
 PUBLIC = {"█ took the bus", "█ took the tram", "tide is late", "ferry sank twice"}
 
 
 def unpack(folder):
-    desk = Ledger(folder)
-    shutil.unpack_archive(STORED / "ledger.tar.gz", desk.path)
-    return desk
+    return kept.unpack(STORED / "ledger.tar.gz", folder)
 
 
 def the_desk_says_what_it_said(folder, _start):
     desk = unpack(folder)
-    for command, then in json.loads((STORED / "answers.json").read_bytes()).items():
-        same(answers.lost(then, desk.json(*command.split()), where=command), [])
+    lines.compare(lines.read(STORED / "ledger.txt"), lines.of_ledger(desk))
     check_whole(desk)
 
 
 def readers_get_only_the_public_words(folder, _start):
-    desk, partner = unpack(folder), new_ledger(folder, "partner").trust(MADE["team"])
+    desk = unpack(folder)
+    partner = kept.beside(desk, "partner").init().trust(MADE["team"])
     export = desk.export("export", "--all", "--captures")
     same(found_in(export, PRIVATE), set())
     partner.run("import", export)

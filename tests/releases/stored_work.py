@@ -4,25 +4,21 @@ work can go on.
 
     stored_work.py FOLDER
 
-keep_work.py wrote its subfolder work. Every test sets the clock back to that day.
+keep_work.py wrote its subfolder work.
 """
 
-import json
 import pathlib
-import re
 import shlex
-import shutil
 import sys
-import time
 
 from integration.backup.ledgers import check_whole
 from integration.publishing.drafts import ratings_of, waiting_in
-from driver import Clock, Ledger, found_in, main, same
-from releases import answers
+from driver import check, found_in, main, same
+from releases import kept, lines
 from releases.work_imports import import_sheet, import_website, new_website
 
 STORED = pathlib.Path(sys.argv[1], "work")
-MADE = json.loads((STORED / "made.json").read_bytes())
+MADE = kept.read_made(STORED)
 CHECKS = MADE["checks"]
 DRAFT, SCHEDULED, OVERTAKEN, TAKEN_DOWN = "quillwort", "Whitsun", "Featherstone", "Marlowe"
 WITHHELD = {DRAFT, SCHEDULED, OVERTAKEN, TAKEN_DOWN}
@@ -35,16 +31,9 @@ HEADINGS = {
 }
 
 
-def set_clock(clock, at):
-    clock.set(at - int(time.time()))
-
-
 def unpack(folder, name="desk", at=MADE["time"] + 3600):
-    clock = Clock(folder)
-    set_clock(clock, at)
-    ledger = Ledger(folder, name, env=clock.env)
-    ledger.clock = clock
-    shutil.unpack_archive(STORED / f"{name}.tar.gz", ledger.path)
+    ledger = kept.unpack(STORED / f"{name}.tar.gz", folder, name)
+    kept.set_time(ledger.clock, at)
     return ledger
 
 
@@ -52,22 +41,20 @@ def check_site(ledger, headings=HEADINGS, let_out=()):
     """Its site has pages with these headings, and no other withheld words."""
     site = pathlib.Path(f"{ledger}.site")
     ledger.run("site", site)
-    found = (re.search(r"<h1.*</h1>", page.read_text(encoding="utf-8"))[0]
-             for page in site.glob("claim/*/index.html"))
-    same(headings - {" ".join(re.sub(r"<[^>]*>|&nbsp;", " ", h1).split()) for h1 in found}, set())
+    same(headings - set(map(lines.heading, site.glob("claim/*/index.html"))), set())
     same(found_in(site, WITHHELD), set(let_out))
 
 
-def the_desk_says_what_it_said(folder, _start):
-    desk = unpack(folder)
-    for command, then in json.loads((STORED / "answers.json").read_bytes()).items():
-        same(answers.lost(then, desk.json(*command.split()), where=command), [])
-    check_whole(desk)
+def the_desk_and_the_laptop_say_what_they_said(folder, _start):
+    for name in "desk", "laptop":
+        ledger = unpack(folder, name)
+        lines.compare(lines.read(STORED / f"{name}.txt"), lines.of_ledger(ledger))
+        check_whole(ledger)
 
 
 def the_desk_the_laptop_and_a_reader_show_only_what_is_published(folder, _start):
     desk, laptop = unpack(folder), unpack(folder, "laptop")
-    reader = Ledger(folder, "reader", env=desk.env).init().trust(*MADE["teams"])
+    reader = kept.beside(desk, "reader").init().trust(*MADE["teams"])
     export = desk.export()
     same(found_in(export, {DRAFT, SCHEDULED, OVERTAKEN}), set())
     reader.run("import", export)
@@ -97,7 +84,7 @@ def the_schedule_goes_out_at_its_hour(folder, start):
     node = start(desk)
     node.ready()
     check_site(desk)
-    set_clock(desk.clock, MADE["hour"])
+    kept.set_time(desk.clock, MADE["hour"])
     node.wait("published", schedule=CHECKS["scheduled"]["schedule"])
     node.end()
     check_site(desk, HEADINGS | {"False The tunnel opens at Whitsun."}, {SCHEDULED})
@@ -126,10 +113,11 @@ def still_public(desk):
 def the_inbox_lists_what_is_still_public(folder, _start):
     desk = unpack(folder)
     rows = still_public(desk)
+    wanted = {"revived": (CHECKS["retracted"]["claim"], "The school is new.", None, "false")}
+    if STORED.parent.name == "3eb75266":  # Later takedowns have taken the parts along.
+        wanted["parts-of-takedown"] = (CHECKS["whole"]["claim"], None, "The fare has risen.", None)
     same({cause: (row["claim"], row["text"], row["note"], row["rating"])
-          for cause, row in rows.items()},
-         {"parts-of-takedown": (CHECKS["whole"]["claim"], None, "The fare has risen.", None),
-          "revived": (CHECKS["retracted"]["claim"], "The school is new.", None, "false")})
+          for cause, row in rows.items()}, wanted)
     for row in rows.values():
         _read, step, _dismiss = row["steps"]
         words = shlex.split(step["command"])
@@ -141,7 +129,9 @@ def the_inbox_lists_what_is_still_public(folder, _start):
 
 def what_is_still_public_can_be_dismissed(folder, _start):
     desk = unpack(folder)
-    for row in still_public(desk).values():
+    rows = still_public(desk)
+    check(rows, "nothing is still public")
+    for row in rows.values():
         desk.run("inbox", "--dismiss", row["row"])
     desk.run("takedown", CHECKS["fare"]["claim"])
     same(still_public(desk), {})
@@ -164,7 +154,8 @@ def the_website_brings_only_its_changes(folder, _start):
          [["true"], ["false"], ["false"]])
 
 
-main([the_desk_says_what_it_said, the_desk_the_laptop_and_a_reader_show_only_what_is_published,
+main([the_desk_and_the_laptop_say_what_they_said,
+      the_desk_the_laptop_and_a_reader_show_only_what_is_published,
       the_member_writes_under_her_terms, the_schedule_goes_out_at_its_hour,
       the_overtaken_edit_can_be_applied, the_takedown_can_be_undone,
       the_inbox_lists_what_is_still_public, what_is_still_public_can_be_dismissed,

@@ -94,19 +94,41 @@ def the_mirror_is_upgraded_first(folder, start):
     upgrade_in_turn(desk, desk.mirror, desk.first)
 
 
-def an_older_mirror_follows_a_restored_node(folder, start):
+def a_released_mirror_follows_the_takedown_of_an_edited_check(folder, start):
+    desk = MirroredDesk(folder, start)
+    desk.upgrade(desk.first)
+    claim = desk.publish("The lodger steals.")
+    verdict = desk.first.run("edit", claim, "--text", "The lodger stole.", "--correction", "A slip.",
+                             "--publish")
+    wordings = claim, desk.first.json("chain", verdict)["claim"]["record"]["id"]
+
+    def wait_until_shown(wanted):
+        until(lambda: all((b"lodger" in desk.mirror.node.get(f"/claim/{each}/")[1]) == wanted
+                          for each in wordings), f"the mirror shows the words: {wanted}")
+
+    wait_until_shown(True)
+    desk.first.run("takedown", claim, "--reason", "An order.")
+    wait_until_shown(False)
+    desk.first.run("takedown", claim, "--undo")
+    wait_until_shown(True)
+
+
+def a_restored_node_recovers_from_a_released_mirror(folder, start):
     desk = MirroredDesk(folder, start)
     desk.publish("The pier was rebuilt.")
     desk.upgrade(desk.first)
-    desk.stop(desk.first)
     desk.first.run("backup", f"{folder}/backup")
+    late = desk.publish("It came after the backup.")
+    desk.stop(desk.first)
     shutil.rmtree(desk.first.path / "db")
     desk.first.run("restore", f"{folder}/backup")
     desk.serve(desk.first)
+    until(lambda: desk.first.has_record(late), "the lost check returns")
+    until(lambda: not desk.first.json("status")["is_catching_up"], "the end of the wait")
     text = "Tim rang the bell."
     desk.take_down(desk.publish(text), text)
-    desk.stop(desk.mirror)
 
 
 main([the_first_node_is_upgraded_first, the_mirror_is_upgraded_first,
-      an_older_mirror_follows_a_restored_node])
+      a_released_mirror_follows_the_takedown_of_an_edited_check,
+      a_restored_node_recovers_from_a_released_mirror])

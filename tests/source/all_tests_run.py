@@ -94,16 +94,16 @@ def the_gate_has_the_c_tests_and_bad_input_under_the_sanitizers(_folder, _start)
     same(tests_of("dev", "-L", "^asan$") - tests_run_by(GATE.values()), set())
 
 
-def the_gate_has_every_interface_and_the_newest_data(_folder, _start):
+def the_gate_has_every_ledger_and_the_newest_data(_folder, _start):
     in_gate = {name for _, name in tests_run_by(GATE.values())}
-    newest = re.search(r"set\(ASSAY_RELEASES .*?(\w+)\)",
-                       (SOURCE / "cmake/AssayTesting.cmake").read_text())[1]
-    wanted = {name for _, name in tests_of(OPTIMISED, "-R", "^release_(api|words)_")
-              | tests_of(OPTIMISED, "-R", f"^release_stored.*_{newest}$")}
+    newest = re.search(r"set\(ASSAY_LAST_RELEASE (\w+)\)",
+                       (SOURCE / "cmake/AssayReleases.cmake").read_text())[1]
+    wanted = {name for _, name in tests_of(OPTIMISED, "-R", "^release_stored_[0-9a-f]+$")
+              | tests_of(OPTIMISED, "-R", f"^release_stored.*_{newest}$", "-E", "browser|bucket")}
     same({"eslint", "tsc", "newsroom", "browser_desk", *wanted} - in_gate, set())
 
 
 with BUILDS:
     main([a_whole_run_has_every_stage, some_stage_runs_each_test, a_missing_stage_is_noticed,
           the_gate_has_the_c_tests_and_bad_input_under_the_sanitizers,
-          the_gate_has_every_interface_and_the_newest_data])
+          the_gate_has_every_ledger_and_the_newest_data])
