@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What importing 20,000 unchanged rows costs, as a ratio to an earlier program.
 
-    bench_import_again.py build/released/3eb75266/assay build/release/cli/assay
+    bench_import_again.py build/released/ea1367b3/assay build/release/cli/assay
 
 Each program signs the sheet on a ledger of its own. They then take turns. The
 figures are the medians of their processor time.

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """How long builds of assay take to start, measured in turns.
 
-    bench_start.py build/released/d3d3196/assay build/release/cli/assay
+    bench_start.py build/released/ea1367b3/assay build/release/cli/assay
 """
 import os
 import statistics

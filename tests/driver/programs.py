@@ -83,7 +83,7 @@ TODAY = Programs(
     os.environ.get("ASSAY_BIN", SOURCE / "build/debug/cli/assay"),
     os.environ.get("ASSAYD_BIN", SOURCE / "build/debug/node/assayd"))
 
-# Only an assay_released_test or assay_released_story has one.
+# The last release, in a test that assay_test_beside_release declares.
 RELEASED = None
 if "RELEASED_ASSAY" in os.environ:
     RELEASED = Programs(os.environ["RELEASED_ASSAY"],

@@ -13,9 +13,8 @@ PAGES = [*SOURCE.glob("*.md"), *SOURCE.glob("docs/**/*.md")]
 FOLDERS = [path.name for path in SOURCE.iterdir()
            if path.is_dir() and path.name not in ("build", ".git")]
 
-# The help and the messages of released programs send people there.
-RELEASED_PAGES = ["docs/manifest.md", "docs/engineers/manifest.md", "docs/engineers/json.md",
-                  "docs/engineers/desk-api.md", "docs/engineers/store.md"]
+# The help and the messages of the last release send people there.
+RELEASED_PAGES = ["docs/engineers/json.md", "docs/engineers/desk-api.md", "docs/engineers/store.md"]
 
 
 def output(*command):

@@ -18,6 +18,6 @@ assay_script_test(NAME archives_real
   COMMAND "${ASSAY_PYTHON3}" -B out.py --real LABELS asan extra)
 assay_script_test(NAME archives_workbooks
   COMMAND "${ASSAY_PYTHON3}" -B workbooks.py LABELS asan)
-assay_released_story(NAME archives_whole OLDEST d3d3196
-  COMMAND "${ASSAY_PYTHON3}" -B whole.py)
+assay_script_test(NAME archives_whole COMMAND "${ASSAY_PYTHON3}" -B whole.py
+  LABELS extra)
 assay_needs(libxlsxwriter-dev archives_out archives_real archives_workbooks)

@@ -459,7 +459,7 @@ def a_script_is_told_what_nobody_has_confirmed(folder, _):
     same((report["questions"], found["claim_column"], found["speaker_column"], found["count"]),
          ([], "Claim", "Speaker", 1))
     with open(f"{folder}/map", encoding="utf-8") as file:
-        check("answer" not in file.read(), "older versions can read the map")
+        check("answer" not in file.read(), "the map has an answer that nobody gave")
     for words in ["--dry-run"], ["--yes", "--publish"]:
         code, seen = at_terminal(desk, sheet([row(2)]), b"\n", *words)
         check(code == 0 and "Nobody has confirmed" in seen and "Question" not in seen, seen)

@@ -9,7 +9,7 @@ import subprocess
 from integration.archives.importing import (desk_with_site, exported_column,
                                             exported_rows, newest, rejects, row,
                                             save_file, sheet, takes)
-from driver import RELEASED, check, main, new_ledger, same
+from driver import check, main, new_ledger, same
 from driver.terminal import read_all
 from integration.publishing.drafts import (ratings_of, refuses_key, start_node,
                                            wait_for_record, wait_for_words, waiting_in)
@@ -55,7 +55,7 @@ def a_team_that_holds_back_publishes_an_import(folder, _):
     rejects(desk, "Add --publish", sheet([row(1)]))
 
 
-def an_import_is_taken_back_and_old_programs_agree(folder, _):
+def an_import_is_taken_back_and_a_reader_agrees(folder, _):
     desk = desk_with_site(folder)
     first = takes(desk, sheet([row(1)]), new=1)["import"]
     claim = newest(desk, "claim")
@@ -64,11 +64,11 @@ def an_import_is_taken_back_and_old_programs_agree(folder, _):
     desk.run("retract", second, "--reason", "The wrong file.")
     refuses_key(desk, "already", "ann", "retract", second, "--reason", "Again.")
     same(exported_column(desk, "word"), ["False"])
-    reader = new_ledger(folder, "reader", RELEASED)
+    reader = new_ledger(folder, "reader")
     reader.run("import", desk.export())
     reader.run("trust", "add", desk.team)
     same(ratings_of(reader, claim), ["false"])
-    RELEASED.run("--ledger", desk, "check")
+    desk.run("check")
     third = takes(desk, later, new=1, changed=1)["import"]
     desk.run("retract", first, "--reason", "The wrong file.")
     same(exported_column(desk, "word"), ["True", "False"])
@@ -114,7 +114,7 @@ if __name__ == "__main__":
     main([
         an_editor_approves_an_archive_once,
         a_team_that_holds_back_publishes_an_import,
-        an_import_is_taken_back_and_old_programs_agree,
+        an_import_is_taken_back_and_a_reader_agrees,
         a_published_archive_reaches_other_nodes,
         ctrl_c_leaves_all_or_nothing,
     ])

@@ -6,7 +6,5 @@ foreach(name IN ITEMS one_desk saved_files volumes whole)
 endforeach()
 assay_script_test(NAME backup_restic
   COMMAND "${ASSAY_PYTHON3}" restic.py TIMEOUT 600 LABELS extra)
-assay_released_test(NAME backup_released
-  COMMAND "${ASSAY_PYTHON3}" released.py)
 assay_label(extra backup_volumes)
 assay_label(asan backup_whole)

@@ -1,13 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Follows the first check and the reading of a room in docs/fact-checkers/command-line.md.
-With --released, the room is one of a released version."""
+"""Follows the first check and the reading of a room in docs/fact-checkers/command-line.md."""
 import json
 import pathlib
 import re
 import shlex
-import sys
 
-from driver import RELEASED, SOURCE, Ledger, check, main, new_desk, same, until, web
+from driver import SOURCE, Ledger, check, main, new_desk, same, until, web
 from integration.cli.cli_naming import PRIVATE, add_quoted_check, shows_the_check
 
 COMMAND = re.compile(r"^    (?:\$ )?(assay (?:.*\\\n)*.*)$", re.M)
@@ -167,23 +165,7 @@ def a_room_brings_in_no_teams_later(folder, start):
     same([line["claim"], line["rating"]], [claim, "false"])
 
 
-def a_released_room_can_be_read(folder, start):
-    desk, reader = new_desk(folder, programs=RELEASED), Ledger(folder, "reader")
-    claim = add_quoted_check(desk)
-    url = start(desk, HTTP, desk.configure(*OPEN)).url()
-    shows_the_check(folder, f"{url}de/claim/{claim}/")
-    short = f"{url}claim/{claim[:14]}/"
-    if RELEASED.is_before(0, 3):
-        reader.refuses("whole id", "chain", short, PRIVATE, code=1)
-    else:
-        shows_the_check(folder, short)
-    reader.run("sync", url, PRIVATE)
-    older = Ledger(folder, "reader", RELEASED)
-    older.run("check")
-    check(older.has_record(claim), "the claim has not come")
-
-
-main([a_released_room_can_be_read] if "--released" in sys.argv else [
+main([
     a_first_check_takes_four_commands, a_wrong_name_leaves_no_ledger,
     a_new_desk_needs_only_the_new_passphrase, a_ledger_gets_one_desk_later,
     a_reader_needs_one_action_of_the_operator, a_room_brings_in_no_teams_later])

@@ -5,13 +5,16 @@ import json
 import re
 import subprocess
 
-from driver import SOURCE, Ledger, main, new_ledger, run, same
+from driver import Ledger, main, new_ledger, run, same
 
 REFUSAL = "can't be limited to one team"
 WARNING = "covers the whole ledger"
 
-# This release took --team with every command.
-RELEASED = (SOURCE / "tests/releases/48cc4dc/words.txt").read_text().splitlines()
+# These warn of --team, and act for all desks.
+WARNED = {
+    "backup", "erasures export", "erasures import", "erasures list", "follow",
+    "hide", "open", "restore", "room confirm", "room list", "room omit",
+    "room release", "room show", "stats", "trust add", "trust list", "trust remove"}
 
 # Their result is the same for every team. Add a command only if that is so.
 NEEDLESS = {
@@ -59,7 +62,7 @@ def no_command_ignores_it_silently(folder, _start):
     ledger, _ = two_desks(folder)
     script = run("completion", "bash")
     names = re.findall(r"^  ([a-z]+(?: [a-z]+)?)  ", run("help"), re.M)
-    assert NEEDLESS < set(names), NEEDLESS - set(names)
+    same((NEEDLESS | WARNED) - set(names), set())
     ledger.run("--team", "Harbor", "key", "list")
     for name in names:
         text = run("help", *name.split())
@@ -69,7 +72,7 @@ def no_command_ignores_it_silently(folder, _start):
             continue
         usage = re.sub(r"\[.*?\]", "", text.split("\n\n")[0]).split()[2:]
         words = [{"URL": "https://desk.example/"}.get(it, it) for it in usage]
-        if f"assay {name}" not in RELEASED:
+        if name not in WARNED:
             ledger.refuses(REFUSAL, *words, "--team", "Dune", code=2)
             continue
         # Without a ledger, those commands end that would run until Ctrl-C.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// A desk moves to another server. With RELEASED_ASSAY, its partner runs that
-// version.
+// A desk moves to another server.
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import * as fs from "node:fs";
@@ -151,7 +150,7 @@ await check("a guest moves with all that it has, through kills", async () => {
 });
 
 await check("partners, alliance and peers follow a desk", async () => {
-  const far = newLedger("far", { program: process.env.RELEASED_ASSAY });
+  const far = newLedger("far");
   far.run("key", "new", "--name", "k", "--no-passphrase");
   const farTeam = far.run("team", "found", "--name", "Far", "--no-passphrase");
   // More records than one piece of the inventory holds.
@@ -174,10 +173,7 @@ await check("partners, alliance and peers follow a desk", async () => {
   third.ledger.run("partner", "add", old.node.url, "--allow-private");
   far.run("trust", "add", team);
   old.ledger.run("trust", "add", farTeam);
-  const farNode = await startNode(far, {
-    program: process.env.RELEASED_ASSAYD,
-    args: ["--peer", old.node.peer],
-  });
+  const farNode = await startNode(far, { args: ["--peer", old.node.peer] });
   const before = await published(ann, "Before the move.");
   const kept = await published(keeper.ann, "The keeper's check.");
   await until("the keeper's check", async () =>

@@ -6,6 +6,5 @@ foreach(name IN ITEMS frozen hiding lasting late withdrawing wordings)
 endforeach()
 
 # Verdicts under review, and corrections.
-assay_released_story(NAME reviewing OLDEST d3d3196
-  COMMAND "${ASSAY_PYTHON3}" reviewing.py)
+assay_script_test(NAME reviewing COMMAND "${ASSAY_PYTHON3}" reviewing.py)
 assay_label(extra erasure_lasting)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Verdicts under review, and corrections, at home and at other desks."""
 
-from driver import RELEASED, Ledger, check, document, main, until
+from driver import check, document, main, new_ledger, until
 from integration.erasure.traces import DeskWithSecret
 
 MARKED = "true [under review]"
@@ -15,19 +15,13 @@ def a_review_lasts_until_the_correction_is_published(folder, start):
     desk = DeskWithSecret(folder).add_check()
     desk.hire("ben", "checker", signoffs=1)
     desk.hire("eve", "editor", signoffs=1)
-    other, released = Ledger(folder, "other"), Ledger(folder, "released", RELEASED)
-    home = start(desk, "--allow", "open")
-    for ledger in (other, released):
-        ledger.run("init")
-        ledger.run("trust", "add", desk.team)
-        start(ledger, "--peer", home.address()).wait_for_records(7)
+    other = new_ledger(folder, "other").trust(desk.team)
+    start(other, "--peer", start(desk, "--allow", "open").address()).wait_for_records(7)
     review = ("verdict", "review", desk.verdict, "--reason", "A reader wrote.")
     desk.sign(*review, by="ben", code=3)
     mark = desk.sign(*review, by="eve")
     desk.sign(*review, code=1)
-    for ledger in (other, released):
-        until(lambda: shows(ledger, "A reader wrote.", "chain", desk.claim),
-              "the mark arrives")
+    until(lambda: shows(other, "A reader wrote.", "chain", desk.claim), "the mark arrives")
     check(other.state(desk.verdict)["review"]["by"] == mark, "not in JSON")
     other.run("prove", desk.claim, "-o", f"{folder}/proof")
     other.run("export", desk.claim, "-o", f"{folder}/export")
@@ -45,9 +39,6 @@ def a_review_lasts_until_the_correction_is_published(folder, start):
     until(lambda: shows(other, "Correction (the team's error): We misread",
                         "chain", desk.claim)
           and not other.state(desk.verdict)["review"], "the correction arrives")
-    released.run("sync", home.address())
-    until(lambda: shows(released, "Harbor: mixed", "chain", desk.claim),
-          "the released program counts the correction")
     desk.sign(*review, code=3)
 
 

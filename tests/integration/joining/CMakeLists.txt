@@ -1,7 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 # One claim at several desks.
-assay_released_test(NAME joining_released
-  COMMAND "${ASSAY_PYTHON3}" released.py)
 foreach(name IN ITEMS claims matches pictures picture_text)
   assay_script_test(NAME joining_${name} COMMAND "${ASSAY_PYTHON3}" ${name}.py
     TIMEOUT 300)

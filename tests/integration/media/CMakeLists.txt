@@ -9,7 +9,7 @@ set_property(TEST media_failing APPEND PROPERTY ENVIRONMENT
   "ASSAY_MANY_CORES=$<TARGET_FILE:assay_many_cores>")
 assay_script_test(NAME media_uploading LABELS extra
   COMMAND sh ../../browser/run.sh uploading.js)
-assay_released_story(NAME media_released OLDEST d3d3196 9f9045c
+assay_test_beside_release(NAME media_released
   COMMAND "${ASSAY_PYTHON3}" released.py)
 assay_label(extra media_drawing media_frames media_saving media_serving media_syncing)
 assay_needs(ffmpeg media_uploading)

@@ -25,7 +25,7 @@ assay_script_test(NAME node_corrections
   COMMAND "${ASSAY_PYTHON3}" node_corrections.py TIMEOUT 600 LABELS asan tsan)
 assay_script_test(NAME node_delivery
   COMMAND "${ASSAY_PYTHON3}" node_delivery.py TIMEOUT 600 LABELS asan)
-assay_released_test(NAME node_delivery_released SINCE 88bb042
+assay_test_beside_release(NAME node_delivery_released
   COMMAND "${ASSAY_PYTHON3}" node_delivery.py)
 assay_script_test(NAME node_websocket
   COMMAND "${ASSAY_PYTHON3}" node_websocket.py TIMEOUT 300 LABELS asan)

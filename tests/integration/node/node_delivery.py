@@ -394,8 +394,6 @@ def a_released_partner_answers(folder, start):
     own.correct(claim)
     own.reports(claim, r"1 of 1 desk has this correction\.")
     until(lambda: own.peer(coast)["is_synced"], "in step")
-    until(lambda: Ledger(folder, "harbor", RELEASED).json("peers")["peers"][0]["is_synced"],
-          "the released command reads the list of peers")
     check(not [line for line in coast.node.drained() if "level=warn" in line and "peer" in line], coast.node.seen)
 
 

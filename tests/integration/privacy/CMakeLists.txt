@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Private people stay private, and a black-out takes only the words.
-foreach(name names next_check owners pictures senders story)
+foreach(name frozen names next_check owners pictures senders story)
   assay_script_test(NAME privacy_${name} COMMAND "${ASSAY_PYTHON3}" ${name}.py)
 endforeach()
 assay_script_test(NAME privacy_senders_browser
@@ -13,8 +13,4 @@ endforeach()
 foreach(name covering next_check_app senders_screens)
   assay_script_test(NAME privacy_${name} LABELS extra TIMEOUT 600
     COMMAND sh ../../browser/run.sh ${name}.js)
-endforeach()
-foreach(name pictures_released senders_released)
-  assay_released_test(NAME privacy_${name} SINCE 3eb75266
-    COMMAND "${ASSAY_PYTHON3}" ${name}.py)
 endforeach()

@@ -4,11 +4,10 @@
 import signal
 import time
 
-from driver import RELEASED, TODAY, Clock, check, main, same, until
+from driver import Clock, check, main, same, until
 from integration.publishing.drafts import (Check, new_reader, ratings_of, staffed_desk,
-                                           start_node, wait_for_record, wait_for_words,
-                                           waiting_in, words_at, write_claim,
-                                           write_verdict)
+                                           start_node, wait_for_record, waiting_in,
+                                           words_at, write_claim, write_verdict)
 
 HOUR = 3600
 
@@ -51,18 +50,17 @@ def give_schedules(server, laptop, *checks):
     return ids
 
 
-def cut_off_laptop(desk, programs=TODAY):
+def cut_off_laptop(desk):
     """It has the desk's schedules, and no server to ask."""
-    laptop = new_reader(desk, "laptop", programs)
+    laptop = new_reader(desk, "laptop")
     hand_over(desk, laptop, "--unpublished")
     return laptop
 
 
-def wake(laptop, start, count, *peers):
+def wake(laptop, start, count):
     clock = Clock(laptop.folder, "laptop-clock")
     clock.set(2 * HOUR)
-    start(laptop, "--http", "127.0.0.1:0", "--allow=open",
-          *(f"--peer={peer.node.address()}" for peer in peers), env=clock.env)
+    start(laptop, "--http", "127.0.0.1:0", "--allow=open", env=clock.env)
     for _ in range(count):
         laptop.node.wait("published")
 
@@ -185,48 +183,7 @@ def planned_records_that_arrive_anyway_release_nothing(folder, start):
     check(not waits(desk, cancelled.claim), "it can't be published on purpose")
 
 
-def a_released_laptop_publishes_in_vain(folder, start):
-    desk = staffed_desk(folder)
-    one = Check(desk, "a")
-    planned = schedule(desk, one.verdict)
-    laptop = cut_off_laptop(desk, RELEASED)
-    retraction = cancel(desk, planned)
-    start_node(desk, start)
-    partner = new_reader(desk, "partner")
-    start_node(partner, start, desk)
-    if RELEASED.is_before(0, 5):
-        wake(laptop, start, 1, desk, partner)
-    else:  # It would ask its peers first, so it wakes without any.
-        wake(laptop, start, 1)
-        for peer in desk, partner:
-            laptop.run("peer", "add", peer.node.address())
-    wait_for_record(laptop, retraction)
-    for ledger in desk, partner:
-        until(lambda: publish_count(ledger) == 1, "the planned records")
-        check(waits(ledger, one.claim) and waits(ledger, one.verdict), "it is public")
-    desk.by("cyd", "publish", one.verdict)
-    wait_for_words(partner, one.texts)
-    (found,) = RELEASED.document(RELEASED.run(
-        "--json", "verify", desk.export("prove", one.claim)))["claims"]
-    same([each["id"] for each in found["verdicts"]], [one.verdict])
-
-
-def a_released_laptop_asks_its_peers_first(folder, start):
-    desk = staffed_desk(folder)
-    cancelled, kept = (schedule(desk, Check(desk, tag).verdict) for tag in "ab")
-    laptop = cut_off_laptop(desk, RELEASED)
-    cancel(desk, cancelled)
-    start_node(desk, start)
-    wake(laptop, start, 0, desk)
-    laptop.node.wait("published", schedule=kept)
-    laptop.node.end()
-    same(publish_count(laptop), 1)
-
-
 if __name__ == "__main__":
-    if RELEASED:
-        main([a_released_laptop_publishes_in_vain,
-              *[a_released_laptop_asks_its_peers_first] * (not RELEASED.is_before(0, 5))])
     main([
         a_laptop_that_was_off_asks_the_server_first,
         a_laptop_that_slept_asks_the_server_first,

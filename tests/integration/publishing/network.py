@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Real nodes, today's and released ones, beside a desk that holds words back."""
+"""Real nodes, today's and the last release's, beside a desk that holds words back."""
 
 import hashlib
 import sys
@@ -19,9 +19,6 @@ from integration.publishing.drafts import (NAMES, Check, load_check, name_on,
 LARGE = int(sys.argv[1]) if len(sys.argv) > 1 else 150
 
 BLOB_LACK = 48
-
-# That release knows neither drafts nor the removal of names.
-KNOWS_DRAFTS = RELEASED.commit != "d3d3196"
 
 
 def meet(start, desk):
@@ -60,10 +57,7 @@ def ask_directly(desk, one):
 def no_word_is_outside_until_the_last_signoff(folder, start):
     desk = staffed_desk(folder)
     start_node(desk, start)
-    today, released = others = meet(start, desk)
-    if not KNOWS_DRAFTS:
-        # Being named is not enough for a node that would pass the words on.
-        desk.by("cyd", "desk", "add", released.node.id)
+    others = meet(start, desk)
     one, dropped = Check(desk, "first"), Check(desk, "dropped")
     desk.by("ben", "retract", dropped.claim, "--reason", "dropped-reason")
     secret = dropped.words | {"dropped-reason", *NAMES.values()}
@@ -71,21 +65,12 @@ def no_word_is_outside_until_the_last_signoff(folder, start):
     check(ask_directly(desk, one) == (False, False), "given on request")
 
     desk.by("cyd", "endorse", one.verdict, "--note", "cyd-remark")
-    wait_for_words(today, one.words | {"cyd-remark"})
-    wait_for_words(released, one.texts | {"cyd-remark"})
     for other in others:
+        wait_for_words(other, one.words | {"cyd-remark"})
         until(lambda: ratings_of(other, one.claim) == ["false"], "the verdict")
     check(ask_directly(desk, one) == (True, True), "not given on request")
-    # A released node looks for older captures' pages when it starts.
-    released.node.end()
-    start_node(released, start, desk)
-    wait_for_words(released, one.words)
     check_ignorant(desk, others, secret)
-    check(name_on(released, one.claim) is None, "a name")
-    desk.programs = RELEASED
-    done = desk.attempt("stats")
-    check(done.returncode == 0 if KNOWS_DRAFTS else "newer" in done.stderr,
-          f"a released program and a ledger with drafts: {done}")
+    check(not any(name_on(other, one.claim) for other in others), "a name")
 
 
 def drafts_reach_the_desk_and_stay_there(folder, start):

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What sources rest on, a claim's parts, and the verdicts that go stale."""
 
-from driver import RELEASED, check, main, new_desk, new_ledger, same, until
+from driver import check, main, new_desk, same, until
 
 ADDRESS = "https://audit.example/study"
 QUOTE = "It has four lanes."
@@ -140,12 +140,6 @@ def parts_have_their_ratings(folder, _):
     proof = desk.export("prove", speech)
     told = desk.run("verify", proof)
     check("checked in parts" in told and "FALSE" in told, told)
-    if RELEASED:
-        older = new_ledger(folder, "older", RELEASED)
-        if RELEASED.commit != "d3d3196":  # That release reads only exports.
-            older.run("verify", proof)
-        older.run("import", desk.export())
-        same(older.state(it.trace)["body"], "held")
     desk.run("claim", "correct", it.claim, "--text", "It has four lanes.", "--note", "A slip.")
     chain = desk.json("chain", whole)
     same((chain["check_state"], chain["parts"][0]["check_state"], chain["parts"][0]["verdicts"]),
@@ -176,7 +170,7 @@ def a_reworded_draft_is_published_with_its_parts(folder, _):
 
 
 if __name__ == "__main__":
-    main([parts_have_their_ratings] if RELEASED else [
+    main([
         sources_lead_to_one_origin_and_circles_end,
         a_withdrawn_origin_makes_stale_and_an_edited_one_does_not,
         a_blackout_keeps_the_origin,

@@ -5,7 +5,8 @@ import pathlib
 import re
 
 from driver import check, found_in, main, next_second, same
-from integration.publishing.drafts import staffed_desk, waiting_in, write_claim, write_verdict
+from integration.publishing.drafts import (ratings_of, staffed_desk, waiting_in, write_claim,
+                                           write_verdict)
 
 
 def published(desk, text, rating):
@@ -148,6 +149,18 @@ def a_name_is_the_members_own(folder, _):
     same(found_in(site_of(desk), {"Quokka"}), set())
 
 
+def a_publication_wins_over_a_discard_in_either_order(folder, _):
+    desk = staffed_desk(folder)
+    claim = write_claim(desk, "The pier sinks.")
+    verdict = write_verdict(desk, claim, "false", "It stands.")
+    other = desk.copy("other")
+    other.by("ben", "retract", verdict, "--erase", "--reason", "No.")
+    desk.by("cyd", "endorse", verdict)
+    other.run("import", desk.export())
+    desk.run("import", other.export())
+    same([ratings_of(desk, claim), ratings_of(other, claim)], [["false"], ["false"]])
+
+
 if __name__ == "__main__":
     main([
         a_link_waits_for_an_editor,
@@ -158,4 +171,5 @@ if __name__ == "__main__":
         published_work_is_not_its_authors_to_take_back,
         only_an_editor_publishes_an_article_that_is_down,
         a_name_is_the_members_own,
+        a_publication_wins_over_a_discard_in_either_order,
     ])

@@ -1,18 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A takedown covers later edits, and a black-out uncovers nothing. With a
-released version, that one signs the takedowns and black-outs."""
+"""A takedown covers later edits, and a black-out uncovers nothing."""
 
 import json
 
-from driver import RELEASED, TODAY, Ledger, check, main, new_desk, new_ledger, same
+from driver import check, main, new_desk, new_ledger, same
 from integration.erasure.removing import public, send
 
 WORDS = "Quokka"
 MEMO = f"{WORDS} has hepatitis. The ferry sank twice. Signed Tilda Sample."
-
-
-def older(desk):
-    return Ledger(desk.folder, desk.path.name, RELEASED or TODAY)
 
 
 def rated(folder, name="desk"):
@@ -38,19 +33,11 @@ def a_takedown_covers_later_minor_edits(folder, _):
     versions = first, mend(desk, claim, "does pay."), mend(desk, claim, "did pay.")
     for named in versions:
         for undone in versions[versions.index(named):]:
-            older(desk).run("takedown", named)
+            desk.run("takedown", named)
             check(not is_out(desk), "an edit stays")
             desk.run("takedown", undone, "--undo")
             check(is_out(desk), "it is not shown again")
             same(desk.json("room", "list")["taken_down"], [])
-
-
-def a_released_room_gets_a_takedown_for_each_edit(folder, _):
-    desk, claim, first = rated(folder)
-    mend(desk, claim, "does pay.")
-    desk.run("takedown", first)
-    same(len(desk.json("room", "list")["taken_down"]), 2)
-    same(public(older(desk), WORDS), set())
 
 
 def it_covers_an_edit_from_another_node_and_its_copy(folder, _):
@@ -58,7 +45,7 @@ def it_covers_an_edit_from_another_node_and_its_copy(folder, _):
     desk.add_member("bo", "editor", "--signoffs", "0", by="desk")
     laptop = desk.copy("laptop")
     mend(laptop, claim, "and Tilda pay.", by="bo")
-    older(desk).by("desk", "takedown", first)
+    desk.by("desk", "takedown", first)
     send(laptop, desk)
     check(not is_out(desk), "the laptop's edit is shown")
     desk.by("desk", "blackout", claim, "--words", "Tilda")
@@ -78,7 +65,7 @@ def an_edit_that_was_shown_again_stays(folder, _):
     desk, claim, first = rated(folder)
     last = desk.run("edit", claim, "--rationale=Numbat pays.", "--minor")
     for words in [first], [last], [last, "--undo"]:
-        older(desk).run("takedown", *words)
+        desk.run("takedown", *words)
     same(public(desk, WORDS, "Numbat"), {"Numbat"})
 
 
@@ -88,7 +75,7 @@ def it_covers_the_later_versions_of_a_source(folder, _):
                      "--url=https://b.example/")
     desk.run("edit", claim, "--source", first, "--note=Wombat!", "--minor")
     last = desk.json("chain", claim)["sources"][-1]["record"]["id"]
-    older(desk).run("takedown", first)
+    desk.run("takedown", first)
     same(public(desk, "Wombat"), set())
     desk.run("takedown", last, "--undo")
     same(public(desk, "Wombat"), {"Wombat"})
@@ -102,7 +89,7 @@ def it_reaches_a_verdict_that_borrows_the_edit(folder, _):
     send(desk, partner)
     partner.add_verdict(claim, "false", f"{WORDS} {reasons}", "--rests-on", last)
     same(public(partner, WORDS), {WORDS})
-    older(desk).run("takedown", first)
+    desk.run("takedown", first)
     send(desk, partner)
     same(public(partner, WORDS), set())
 
@@ -128,7 +115,7 @@ def a_blackout_uncovers_no_twin(folder, _):
         for at in 0, 1:
             desk, checks = twins(folder, f"{command}{at}")
             desk.run(command, checks[0][1])
-            older(desk).run("blackout", checks[at][0], "--words", "Tilda Sample")
+            desk.run("blackout", checks[at][0], "--words", "Tilda Sample")
             same((command, at, public(desk, WORDS)), (command, at, set()))
             desk.run(command, checks[0][1], "--undo")
             same(public(desk, WORDS), {WORDS})
@@ -139,7 +126,7 @@ def nor_in_a_room_that_never_had_the_original(folder, _):
         desk, checks = twins(folder, f"desk{at}")
         desk.run("takedown", checks[0][1])
         desk.run("blackout", checks[at][0], "--words", "Tilda Sample")
-        room = new_ledger(folder, f"room{at}", RELEASED or TODAY).trust(desk.team)
+        room = new_ledger(folder, f"room{at}").trust(desk.team)
         room.run("import", desk.export())
         same(public(room, WORDS, "The memo says so."), {"The memo says so."})
 
@@ -163,19 +150,19 @@ def a_blackout_uncovers_no_post_of_a_withheld_thread(folder, _):
         desk.add_verdict(claim, "false", "It did not.")
         same(public(desk, WORDS), {WORDS})
         desk.run(command, thread)
-        older(desk).run("blackout", claim, "--words", "Tilda Sample")
+        desk.run("blackout", claim, "--words", "Tilda Sample")
         same((command, public(desk, WORDS)), (command, set()))
 
 
-main([
-    a_takedown_covers_later_minor_edits,
-    a_released_room_gets_a_takedown_for_each_edit,
-    it_covers_an_edit_from_another_node_and_its_copy,
-    it_leaves_a_correction,
-    an_edit_that_was_shown_again_stays,
-    it_covers_the_later_versions_of_a_source,
-    it_reaches_a_verdict_that_borrows_the_edit,
-    a_blackout_uncovers_no_twin,
-    nor_in_a_room_that_never_had_the_original,
-    a_blackout_uncovers_no_post_of_a_withheld_thread,
-])
+if __name__ == "__main__":
+    main([
+        a_takedown_covers_later_minor_edits,
+        it_covers_an_edit_from_another_node_and_its_copy,
+        it_leaves_a_correction,
+        an_edit_that_was_shown_again_stays,
+        it_covers_the_later_versions_of_a_source,
+        it_reaches_a_verdict_that_borrows_the_edit,
+        a_blackout_uncovers_no_twin,
+        nor_in_a_room_that_never_had_the_original,
+        a_blackout_uncovers_no_post_of_a_withheld_thread,
+    ])

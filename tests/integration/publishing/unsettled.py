@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Edits that cross are listed and applied again. With a released version: what
-that one makes of it, and what an upgrade lists."""
+"""Edits that cross are listed and applied again."""
 
-from driver import RELEASED, Ledger, check, main, new_desk, same
+from driver import check, main, new_desk, same
 from integration.archives.importing import exported_rows
 from integration.erasure.removing import public, send
 
@@ -36,10 +35,6 @@ def listed(desk, code=0):
 def has(desk, *wanted):
     same([(row["claim"], row["assay-rating"], row["rationale"])
           for row in exported_rows(desk)], [wanted] if wanted else [])
-
-
-def older(desk):
-    return Ledger(desk.folder, desk.path.name, RELEASED)
 
 
 def a_row_of_edits_is_listed_once_and_applied(folder, _):
@@ -172,58 +167,29 @@ def a_wording_without_a_verdict_is_listed_until_the_check_has_it(folder, _):
     same(listed(desk, 1), [])
 
 
-def everyday_work(desk):
-    """Returns what an older release leaves to be listed."""
-    left = []
+def everyday_work_lists_nothing(folder, _):
+    desk = new_desk(folder)
     for command in ("edit", "--correction=It was Ben."), ("claim", "correct"):
         claim = desk.add_claim(f"The {command[0]} is long.", "--speaker=Ann Lee")
         desk.add_verdict(claim, "false", "It is short.")
         desk.run(*command, claim, "--speaker=Ben Ito")
-        left.append(("speaker", claim))
     claim = desk.add_claim("The quay is closed.")
-    left.append(("outdated", desk.add_verdict(claim, "false", "It is open.")))
+    desk.add_verdict(claim, "false", "It is open.")
     last = desk.run("edit", claim, "--text=The quay is open.", *REVERSE)
     desk.run("retract", last, "--reason=We are not sure.")
     claim = desk.add_claim("The bridge is new.")
     first = desk.add_verdict(claim, "false", "It is odl.")
-    left.append(("taken-down", desk.run("edit", claim, "--rationale=It is old.", "--minor")))
+    desk.run("edit", claim, "--rationale=It is old.", "--minor")
     desk.run("takedown", first)
     claim = desk.add_claim(TYPO)
     desk.add_verdict(claim, "false", "It costs.")
     desk.run("edit", claim, f"--text={MENDED}", "--minor")
     desk.run("edit", claim, *REVERSE)
-    return left
-
-
-def everyday_work_lists_nothing(folder, _):
-    desk = new_desk(folder)
-    everyday_work(desk)
     same(listed(desk, 1), [])
-
-
-def an_upgrade_lists_the_checks_that_it_changes(folder, _):
-    left = everyday_work(new_desk(folder, programs=RELEASED))
-    same(sorted(listed(Ledger(folder), 1)), sorted(left if RELEASED.is_before(0, 5) else []))
-
-
-def a_released_room_ends_at_the_new_wording(folder, _):
-    # A release chooses between two wordings by their ids.
-    for name in "abcdef":
-        desk, laptop, claim, _ = apart(folder, name)
-        edit = laptop.by("bo", "edit", claim, f"--text={MENDED}", "--minor")
-        desk.by(name, "edit", claim, "--speaker=Ben Ito", *REVERSE)
-        meet(desk, laptop)
-        again = desk.by(name, "edit", edit, "--again")
-        has(older(desk), MENDED, "true", "Tilda pays a faer.")
-        ends = [it for it in desk.claims() if not older(desk).json("chain", it)["replaced_by"]]
-        same(ends, [desk.json("show", again)["about"][0]["id"]])
 
 
 if __name__ == "__main__":
     main([
-        an_upgrade_lists_the_checks_that_it_changes,
-        a_released_room_ends_at_the_new_wording,
-    ] if RELEASED else [
         a_row_of_edits_is_listed_once_and_applied,
         the_same_change_is_only_discarded_and_a_conflict_refused,
         after_a_retraction_it_needs_a_cause,

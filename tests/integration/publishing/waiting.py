@@ -2,9 +2,8 @@
 """Drafts that wait: for their hour, or after the check has changed."""
 
 import re
-import time
 
-from driver import RELEASED, TODAY, Clock, Ledger, check, main, same
+from driver import check, main, same
 from integration.publishing.corrections import entered, page, says
 from integration.publishing.drafts import staffed_desk, waiting_in
 
@@ -364,34 +363,7 @@ def a_preview_has_every_text(folder, _):
     check("Numbat" in seen and all(f"Eva{number}." in seen for number in range(22)), seen)
 
 
-def plans_of_a_release_go_out_move_and_give_their_text_back(folder, start):
-    old = staffed_desk(folder, programs=RELEASED)
-    old.by("harbor", "desk", "add")
-    plans = {}
-    for name in "kept", "moved", "cancelled", "stale", "barred":
-        claim = old.add_claim(f"It is {name}.", by="harbor")
-        first = old.add_verdict(claim, "false", "No.", "--publish", by="harbor")
-        plans[name] = claim, first, old.add_verdict(
-            claim, "false", f"Numbat{name}.", "--update=So.", "--at", int(time.time()) + 3600, by="harbor")
-    old.by("harbor", "retract", plans["stale"][1], WHY)
-    desk = Ledger(folder, "desk", TODAY)
-    desk.by("harbor", "publish", plans["moved"][0], "--at", LATER)
-    desk.by("harbor", "retract", plans["cancelled"][2], WHY)
-    desk.by("harbor", "blackout", plans["barred"][0], "--words=It is")
-    for name in "cancelled", "moved", "barred":
-        check(f"Numbat{name}" in desk.run("chain", plans[name][0], "--full"), f"{name}: the text is lost")
-    clock = Clock(folder)
-    clock.set(7200)
-    start(desk, env=clock.env).wait("published", schedule=plans["kept"][2])
-    desk.node.end()
-    same([name for name, (claim, *_) in plans.items() if "Numbat" in shown(desk, claim)], ["kept"])
-    desk.by("harbor", "publish", plans["cancelled"][0])
-    check("Numbat" in shown(desk, plans["cancelled"][0]), "the draft can't be published")
-
-
 if __name__ == "__main__":
-    if RELEASED:
-        main([plans_of_a_release_go_out_move_and_give_their_text_back])
     main([
         the_hour_moves_with_its_sign_off,
         no_other_edit_takes_a_scheduled_one_along,

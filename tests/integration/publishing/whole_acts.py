@@ -1,10 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""An act on a check takes the whole check: its parts and its versions. With a
-released version, that one reads what today's has written."""
+"""An act on a check takes the whole check: its parts and its versions."""
 
 import json
 
-from driver import RELEASED, TODAY, Ledger, check, main, new_desk, next_second, same, terminal
+from driver import Ledger, check, main, new_desk, next_second, same, terminal
 from integration.erasure.removing import WHY, public, send
 
 MARKS = "zzwhole", "zzfirst", "zzsecond"
@@ -37,7 +36,8 @@ def correct(desk, claim, rating, mark, *options, **more):
 
 
 def reader(desk):
-    return Ledger(desk.folder, desk.path.name, RELEASED or TODAY)
+    """Its commands leave desk.said as it is."""
+    return Ledger(desk.folder, desk.path.name)
 
 
 def shown(desk, *more):

@@ -13,5 +13,3 @@ assay_needs(ffmpeg room_evidence)
 assay_needs(haproxy room_mirrors)
 assay_script_test(NAME room_viral LABELS extra TIMEOUT 900
   COMMAND env ASSAY_TEST_TIMEOUT=480 "${ASSAY_PYTHON3}" -B viral.py)
-assay_released_test(NAME room_desk_texts_released
-  COMMAND "${ASSAY_PYTHON3}" -B desk_texts_released.py)

@@ -8,7 +8,5 @@ endforeach()
 assay_script_test(NAME time_stamps_real LABELS extra
   COMMAND "${ASSAY_PYTHON3}" ../../driver/real_data.py rfc3161/digicert.tsr
     env ASSAY_ONLY=forged ${story} stamps.js)
-assay_released_story(NAME time_released OLDEST d3d3196 48cc4dc 9f9045c
-  TIMEOUT 600 COMMAND ${story} released.js)
 assay_label(extra time_histories time_opinions)
 assay_label(asan time_stamps time_stamps_real)

@@ -20,7 +20,6 @@ class Machine(Host):
         super().__init__(number)
         self.has_desk = number % 2 == 0
         self.is_old = number % 5 == 2
-        self.knows_takedowns = not (self.is_old and RELEASED.is_before(0, 3))
         self.is_steady = number % 5 == 1  # It is never killed, so leaks add up.
         self.is_full = False
         self.node = None

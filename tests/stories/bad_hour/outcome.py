@@ -39,33 +39,29 @@ def standing(machine, claim):
 
 def different_standings(machines, work):
     """All rooms give each claim the same standing and current verdicts. After a
-    takedown there are three groups: the desk's own room drops the whole check,
-    other rooms keep other desks' verdicts, and nodes of 0.2.0 ignore the takedown."""
+    takedown the desk's own room drops the whole check, and other rooms keep other
+    desks' verdicts."""
     for claim in work.claims:
-        groups = [machines]
+        rooms = machines
         is_removed = work.survives(claim.removal)
         if is_removed and not claim.is_erased:
-            groups = [[each for each in machines
-                       if each.knows_takedowns == knows and each != claim.desk]
-                      for knows in (False, True)]
+            rooms = [each for each in machines if each != claim.desk]
             if standing(claim.desk, claim) != 404:
                 yield f"{claim.desk} rates {claim.id}, which it has taken down"
         may_be_gone = is_removed or ("words", claim.id) not in work.acknowledged
-        for group in groups:
-            answers = collections.defaultdict(list)
-            for machine in group:
-                answers[standing(machine, claim)].append(machine)
-            errors = {each for each in answers if isinstance(each, int)}
-            if len(answers) > 1 or errors - ({404} if may_be_gone else set()):
-                yield f"{claim.id}: {dict(answers)}"
+        answers = collections.defaultdict(list)
+        for machine in rooms:
+            answers[standing(machine, claim)].append(machine)
+        errors = {each for each in answers if isinstance(each, int)}
+        if len(answers) > 1 or errors - ({404} if may_be_gone else set()):
+            yield f"{claim.id}: {dict(answers)}"
 
 
 def shown_words(machine, claim):
-    if claim.is_erased or machine.knows_takedowns:
-        for path in (f"/claim/{claim.id}/", f"/api/v1/claims/{claim.id}/chain.json",
-                     f"/api/v1/claims?q={claim.word}"):
-            if claim.word.encode() in machine.get(path)[1]:
-                yield f"{machine} shows removed words at {path}"
+    for path in (f"/claim/{claim.id}/", f"/api/v1/claims/{claim.id}/chain.json",
+                 f"/api/v1/claims?q={claim.word}"):
+        if claim.word.encode() in machine.get(path)[1]:
+            yield f"{machine} shows removed words at {path}"
 
 
 def returned_words(machines, work):

@@ -105,7 +105,7 @@ class Work:
             elif action in (self.correct, self.retract):
                 yield from ((desk, claim, verdict) for desk, verdict in claim.verdicts.items()
                             if verdict)
-            elif action == self.erase or claim.desk.knows_takedowns:
+            else:
                 yield claim.desk, claim, claim.id
 
     def attempt(self, action):

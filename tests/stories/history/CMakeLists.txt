@@ -8,8 +8,6 @@ set(stories "${ASSAY_PYTHON3}" -B stories.py
   --library $<TARGET_FILE:history_library>)
 assay_script_test(NAME history_few COMMAND ${stories} --few)
 assay_script_test(NAME history LABELS extra TIMEOUT 1200 COMMAND ${stories})
-# The released verifiers accept the proofs.
-assay_released_story(NAME history_released OLDEST 88bb042 COMMAND ${stories} --few)
 assay_needs(node history_few history)
 
 # The short stories of three desks: a rating stays with its desk and its statement.

@@ -10,7 +10,7 @@ import json
 import re
 import urllib.parse
 
-from driver import RELEASED, TIMEOUT_S, Node, until
+from driver import TIMEOUT_S, Node, until
 from driver.programs import execute
 
 import model
@@ -169,8 +169,6 @@ class Surfaces(Room):
             end = self.command(story, "verify", "verify", *asked)
             judge(story, "verify", reading.verified_text(end.stdout))
             self.verified_json(story, file)
-            if RELEASED and RELEASED.attempt("verify", file).returncode != 0:
-                story.fail("released verify", "refuses the proof")
 
     def verified_json(self, story, file):
         report = json.loads(self.command(story, "verify --json", "verify", file, "--json").stdout)

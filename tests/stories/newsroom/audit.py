@@ -161,15 +161,14 @@ def check_mirror(world, model):
 
 
 def check_pasted(world, model):
-    """A reader pastes every wording there ever was. Older versions lack the route."""
+    """A reader pastes every wording there ever was."""
     text = "\n".join(["Hello.", *(check.sentence(wording) for check in model.checks
                                   for wording in check.wordings)])
     status, body = world.server.node.get("/api/v1/thread", "POST", text.encode())
-    expect(status in (200, 405), "server error", "a pasted text", status)
-    if status == 200:
-        thread = json.loads(body)
-        marks = [part["marks"] for part in thread["posts"][0]["parts"]]
-        check_secrets(json.dumps([marks, thread["checks"]]), model.secrets(), " in a thread")
+    expect(status == 200, "server error", "a pasted text", status)
+    thread = json.loads(body)
+    marks = [part["marks"] for part in thread["posts"][0]["parts"]]
+    check_secrets(json.dumps([marks, thread["checks"]]), model.secrets(), " in a thread")
 
 
 def check_answers(world, model):

@@ -2,19 +2,15 @@
 """Talks to client.mjs. One process serves all people in all weeks."""
 
 import json
-import os
 import subprocess
 
 from driver import SOURCE, check
-
-# With a release's programs, this names the source of that release.
-CLIENT_SOURCE = os.path.abspath(os.environ.get("ASSAY_CLIENT_SOURCE", SOURCE))
 
 
 class Browser:
     def __init__(self):
         self.process = subprocess.Popen(
-            ["node", SOURCE / "tests/stories/newsroom/client.mjs", f"{CLIENT_SOURCE}/web/assets"],
+            ["node", SOURCE / "tests/stories/newsroom/client.mjs", SOURCE / "web/assets"],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def ask(self, **request):

@@ -68,14 +68,11 @@ def on_page(room, claim):
 
 
 def in_json(found, claim):
-    """Older versions have no member for the leading verdict."""
-    if "lead" in found:
-        return Finding(found["check_state"], found["lead"] and found["lead"]["rating"], claim)
-    return Finding(found["check_state"], None, claim)
+    return Finding(found["check_state"], found["lead"] and found["lead"]["rating"], claim)
 
 
-def expect_same(surface, found, finding, has_rating=True):
-    expect(found.state == finding.state and (not has_rating or found.rating == finding.rating),
+def expect_same(surface, found, finding):
+    expect(found.state == finding.state and found.rating == finding.rating,
            f"Agreement: {surface} differs from the page", found, finding)
 
 
@@ -86,7 +83,7 @@ def check_answers(room, finding, words):
 
     claim = finding.page
     chain = json.loads(get(f"api/v1/claims/{claim}/chain.json"))
-    expect_same("the room's JSON", in_json(chain, claim), finding, "lead" in chain)
+    expect_same("the room's JSON", in_json(chain, claim), finding)
     card = badge_in(get(f"card/{claim}/"))
     expect(card in (words, None), "Agreement: the card differs from the page", card, words)
     for row in get("list/").split("<li")[1:]:
@@ -99,7 +96,7 @@ def check_answers(room, finding, words):
                    "Agreement: the feed differs from the page", title, words)
     for hit in json.loads(get("api/v1/claims"))["hits"]:
         if hit["id"] == claim:
-            expect_same("a search", in_json(hit["claim"], claim), finding, "lead" in chain)
+            expect_same("a search", in_json(hit["claim"], claim), finding)
 
 
 def mark_needed(machine, chain):
@@ -127,10 +124,10 @@ def check_programs(room, finding):
         done = machine.attempt("chain", claim, "--team", room.team, "--brief")
         expect(mark in done.stdout + done.stderr, "Agreement: assay chain lacks a mark", mark)
     else:
-        expect_same("assay chain", in_json(chain, claim), finding, "lead" in chain)
+        expect_same("assay chain", in_json(chain, claim), finding)
     proof = machine.write("proof", machine.fetch(f"{room.folder}api/v1/claims/{claim}/proof"))
     verified, = machine.json("verify", proof, code=(0, 1))["claims"]
-    if "lead" in verified and finding.state not in ("erased", "taken-down"):
+    if finding.state not in ("erased", "taken-down"):
         expect_same("the verifier", in_json(verified, claim), finding)
     feed = json.loads(machine.get(f"{room.folder}api/v1/teams/{room.team}/feed.json"))
     is_exported = any(claim in each.get("url", "") for each in feed["dataFeedElement"])

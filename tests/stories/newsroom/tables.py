@@ -2,11 +2,9 @@
 """Every command and desk call has an action as its model, or a reason here."""
 
 import importlib
-import pathlib
 import re
 
 from driver import SOURCE, check
-from stories.newsroom.browser import CLIENT_SOURCE
 from stories.newsroom.turn import ACTIONS
 from stories.newsroom.world import help_text
 
@@ -53,21 +51,20 @@ CALLS_WITHOUT_MODEL = {
 }
 
 
-def check_table(names, modelled, reasons, is_today):
+def check_table(names, modelled, reasons):
     known = {*modelled, *(name for each in reasons.values() for name in each.split(", "))}
     check(names <= known, f"Give these an action, or a reason in tables.py: {names - known}")
-    check(known <= names or not is_today, f"The product no longer has: {known - names}")
+    check(known <= names, f"The product no longer has: {known - names}")
 
 
 def load_actions():
     """Holds them against the tables of the programs under test."""
     for name in MODULES:
         importlib.import_module(f"stories.newsroom.{name}")
-    source = pathlib.Path(CLIENT_SOURCE)
-    routes = (source / "web/desk/desk.c").read_text(encoding="utf-8")
+    routes = (SOURCE / "web/desk/desk.c").read_text(encoding="utf-8")
     check_table(set(re.findall(r"^  (\S+(?: \S+)?)  ", help_text(), re.M)),
                 [name for each in ACTIONS.values() for name in each.commands],
-                COMMANDS_WITHOUT_MODEL, source == SOURCE)
+                COMMANDS_WITHOUT_MODEL)
     check_table(set(re.findall(r'\{"([\w-]+)",\s+web_\w+,', routes)),
                 [name for each in ACTIONS.values() for name in each.calls],
-                CALLS_WITHOUT_MODEL, source == SOURCE)
+                CALLS_WITHOUT_MODEL)

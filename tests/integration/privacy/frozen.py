@@ -1,12 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Addresses that a released version has signed with their senders."""
+"""Addresses that 0.5.0 has signed with their senders, and pictures that its
+black-outs have withheld."""
 
 import os
 
-from driver import RELEASED, TODAY, check, main, new_desk, same
+from pictures_support import shown, withheld
+
+from driver import Scene, check, main, new_desk, same
 from driver.ledger import found_in
-from driver.web import Web, answer, redirect
-from integration.website.newsdesk import BRIDGE, Newsdesk, review
+from integration.website.newsdesk import BRIDGE, frozen_newsdesk, review
+
+ARCHIVE = "3eb75266/privacy"
+
+# A short link, /t/ZM2, has led there with the code and the id 6800042 of its sender.
+VIDEO = "http://clips.example/video"
 
 
 def sheet(desk, code="SENDERCODE", reasons="It stays open."):
@@ -38,9 +45,8 @@ def a_new_import_leaves_senders_out(folder, _):
 
 
 def an_old_import_is_not_doubled(folder, _):
-    desk = new_desk(folder, programs=RELEASED)
-    desk.run("import", sheet(desk), "--yes")
-    desk.programs = TODAY
+    """0.5.0 has imported sheet()."""
+    desk = Scene(folder, ARCHIVE, "sheet").ledger()
     signs_nothing(desk, sheet(desk))
     signs_nothing(desk, sheet(desk, "OTHERCODE"))
     desk.run("import", sheet(desk, reasons="It stays wide open."), "--yes", code=(0, 1))
@@ -48,39 +54,24 @@ def an_old_import_is_not_doubled(folder, _):
 
 
 def what_was_erased_stays_out(folder, _):
-    desk = new_desk(folder, programs=RELEASED)
-    desk.run("import", sheet(desk), "--yes")
-    first, second, _ = desk.claims()
-    source = desk.json("chain", second)["sources"][0]["record"]["id"]
-    desk.run("erase", first, "--all", "--reason", "A court order.", "--yes")
-    desk.run("erase", source, "--reason", "A court order.", "--yes")
-    desk.programs = TODAY
+    """It has then erased one check, and a source of another."""
+    desk = Scene(folder, ARCHIVE, "erased").ledger()
     signs_nothing(desk, sheet(desk))
 
 
 def an_old_website_signs_nothing(folder, _):
-    desk, links = Newsdesk(folder), [f"https://{name}.example/v?u_code=SENDERCODE" for name in "abc"]
-    desk.programs = RELEASED
-    desk.put("/bridge", review(BRIDGE, seen=links[:1]), links=links[1:])
-    desk.signs("new", "new")
-    [source] = [each["record"]["id"] for each in desk.json("chain", desk.claim(BRIDGE))["sources"]
-                if each["place"]["url"] == links[1]]
-    desk.run("erase", source, "--reason", "A court order.", "--yes")
-    desk.programs = TODAY
+    """0.5.0 has imported the article below, and erased the source b.example."""
+    desk = frozen_newsdesk(Scene(folder, ARCHIVE, "website"))
+    links = [f"https://{name}.example/v?u_code=SENDERCODE" for name in "abc"]
     desk.put("/bridge", review(BRIDGE, seen=links[:1]), links=links[1:], head="<!-- Built anew. -->")
     desk.rests()
 
 
 def the_inbox_lists_published_senders(folder, _):
-    desk, shared = new_desk(folder, programs=RELEASED), "https://a.example/v?igsh=SENDERCODE"
-    copy = desk.run("capture", desk.write("page.txt", "Words."), "--url", shared)
-    placed = desk.run("claim", "add", "--text", "The pier closes.", "--url", shared)
-    saved = desk.run("claim", "add", "--text", "A ferry sank.", "--capture", copy)
-    cited, reasoned, plain = (desk.add_claim(f"Rumour {i} is about.") for i in range(3))
-    source = desk.run("source", "add", cited, "--stance", "refutes", "--url", shared)
-    for claim in (placed, saved, cited, reasoned, plain):
-        desk.add_verdict(claim, "false", f"See {shared}" if claim == reasoned else "No.")
-    desk.programs = TODAY
+    """Of five checks, one each has a shared link as its place, as the address of its
+    saved copy, in a source and in its reasons."""
+    scene = Scene(folder, ARCHIVE, "published")
+    desk, source, (placed, saved, cited, reasoned) = scene.ledger(), scene.source, scene.claims
     same([listed(desk), listed(desk)], [{placed, saved, cited, reasoned}] * 2)
     check("--words" in desk.run("inbox", code=(0, 1)), "no step")
     desk.run("retract", source, "--reason", "It names a reader.")
@@ -91,34 +82,38 @@ def the_inbox_lists_published_senders(folder, _):
 
 
 def a_black_out_takes_the_code_and_the_short_link_and_keeps_the_address(folder, _):
-    web = Web({"/t/ZM2": redirect("/video?u_code=SENDERCODE&user_id=6800042"),
-               "/video": answer(b"<p>The pier closes.", Content_Type="text/html")})
-    desk = new_desk(folder, programs=RELEASED)
-    claims = [desk.run("claim", "add", "--text", "So.", "--url", web.url("/t/ZM2"), "--save", "--allow-private"),
-              desk.run("claim", "add", "--text", "And so.", "--url", "https://a.example/p/1?igsh=SENDERCODE%3D")]
-    desk.programs = TODAY
+    """One claim's place is the saved short link, and one's a shared link."""
+    scene = Scene(folder, ARCHIVE, "links")
+    desk, claims = scene.ledger(), scene.claims
     copies = [desk.run("blackout", claim, "--words", "SENDERCODE", "--yes") for claim in claims]
     places = [desk.json("chain", copy)["claim"]["places"][0] for copy in copies]
     same([place["url"] or place["archived"]["url"] for place in places],
-         [web.url("/video"), "https://a.example/p/1"])
+         [VIDEO, "https://a.example/p/1"])
     same(found_in(desk.export(), ["SENDERCODE", "6800042", "/t/ZM2"]), set())
 
 
 def a_black_out_of_a_name_publishes_no_sender_and_keeps_a_clean_address(folder, _):
-    web = Web({"/t/ZM2": redirect("/video?u_code=SENDERCODE&user_id=6800042"),
-               "/video": answer(b"<p>The pier closes.<p>By Zora Quill.", Content_Type="text/html")})
-    clean = "https://news.example/video"
-    for name, url, kept in ("short", web.url("/t/ZM2"), web.url("/video")), ("clean", clean, clean):
-        desk = new_desk(folder, name, programs=RELEASED)
-        page = desk.run("capture", web.url("/t/ZM2"), "--allow-private")
-        claim = desk.run("claim", "add", "--text", "So.", "--url", url, "--capture", page)
-        desk.programs = TODAY
+    """A claim has a copy of the short link's page, and as its address that link or a clean one."""
+    for name, kept in ("short", VIDEO), ("clean", "https://news.example/video"):
+        scene = Scene(folder, ARCHIVE, name)
+        desk, claim = scene.ledger(), scene.claim
         [place] = desk.json("chain", desk.run("blackout", claim, "--words", "Zora Quill"))["claim"]["places"]
         same(place["url"] or place["archived"]["url"], kept)
         same(found_in(desk.export(), ["SENDERCODE", "6800042", "/t/ZM2"]), set())
 
 
-main([a_black_out_of_a_name_publishes_no_sender_and_keeps_a_clean_address,
+def pictures_return_only_if_a_text_was_erased(folder, _):
+    """Of two checks with a photo, one has lost words of a chat in two black-outs, and one
+    a screenshot. The partner has imported both."""
+    scene = Scene(folder, ARCHIVE, "pictures")
+    desk, partner = scene.ledger(), scene.ledger("partner")
+    for ledger in desk, partner:
+        same([shown(ledger, scene.of_text), shown(ledger, scene.of_picture)], [{scene.photo}, set()])
+    same([withheld(desk), withheld(partner)], [[(scene.of_picture, "The bridge today")], []])
+
+
+main([pictures_return_only_if_a_text_was_erased,
+      a_black_out_of_a_name_publishes_no_sender_and_keeps_a_clean_address,
       a_black_out_takes_the_code_and_the_short_link_and_keeps_the_address,
       a_new_import_leaves_senders_out, an_old_import_is_not_doubled, what_was_erased_stays_out,
       an_old_website_signs_nothing, the_inbox_lists_published_senders])
