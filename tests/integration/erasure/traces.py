@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A desk with one check, and a search of its folder byte by byte."""
 
-from driver import TODAY, Ledger, check, files_with
+from driver import Ledger, check, files_with
 
 # Every text that must go has this word, also at its very end.
 SECRET = "Quillfeather"
@@ -24,8 +24,8 @@ def expect_clean(ledger):
 class DeskWithSecret(Ledger):
     """A desk that writes a check with the secret in each of its parts."""
 
-    def __init__(self, folder, name="desk", programs=TODAY):
-        super().__init__(folder, name, programs)
+    def __init__(self, folder, name="desk"):
+        super().__init__(folder, name)
         self.trust(self.init().new_team("Harbor"))
 
     def sign(self, *words, by="harbor", code=0):
@@ -36,14 +36,13 @@ class DeskWithSecret(Ledger):
 
     def add_check(self):
         page = self.write(f"{self.path.name}.html", PAGE)
-        quote = f"Mr {SECRET} lives" if self.programs is TODAY else SECRET
         self.capture = self.sign("capture", str(page), "--url",
                                  "https://a.example/")
         self.claim = self.sign("claim", "add", "--text", f"Ask {SECRET}",
                                "--url", "https://a.example/")
         self.source = self.sign("source", "add", self.claim, "--stance",
                                 "supports", "--capture", self.capture,
-                                "--quote", quote)
+                                "--quote", f"Mr {SECRET} lives")
         self.verdict = self.sign(
             "verdict", "add", self.claim, "--rating", "true", "--cite",
             self.source, "--rationale", " ".join([SECRET] * 700))

@@ -3,7 +3,7 @@
 
 import html
 
-from driver import TODAY, check, free_port, new_desk, until
+from driver import check, free_port, new_desk, until
 
 NAME = "Quentor Vale"
 AWAITED = "has not received the new version"
@@ -11,8 +11,8 @@ OURS = "We rely on our partner."
 
 
 class Newsroom:
-    def __init__(self, folder, start, name, *settings, programs=TODAY):
-        self.ledger, self.starter = new_desk(folder, name, programs), start
+    def __init__(self, folder, start, name, *settings):
+        self.ledger, self.starter = new_desk(folder, name), start
         self.team, self.run, self.json = self.ledger.team, self.ledger.run, self.ledger.json
         self.at = f"127.0.0.1:{free_port()}"
         self.link = f"http://{self.at}/"
