@@ -53,10 +53,6 @@ class Programs:
         """Runs assay, checks its exit code, and returns what it printed."""
         return self.attempt(*words, code=code, **more).stdout.strip()
 
-    def is_before(self, *version):
-        """Such as is_before(0, 3), for 0.2.0 and earlier."""
-        return tuple(map(int, self.run("--version").split()[1].split("."))) < version
-
     def run_daemon(self, *words, code):
         """Runs assayd to its end; returns what it said on standard error."""
         return execute([self.assayd, *words], code).stderr

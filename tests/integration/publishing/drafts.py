@@ -56,9 +56,8 @@ def hire_staff(desk, options, member_options=()):
     return desk
 
 
-def staffed_desk(folder, options=("--signoffs", "1"), programs=TODAY,
-                 member_options=()):
-    return hire_staff(new_ledger(folder, "desk", programs), options, member_options)
+def staffed_desk(folder, options=("--signoffs", "1"), member_options=()):
+    return hire_staff(new_ledger(folder, "desk"), options, member_options)
 
 
 def new_reader(desk, name, programs=TODAY):
