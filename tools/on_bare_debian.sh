@@ -31,6 +31,9 @@ system=$(mktemp -d "$PWD/build/bare/system.XXXXXX")
 trap 'rm -rf "$system"' EXIT
 trap 'exit 1' HUP INT TERM
 tar -C "$system" -xf "$archive"
+# With the security updates it has this machine's headers, which ccache compares.
+echo "deb http://deb.debian.org/debian-security $(basename "$archive" .tar)-security main" \
+    >>"$system/etc/apt/sources.list"
 tools/lend_tools.sh "$system" gcc cmake node python
 # npm and pip reach their registries with the certificates that this machine trusts.
 cp /etc/ssl/certs/ca-certificates.crt "$system/etc/host-certificates.crt"
