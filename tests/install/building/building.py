@@ -88,6 +88,17 @@ def cmake_refuses_an_old_gcc(folder, _start):
     assert "Assay needs GCC 16" in said and "is version 15." in " ".join(said.split()), said
 
 
+def a_package_has_no_search_path(folder, _start):
+    for options, code in ([], 0), (["-Wl,-rpath,/opt/compiler/lib"], 1):
+        program = pathlib.Path(folder, f"{code}/programs/usr/bin/assay")
+        program.parent.mkdir(parents=True)
+        execute(["gcc", "-x", "c", "-", "-o", program, *options], 0, stdin="int main() {}")
+        said = execute(["cmake", f"-DCPACK_TEMPORARY_DIRECTORY={folder}/{code}",
+                        f"-DCPACK_PACKAGE_DIRECTORY={folder}", "-DCPACK_COMPONENTS_ALL=programs",
+                        "-P", SOURCE / "packaging/debian/finish.cmake"], code).stderr
+        same("/opt/compiler/lib" in said, code == 1)
+
+
 def progress_shows_while_the_build_runs(folder, _start):
     gate, log = pathlib.Path(folder, "gate"), pathlib.Path(folder, "log")
     os.mkfifo(gate)
@@ -157,4 +168,4 @@ main([only_optional_packages_are_left_out, a_clone_made_on_windows_keeps_its_lin
       all_missing_libraries_are_named_at_once, warnings_are_errors_only_on_request,
       progress_shows_while_the_build_runs, progress_reads_apt_in_any_locale,
       an_lmdb_with_other_files_is_refused, old_tools_are_named_before_anything_is_installed,
-      cmake_refuses_an_old_gcc])
+      cmake_refuses_an_old_gcc, a_package_has_no_search_path])
