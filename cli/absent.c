@@ -135,11 +135,28 @@ static enum assay_err tell_of_tie(void *context, const struct store_tie *tie)
     return err;
 }
 
+/* One that dials this node is in no other list. */
+static void tell_of_outdated(const struct roll *roll)
+{
+    char node[ASSAY_ID_TEXT_MAX];
+
+    for (size_t i = 0; i < roll->states.count; i++) {
+        const struct store_peer_state *state = &roll->states.list[i];
+
+        if (state->reason == STORE_PEER_OUTDATED &&
+            !has_key(&roll->settled, &state->node)) {
+            assay_id_format(ASSAY_ID_NODE, state->node.bytes, node);
+            cli_note("Not connected: %s: %s.", node, state->text);
+        }
+    }
+}
+
 static void call_roll(struct roll *roll)
 {
     struct store_teams desks = {NULL, 0};
     enum assay_err err = store_peer_states_read(roll->ledger, &roll->states);
 
+    tell_of_outdated(roll);
     if (err == ASSAY_OK) {
         err = store_known_nodes_find(roll->ledger, roll->view, &roll->known);
     }
@@ -165,7 +182,7 @@ static void tell_of_address(const struct cli_context *context,
     struct assay_control message = {.type = ASSAY_CONTROL_ASK_CONDITIONS};
     enum cli_exit code = cli_client_ask(client, &message);
 
-    while (cli_client_more_if_known(client, &message, &code)) {
+    while (cli_client_more(client, &message, &code)) {
         if (message.type == ASSAY_CONTROL_CONDITION &&
             workflow_condition_by_name(message.as.condition.name) ==
                 WORKFLOW_ADDRESS_NOT_SERVED) {

@@ -20,7 +20,6 @@
 #define SOCKET "/" STORE_PATH_CONTROL
 
 struct cli_client {
-    bool may_be_unknown;
     bool expects_no;
     bool is_quiet;
     int fd;
@@ -231,11 +230,6 @@ static enum cli_exit take(struct cli_client *client, size_t len,
     if (answer_out->type == ASSAY_CONTROL_FAILED) {
         struct assay_bytes text = answer_out->as.failure.text;
 
-        if (client->may_be_unknown &&
-            answer_out->as.failure.exit_code == CLI_USAGE) {
-            answer_out->type = ASSAY_CONTROL_DONE;
-            return CLI_DONE;
-        }
         if (client->expects_no && answer_out->as.failure.exit_code == CLI_NO) {
             return CLI_NO;
         }
@@ -270,17 +264,6 @@ enum cli_exit cli_client_next(struct cli_client *client,
         code = receive(client);
     }
     return code;
-}
-
-bool cli_client_more_if_known(struct cli_client *client,
-                              struct assay_control *answer_out,
-                              enum cli_exit *code)
-{
-    client->may_be_unknown = true;
-    const bool has_more = cli_client_more(client, answer_out, code);
-
-    client->may_be_unknown = false;
-    return has_more;
 }
 
 void cli_client_be_quiet(struct cli_client *client)

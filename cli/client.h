@@ -47,12 +47,6 @@ enum cli_exit cli_client_next(struct cli_client *client,
 bool cli_client_more(struct cli_client *client,
                      struct assay_control *answer_out, enum cli_exit *code);
 
-/* The same for a request that an older node doesn't know: its refusal is the
- * end of the answers, and nothing is said of it. */
-bool cli_client_more_if_known(struct cli_client *client,
-                              struct assay_control *answer_out,
-                              enum cli_exit *code);
-
 /* From now on, the node's refusals are not said. */
 void cli_client_be_quiet(struct cli_client *client);
 

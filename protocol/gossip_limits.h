@@ -162,7 +162,4 @@
  * while it is on its way. */
 #define ASSAY_REPEATS_MAX 64
 
-/* The longest way that a gossip message can tell of: 16 bits. */
-#define ASSAY_WAY_MAX_MS 65535
-
 #endif

@@ -162,6 +162,12 @@ static const struct {
           "Start it again with that --http. If the address has changed for "
           "good, send each of them a new link: assay team invite"},
          0},
+    [WORKFLOW_PEER_OUTDATED] =
+        {{"peer-outdated",
+          "Another node runs Assay 0.4.0 or earlier, and must upgrade. Until "
+          "then it gets no checks and no corrections.",
+          "Tell its operator. See: assay peers"},
+         0},
     [WORKFLOW_PEER_AWAY] = {{"peer-away", "A configured peer is not connected.",
                              "Check its address and firewalls, or ask its "
                              "operator. See: assay peers"},

@@ -42,7 +42,7 @@ static const char *state_name(uint64_t state)
     }
 }
 
-/* The version in "assayd 0.2.0"; false for other programs. A stranger chooses
+/* The version in "assayd 0.7.0"; false for other programs. A stranger chooses
  * the text, so only digits and dots are taken from it. */
 static bool version_of(struct assay_bytes agent, char version_out[VERSION_SIZE])
 {
@@ -50,9 +50,7 @@ static bool version_of(struct assay_bytes agent, char version_out[VERSION_SIZE])
 
     (void)snprintf(text, sizeof(text), "%.*s", (int)agent.len,
                    agent.len > 0 ? (const char *)agent.data : "");
-    /* Only 0.1.0 gives its name alone. */
-    return sscanf(strcmp(text, "assayd") == 0 ? "assayd 0.1.0" : text,
-                  "assayd %31[0-9.]", version_out) == 1;
+    return sscanf(text, "assayd %31[0-9.]", version_out) == 1;
 }
 
 static struct assay_bytes or_none(struct assay_bytes text)

@@ -187,7 +187,7 @@ static enum cli_exit ask_conditions(struct cli_client *client,
     const struct assay_control_condition *condition = &message.as.condition;
     enum cli_exit code = cli_client_ask(client, &message);
 
-    while (cli_client_more_if_known(client, &message, &code)) {
+    while (cli_client_more(client, &message, &code)) {
         if (message.type != ASSAY_CONTROL_CONDITION) {
             continue;
         }

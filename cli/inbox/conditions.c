@@ -43,8 +43,7 @@ static bool ask(struct cli_client *client, struct workflow_conditions *of_kind)
     if (code != CLI_DONE || cli_client_is_silent(client, PATIENCE_MS)) {
         return false;
     }
-    while (err == ASSAY_OK &&
-           cli_client_more_if_known(client, &message, &code)) {
+    while (err == ASSAY_OK && cli_client_more(client, &message, &code)) {
         if (message.type == ASSAY_CONTROL_CONDITION) {
             err = add(of_kind, &message.as.condition);
         }

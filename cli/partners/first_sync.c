@@ -77,24 +77,6 @@ static enum cli_exit find_grant(struct cli_context *context,
     return code;
 }
 
-/* A node before 0.5.0 doesn't read which node a request names. */
-static enum cli_exit report_no_grant(struct cli_context *context)
-{
-    struct assay_key node;
-    char id[ASSAY_ID_TEXT_MAX];
-    const enum cli_exit code = cli_own_node_find(context, &node);
-
-    if (code != CLI_DONE) {
-        return code;
-    }
-    assay_id_format(ASSAY_ID_NODE, node.bytes, id);
-    cli_report("you are admitted, but the desk's records have not arrived. Run "
-               "this command again. If the desk's node refuses yours, its "
-               "operator first has to run: assay peer add %s",
-               id);
-    return CLI_ENVIRONMENT;
-}
-
 static enum cli_exit fetch_grant(struct cli_context *context,
                                  const struct cli_args *args,
                                  const struct store_desk_peer *peer)
@@ -107,7 +89,12 @@ static enum cli_exit fetch_grant(struct cli_context *context,
         (void)sync_with(context, args, peer);
         code = find_grant(context, peer, &has_grant);
     }
-    return code == CLI_DONE && !has_grant ? report_no_grant(context) : code;
+    if (code == CLI_DONE && !has_grant) {
+        cli_report("you are admitted, but the desk's records have not arrived. "
+                   "Run this command again.");
+        return CLI_ENVIRONMENT;
+    }
+    return code;
 }
 
 /* Keeps the secret, so that nobody types the passphrase twice. */

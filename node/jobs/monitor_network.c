@@ -23,6 +23,7 @@ struct reach {
     bool is_connected;
     bool is_here; /* One of them is this node. */
     bool has_failed;
+    bool is_outdated;
     struct store_peer_state state; /* The failed one that was heard last. */
 };
 
@@ -74,12 +75,14 @@ static struct workflow_condition away(const struct survey *survey,
     return condition;
 }
 
-/* Before its first dial has ended, nothing is known of a node. */
+/* Before its first dial has ended, nothing is known of a node. An outdated one
+ * has a condition of its own. */
 static bool has_failed(const struct store_peer_state *state)
 {
     return state->reason != STORE_PEER_CONNECTED &&
            state->reason != STORE_PEER_NEVER_TRIED &&
-           state->reason != STORE_PEER_NOT_RUNNING;
+           state->reason != STORE_PEER_NOT_RUNNING &&
+           state->reason != STORE_PEER_OUTDATED;
 }
 
 static void add_node(struct survey *survey, enum workflow_condition_kind kind,
@@ -101,6 +104,11 @@ static void look_at_peers(struct survey *survey)
 
         if (has_failed(&state)) {
             add_node(survey, WORKFLOW_PEER_AWAY, &state);
+        }
+    }
+    for (size_t i = 0; i < survey->states.count; i++) {
+        if (survey->states.list[i].reason == STORE_PEER_OUTDATED) {
+            add_node(survey, WORKFLOW_PEER_OUTDATED, &survey->states.list[i]);
         }
     }
 }
@@ -135,6 +143,8 @@ static void note_node(const struct survey *survey,
         reach->is_here = true;
     } else if (state.reason == STORE_PEER_CONNECTED) {
         reach->is_connected = true;
+    } else if (state.reason == STORE_PEER_OUTDATED) {
+        reach->is_outdated = true;
     } else if (node->address[0] != '\0' && has_failed(&state) &&
                (!reach->has_failed || state.heard_s > reach->state.heard_s)) {
         reach->has_failed = true;
@@ -189,6 +199,12 @@ static enum assay_err look_at_partner(struct survey *survey,
     struct reach reach = {.is_connected = false};
     const enum assay_err err = note_tie(survey, tie, &reach);
 
+    /* A guest doesn't get the conditions of the whole node. */
+    if (reach.is_outdated &&
+        store_hosted_is_guest(survey->view, &survey->desk)) {
+        add_team(survey, WORKFLOW_PEER_OUTDATED, &tie->team,
+                 &(struct store_peer_state){.text = "it must upgrade"});
+    }
     if (!reach.has_failed || reach.is_connected || reach.is_here) {
         return err;
     }
@@ -371,6 +387,7 @@ void node_monitor_network(struct store_ledger *ledger,
                         &survey.found[WORKFLOW_WEBSITE]);
     }
     if (err == ASSAY_OK) {
+        report(&survey, WORKFLOW_PEER_OUTDATED);
         report(&survey, WORKFLOW_PARTNER_INVALID);
         report(&survey, WORKFLOW_PARTNER_AWAY);
         report(&survey, WORKFLOW_ALLIANCE_AWAY);

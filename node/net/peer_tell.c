@@ -42,6 +42,13 @@ void node_peer_begin_to_close(struct node_peer *peer)
     }
 }
 
+static bool is_outdated(const struct assay_session_event *event)
+{
+    return !event->by_peer &&
+           assay_bytes_equal(event->close.text,
+                             assay_bytes_of(ASSAY_SESSION_OUTDATED));
+}
+
 /* Why the session has ended. A node that was refused needs help from the other
  * one's operator, who has to know its id. */
 static void write_why(const struct node_peer *peer,
@@ -59,6 +66,12 @@ static void write_why(const struct node_peer *peer,
                        own);
         return;
     }
+    if (is_outdated(event)) {
+        (void)snprintf(
+            why, NODE_PEER_WHY_MAX,
+            "the peer runs Assay 0.4.0 or earlier, and must upgrade");
+        return;
+    }
     (void)snprintf(
         why, NODE_PEER_WHY_MAX, "%s%s%s%.*s", event->by_peer ? "peer: " : "",
         assay_close_name(event->close.code), text.len == 0 ? "" : ": ",
@@ -71,7 +84,7 @@ static enum store_peer_reason reason_of(const struct assay_session_event *event)
         return STORE_PEER_LOST;
     }
     if (!event->by_peer) {
-        return STORE_PEER_DROPPED;
+        return is_outdated(event) ? STORE_PEER_OUTDATED : STORE_PEER_DROPPED;
     }
     return event->close.code == ASSAY_CLOSE_REFUSED ? STORE_PEER_REFUSED
                                                     : STORE_PEER_LEFT;

@@ -49,23 +49,19 @@ static void send_have(struct node_broadcast *broadcast, struct node_link *link,
     }
 }
 
-static void send_graft(struct node_link *link,
-                       const struct assay_broadcast_action *action)
+static void send_graft(struct node_link *link, const struct assay_id *id)
 {
-    struct assay_graft_message graft = {action->id, action->mode};
     uint8_t space[ASSAY_GRAFT_MESSAGE_MAX];
     struct assay_cbor_writer writer;
 
     assay_cbor_writer_init(&writer, space, sizeof(space));
-    assay_graft_write(&writer, &graft);
+    assay_graft_write(&writer, id);
     (void)node_link_send(link, &writer);
 }
 
 static void act(struct node_broadcast *broadcast,
                 const struct assay_broadcast_action *action)
 {
-    const struct assay_session_news news = {action->id, action->way_ms,
-                                            action->tree};
     struct node_link *link =
         node_links_by_number(broadcast->links, action->peer);
     struct assay_session *session =
@@ -77,19 +73,18 @@ static void act(struct node_broadcast *broadcast,
     switch (action->type) {
     case ASSAY_BROADCAST_SEND_RECORD:
         /* A peer whose queue is full is asked for a comparison instead. */
-        (void)assay_session_tell(session, &news);
+        (void)assay_session_tell(session, &action->id);
         break;
     case ASSAY_BROADCAST_SEND_HAVE:
         send_have(broadcast, link, session);
         break;
     case ASSAY_BROADCAST_SEND_GRAFT:
-        send_graft(link, action);
+        send_graft(link, &action->id);
         break;
     case ASSAY_BROADCAST_BLAME:
         node_peer_blame(link->peer, ASSAY_OFFENCE_FALSE_HAVE);
         break;
     case ASSAY_BROADCAST_CHECK: /* The caller of step does. */
-    case ASSAY_BROADCAST_SEND_PRUNE:
         break;
     }
 }
@@ -156,8 +151,7 @@ bool node_broadcast_message(struct node_broadcast *broadcast,
 {
     struct assay_message message;
     struct assay_have_message have;
-    struct assay_graft_message graft;
-    struct assay_prune_message prune;
+    struct assay_id wanted;
 
     if (assay_message_open(bytes, &message) != ASSAY_OK) {
         return false;
@@ -169,19 +163,13 @@ bool node_broadcast_message(struct node_broadcast *broadcast,
         take_haves(broadcast, link, &have, haves);
         return true;
     }
-    if (message.type == ASSAY_MSG_GRAFT) {
-        if (assay_graft_read(&message, &graft, NULL) != ASSAY_OK) {
-            return false;
-        }
-        if (graft.mode == ASSAY_GRAFT_RECORD) {
-            (void)node_broadcast_tell(
-                broadcast, ASSAY_BROADCAST_GRAFT, link->number, &graft.id,
-                !node_is_missing(broadcast->ledger, &graft.id));
-        }
-        return true;
+    if (assay_graft_read(&message, &wanted, NULL) != ASSAY_OK) {
+        return false;
     }
-    /* Earlier versions say so when a record comes twice. */
-    return assay_prune_read(&message, &prune, NULL) == ASSAY_OK;
+    (void)node_broadcast_tell(broadcast, ASSAY_BROADCAST_GRAFT, link->number,
+                              &wanted,
+                              !node_is_missing(broadcast->ledger, &wanted));
+    return true;
 }
 
 /* --- Its life */

@@ -123,10 +123,9 @@ static bool is_awaited(const struct node_catch_up *catch_up,
                        struct store_view *view, const struct assay_key *node)
 {
     const struct node_link *link = node_links_to(catch_up->links, node);
-    const enum store_asking asking = store_restored_asking(view, node);
     const uint64_t waited_ms = node_clock_ms() - catch_up->began_ms;
 
-    if (asking == STORE_ASKED || asking == STORE_MIRROR_TOO_OLD) {
+    if (store_restored_asking(view, node) == STORE_ASKED) {
         return false;
     }
     if (link == NULL) {

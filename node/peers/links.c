@@ -185,9 +185,6 @@ static void on_opened(void *context, struct assay_session_config *config)
     config->agent = assay_bytes_of(AGENT);
     config->follows = links->follows;
     config->blobs = &link->blobs;
-    config->holds_back = true;
-    config->knows_desks = true;
-    config->takes_turns = true;
     config->offers_corrections = !node_config_is_mirror(links->given->config);
     config->blob_rate = links->given->config->captures_rate;
     set_state(link, NODE_LINK_GREETING);

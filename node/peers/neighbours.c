@@ -86,7 +86,7 @@ static void close_for(struct node_link *link,
 }
 
 /* A node that we work with and have no room for still gets its first exchange,
- * which may bring it the roster (PROTOCOL 6.6). */
+ * which may bring it the roster (PROTOCOL 6.5). */
 static void close_link(struct node_link *link,
                        enum assay_membership_reason reason)
 {

@@ -75,7 +75,7 @@ static void on_said(struct node_peers *peers, struct node_link *link,
         return;
     }
     if (said->type == ASSAY_SESSION_PASS &&
-        said->message_type > ASSAY_MSG_PRUNE) {
+        said->message_type > ASSAY_MSG_GRAFT) {
         node_neighbours_message(peers->neighbours, link, said->message);
         return;
     }

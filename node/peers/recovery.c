@@ -4,7 +4,6 @@
 #include "../process/clock.h"
 #include "pump.h"
 #include "store/mirror/recovery.h"
-#include "store/mirror/source.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -23,7 +22,6 @@
 
 struct held_want {
     uint32_t link;
-    bool is_old;
     size_t len;
     uint8_t bytes[HELD_MAX];
 };
@@ -123,11 +121,11 @@ static bool has_files(struct node_recovery *recovery)
            node_clock_ms() >= recovery->due_ms;
 }
 
-static void note(struct node_recovery *recovery, const struct assay_key *mirror,
-                 enum store_asking asking)
+static void note_asked(struct node_recovery *recovery)
 {
-    if (!node_catch_up_note(recovery->catch_up,
-                            &(struct store_restored_node){*mirror, asking})) {
+    const struct store_restored_node node = {recovery->job.mirror, STORE_ASKED};
+
+    if (!node_catch_up_note(recovery->catch_up, &node)) {
         recovery->look_ms = node_clock_ms() + ANSWER_MS;
     }
 }
@@ -141,7 +139,7 @@ static void go_on_asking(struct node_recovery *recovery)
             ask(recovery);
         }
     } else if (has_files(recovery)) {
-        note(recovery, &recovery->job.mirror, STORE_ASKED);
+        note_asked(recovery);
         recovery->link = 0;
     }
 }
@@ -149,10 +147,7 @@ static void go_on_asking(struct node_recovery *recovery)
 static bool is_settled(const struct node_recovery *recovery,
                        const struct node_link *link)
 {
-    const enum store_asking asking =
-        node_catch_up_asking(recovery->catch_up, link->node);
-
-    return asking == STORE_ASKED || asking == STORE_MIRROR_TOO_OLD;
+    return node_catch_up_asking(recovery->catch_up, link->node) == STORE_ASKED;
 }
 
 /* Returns whether the want is still held. */
@@ -172,9 +167,7 @@ static bool tend(struct node_recovery *recovery, const struct held_want *want)
                                 (struct assay_bytes){want->bytes, want->len});
         return false;
     }
-    if (want->is_old) {
-        note(recovery, link->node, STORE_MIRROR_TOO_OLD);
-    } else if (recovery->link == 0) {
+    if (recovery->link == 0) {
         recovery->link = want->link;
         recovery->job =
             (struct store_recovery){.ledger = recovery->given->ledger,
@@ -202,10 +195,10 @@ static void tend_all(struct node_recovery *recovery)
 }
 
 static void hold(struct node_recovery *recovery, uint32_t link,
-                 struct assay_bytes bytes, bool is_old)
+                 struct assay_bytes bytes)
 {
     struct held_want *wants = system_array_items(&recovery->held);
-    struct held_want want = {.link = link, .is_old = is_old, .len = bytes.len};
+    struct held_want want = {.link = link, .len = bytes.len};
 
     memcpy(want.bytes, bytes.data, bytes.len);
     for (size_t i = 0; i < recovery->held.len / sizeof(*wants); i++) {
@@ -236,7 +229,7 @@ static bool take_from_mirror(struct node_recovery *recovery,
         return false;
     }
     if (message->list == STORE_MIRROR_STATE && bytes.len <= HELD_MAX) {
-        hold(recovery, link->number, bytes, store_mirror_is_old(message->data));
+        hold(recovery, link->number, bytes);
     }
     return true;
 }

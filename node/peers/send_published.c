@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "send_published.h"
 
-#include "protocol/messages/gossip.h"
 #include "protocol/rules/holding.h"
 #include "store/teams/hosted.h"
 #include "system/array.h"
@@ -12,7 +11,6 @@
 static void send_released(struct node_links *links, const struct assay_id *id,
                           uint64_t source)
 {
-    const struct assay_session_news news = {*id, 0, assay_tree_of(id)};
     struct node_link *link = NULL;
 
     while ((link = node_links_after(links, link)) != NULL) {
@@ -22,7 +20,7 @@ static void send_released(struct node_links *links, const struct assay_id *id,
                 : NULL;
 
         if (session != NULL) {
-            (void)assay_session_tell(session, &news);
+            (void)assay_session_tell(session, id);
         }
     }
 }

@@ -61,17 +61,14 @@ static size_t find_neighbour(const struct assay_broadcast *broadcast,
     return place;
 }
 
-static struct assay_broadcast_action *
-act(struct run *run, enum assay_broadcast_action_type type, size_t place)
+static void act(struct run *run, enum assay_broadcast_action_type type,
+                size_t place)
 {
     ASSAY_CHECK(run->out->count < ASSAY_BROADCAST_ACTIONS_MAX);
-    struct assay_broadcast_action *action = &run->out->items[run->out->count++];
-
-    *action = (struct assay_broadcast_action){
+    run->out->items[run->out->count++] = (struct assay_broadcast_action){
         .type = type,
         .peer = run->broadcast->neighbours[place].peer,
         .id = run->event->id};
-    return action;
 }
 
 /* --- Neighbours */
@@ -97,14 +94,6 @@ static void on_down(struct run *run)
 
 /* --- Records on their way out */
 
-/* PROTOCOL 6.4: "In gossip, the way MUST be 0 and the tree MUST be the number
- * of the record" */
-static void send_record(struct run *run, size_t place)
-{
-    act(run, ASSAY_BROADCAST_SEND_RECORD, place)->tree =
-        assay_tree_of(&run->event->id);
-}
-
 /* Sends the record to all neighbours that are not known to have it. */
 static void pass_on(struct run *run, struct assay_seen *seen)
 {
@@ -114,7 +103,7 @@ static void pass_on(struct run *run, struct assay_seen *seen)
     seen->knowing |= to;
     for (size_t place = 0; place < ASSAY_ACTIVE_MAX; place++) {
         if ((to & bit_of(place)) != 0) {
-            send_record(run, place);
+            act(run, ASSAY_BROADCAST_SEND_RECORD, place);
         }
     }
 }
@@ -157,7 +146,7 @@ static void on_tick(struct run *run)
     for (size_t place = 0; place < ASSAY_ACTIVE_MAX; place++) {
         if ((broadcast->up & bit_of(place)) != 0 &&
             broadcast->neighbours[place].told_count < broadcast->news_count) {
-            (void)act(run, ASSAY_BROADCAST_SEND_HAVE, place);
+            act(run, ASSAY_BROADCAST_SEND_HAVE, place);
         }
     }
 }
@@ -168,13 +157,13 @@ static void on_graft(struct run *run)
     struct assay_seen *seen =
         assay_seen_find(&run->broadcast->seen, &run->event->id);
 
-    if (run->event->mode != ASSAY_GRAFT_RECORD || !run->event->is_held) {
+    if (!run->event->is_held) {
         return;
     }
     if (seen != NULL) {
         seen->knowing |= run->bit;
     }
-    send_record(run, run->place);
+    act(run, ASSAY_BROADCAST_SEND_RECORD, run->place);
 }
 
 /* --- Records on their way in */
@@ -189,7 +178,7 @@ static bool may_ask(struct run *run, size_t place)
     if (now_ms - neighbour->asked_ms >= ASSAY_ASK_MS) {
         if (neighbour->asked_count >= ASSAY_UNANSWERED_MAX &&
             !neighbour->has_sent) {
-            (void)act(run, ASSAY_BROADCAST_BLAME, place);
+            act(run, ASSAY_BROADCAST_BLAME, place);
         }
         neighbour->asked_ms = now_ms;
         neighbour->asked_count = 0;
@@ -205,7 +194,7 @@ static bool may_ask(struct run *run, size_t place)
 static void ask(struct run *run, size_t place)
 {
     if (may_ask(run, place)) {
-        act(run, ASSAY_BROADCAST_SEND_GRAFT, place)->mode = ASSAY_GRAFT_RECORD;
+        act(run, ASSAY_BROADCAST_SEND_GRAFT, place);
     }
 }
 
@@ -235,7 +224,7 @@ static void note_repeat(struct run *run)
 
     if (++neighbour->repeat_count == ASSAY_REPEATS_MAX) {
         neighbour->repeat_count = 0;
-        (void)act(run, ASSAY_BROADCAST_BLAME, run->place);
+        act(run, ASSAY_BROADCAST_BLAME, run->place);
     }
 }
 
@@ -263,7 +252,7 @@ static void on_gossip(struct run *run)
         /* PROTOCOL 6.3: "A node MUST NOT push or announce a record before it
          * has checked the record and found it valid." */
         seen->state = ASSAY_SEEN_CHECKING;
-        (void)act(run, ASSAY_BROADCAST_CHECK, run->place);
+        act(run, ASSAY_BROADCAST_CHECK, run->place);
     }
 }
 
@@ -327,9 +316,6 @@ static void run_event(struct run *run)
     case ASSAY_BROADCAST_TICK:
         on_tick(run);
         break;
-    case ASSAY_BROADCAST_PRUNE:
-    case ASSAY_BROADCAST_NOT_SENT:
-        break;
     }
 }
 
@@ -389,7 +375,6 @@ void assay_broadcast_count(const struct assay_broadcast *broadcast,
     }
     *counts_out = (struct assay_broadcast_counts){
         .peers = peers,
-        .eager = peers,
         .seen = assay_seen_count(&broadcast->seen, ASSAY_SEEN_PASSED),
         .missing = assay_seen_count(&broadcast->seen, ASSAY_SEEN_MISSING),
     };

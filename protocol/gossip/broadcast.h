@@ -12,9 +12,6 @@
  * bytes when it sends. Nothing is allocated after _new; what a peer can make
  * this remember is bounded (gossip_limits.h). A peer is the caller's number of
  * a connection.
- *
- * Earlier versions sent records over trees of links. What they needed is still
- * here for programs that use it, and each such part says so.
  */
 #ifndef ASSAY_PROTOCOL_GOSSIP_BROADCAST_H
 #define ASSAY_PROTOCOL_GOSSIP_BROADCAST_H
@@ -30,7 +27,6 @@ struct assay_broadcast;
 
 struct assay_broadcast_config {
     size_t seen_max; /* Ids remembered; 0 for ASSAY_SEEN_DEFAULT. */
-    size_t tree_max; /* Of earlier versions; has no effect. */
     uint8_t seed[ASSAY_RANDOM_SEED_SIZE];
 };
 
@@ -45,10 +41,6 @@ enum assay_broadcast_event_type {
                                  for their copies. */
     ASSAY_BROADCAST_HAVE,     /* peer announced id: one event an id. */
     ASSAY_BROADCAST_GRAFT,    /* peer asks for id. */
-    ASSAY_BROADCAST_PRUNE,    /* Of earlier versions; has no effect. */
-    ASSAY_BROADCAST_NOT_SENT, /* The same. A peer whose queue had no room for a
-                                 record gets it by comparison
-                                 (assay_session_tell asks for one). */
     ASSAY_BROADCAST_TICK      /* assay_broadcast_deadline_ms() has come. */
 };
 
@@ -57,19 +49,15 @@ struct assay_broadcast_event {
     uint64_t now_ms; /* Monotonic; never less than in the last event. */
     uint32_t peer;
     struct assay_id id;
-    uint16_t way_ms;            /* Of earlier versions; has no effect, */
-    uint64_t tree;              /* nor has this. */
-    enum assay_graft_mode mode; /* Of GRAFT. */
     bool is_held; /* Of GOSSIP, HAVE and GRAFT: the ledger holds id. */
     bool is_good; /* Of CHECKED: valid, accepted, and can be got by its id. */
 };
 
 enum assay_broadcast_action_type {
-    ASSAY_BROADCAST_SEND_RECORD, /* gossip: peer, id, way_ms, tree. */
+    ASSAY_BROADCAST_SEND_RECORD, /* gossip: peer, id. */
     ASSAY_BROADCAST_SEND_HAVE,   /* Something to announce to peer: call
                                     assay_broadcast_take when it can be sent. */
-    ASSAY_BROADCAST_SEND_GRAFT,  /* peer, id, mode. */
-    ASSAY_BROADCAST_SEND_PRUNE,  /* Of earlier versions; never given. */
+    ASSAY_BROADCAST_SEND_GRAFT,  /* peer, id. */
     ASSAY_BROADCAST_CHECK, /* The record that peer sent is new: check it, keep
                               it, and answer with CHECKED. Without this action
                               a GOSSIP event's record may be dropped. */
@@ -81,9 +69,6 @@ struct assay_broadcast_action {
     enum assay_broadcast_action_type type;
     uint32_t peer;
     struct assay_id id;
-    uint16_t way_ms; /* 0. */
-    uint64_t tree;   /* assay_tree_of(&id). */
-    enum assay_graft_mode mode;
 };
 
 /* A step gives no more: at most two actions for each neighbour. */
@@ -97,11 +82,9 @@ struct assay_broadcast_actions {
 
 struct assay_broadcast_counts {
     size_t peers;
-    size_t eager;   /* All of them. */
     size_t seen;    /* Ids remembered of records that were passed on. */
     size_t missing; /* The same of records that were announced or refused, and
                        not passed on. */
-    size_t trees;   /* 0. */
 };
 
 /* ASSAY_E_LIMIT for a size out of its bounds, ASSAY_E_NOMEM. The caller frees

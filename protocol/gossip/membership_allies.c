@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Neighbours among the members of alliances (PROTOCOL 6.6).
+ * Neighbours among the members of alliances (PROTOCOL 6.5).
  *
  * A roster takes the place of the passive view: it names every member, so no
  * walk is needed, and no member is ever forgotten. Only members pass on an

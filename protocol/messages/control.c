@@ -3,16 +3,10 @@
 
 /* Fields of the messages, types left out. */
 #define STATUS_FIELDS 17
-#define PEER_FIELDS 13
+#define PEER_FIELDS 18
 #define RECORD_FIELDS 4
 #define CONDITION_FIELDS 8
-#define PROGRESS_FIELDS 6
-
-/* Those behind them, which an older node leaves out. */
-#define PEER_FIELDS_ADDED 4
-#define COMPARING_FIELDS 1 /* Behind those of a peer. */
-#define PROGRESS_FIELDS_ADDED 1
-#define UNFOLLOWED_FIELDS 1 /* Behind those, and only if there is one. */
+#define PROGRESS_FIELDS 7
 
 /* Fields that a message may have, those of later versions among them. */
 #define FIELDS_MAX 64
@@ -92,6 +86,11 @@ static void read_peer(struct assay_cbor_reader *reader,
     peer->bytes_out = assay_cbor_read_uint(reader);
     peer->score = assay_cbor_read_uint(reader);
     peer->agent = read_text(reader);
+    peer->heard_s = assay_cbor_read_uint(reader);
+    peer->shares_no_team = assay_cbor_read_bool(reader);
+    peer->reason = read_text(reader);
+    peer->why = assay_cbor_read_bytes(reader, ASSAY_CONTROL_TEXT_MAX);
+    peer->is_comparing = assay_cbor_read_bool(reader);
 }
 
 static void read_record(struct assay_cbor_reader *reader,
@@ -112,6 +111,7 @@ static void read_progress(struct assay_cbor_reader *reader,
     progress->records_out = assay_cbor_read_uint(reader);
     progress->bytes_in = assay_cbor_read_uint(reader);
     progress->bytes_out = assay_cbor_read_uint(reader);
+    progress->shares_no_team = assay_cbor_read_bool(reader);
 }
 
 static void read_condition(struct assay_cbor_reader *reader,
@@ -180,69 +180,28 @@ static size_t read_fields(struct assay_cbor_reader *reader,
     }
 }
 
-/* The last known field of a peer or a progress; anything else is skipped. */
-static size_t read_unfollowed(struct assay_cbor_reader *reader, size_t left,
-                              bool *has_out, struct assay_id *team_out)
+/* Three types end in a field that is left out if it has no value. Returns how
+ * many fields it read. */
+static size_t read_optional(struct assay_cbor_reader *reader,
+                            struct assay_control *control)
 {
-    if (left == 0) {
+    switch (control->type) {
+    case ASSAY_CONTROL_PEER:
+        control->as.peer.has_unfollowed = true;
+        assay_cbor_read_fixed(reader, control->as.peer.unfollowed.hash,
+                              ASSAY_ID_SIZE);
+        return 1;
+    case ASSAY_CONTROL_PROGRESS:
+        control->as.progress.has_unfollowed = true;
+        assay_cbor_read_fixed(reader, control->as.progress.unfollowed.hash,
+                              ASSAY_ID_SIZE);
+        return 1;
+    case ASSAY_CONTROL_ROOM:
+        control->as.room.listen = read_text(reader);
+        return 1;
+    default:
         return 0;
     }
-    struct assay_cbor_reader team = *reader;
-    const struct assay_bytes id = assay_cbor_read_bytes(&team, ASSAY_ID_SIZE);
-
-    *has_out = team.err == ASSAY_OK && id.len == ASSAY_ID_SIZE;
-    if (*has_out) {
-        memcpy(team_out->hash, id.data, ASSAY_ID_SIZE);
-    }
-    (void)assay_cbor_skip(reader);
-    return UNFOLLOWED_FIELDS;
-}
-
-static size_t read_progress_added(struct assay_cbor_reader *reader, size_t left,
-                                  struct assay_control_progress *progress)
-{
-    progress->shares_no_team = assay_cbor_read_bool(reader);
-    return PROGRESS_FIELDS_ADDED +
-           read_unfollowed(reader, left - PROGRESS_FIELDS_ADDED,
-                           &progress->has_unfollowed, &progress->unfollowed);
-}
-
-static size_t read_peer_added(struct assay_cbor_reader *reader, size_t left,
-                              struct assay_control_peer *peer)
-{
-    const size_t count = PEER_FIELDS_ADDED + COMPARING_FIELDS;
-
-    peer->heard_s = assay_cbor_read_uint(reader);
-    peer->shares_no_team = assay_cbor_read_bool(reader);
-    peer->reason = read_text(reader);
-    peer->why = assay_cbor_read_bytes(reader, ASSAY_CONTROL_TEXT_MAX);
-    if (left < count) {
-        return PEER_FIELDS_ADDED;
-    }
-    peer->is_comparing = assay_cbor_read_bool(reader);
-    return count + read_unfollowed(reader, left - count, &peer->has_unfollowed,
-                                   &peer->unfollowed);
-}
-
-/* Reads the added fields if so many are left; returns how many it read. */
-static size_t read_added(struct assay_cbor_reader *reader, size_t left,
-                         struct assay_control *control)
-{
-    if (control->type == ASSAY_CONTROL_PEER && left >= PEER_FIELDS_ADDED) {
-        return read_peer_added(reader, left, &control->as.peer);
-    }
-    if (control->type == ASSAY_CONTROL_PROGRESS &&
-        left >= PROGRESS_FIELDS_ADDED) {
-        return read_progress_added(reader, left, &control->as.progress);
-    }
-    if (control->type == ASSAY_CONTROL_ROOM && left > 0) {
-        struct assay_cbor_reader listen = *reader;
-        const struct assay_bytes text = read_text(&listen);
-
-        control->as.room.listen =
-            listen.err == ASSAY_OK ? text : ASSAY_BYTES_NONE;
-    }
-    return 0;
 }
 
 enum assay_err assay_control_read(struct assay_bytes bytes,
@@ -260,8 +219,8 @@ enum assay_err assay_control_read(struct assay_bytes bytes,
 
     if (count < known + 1) {
         assay_cbor_fail(&reader, ASSAY_E_MALFORMED, "a field is missing");
-    } else {
-        known += read_added(&reader, count - known - 1, &control);
+    } else if (count > known + 1) {
+        known += read_optional(&reader, &control);
     }
     for (size_t i = known + 1; i < count && reader.err == ASSAY_OK; i++) {
         (void)assay_cbor_skip(&reader);
@@ -425,8 +384,7 @@ static void write_message(struct assay_cbor_writer *writer,
         break;
     case ASSAY_CONTROL_PEER:
         begin(writer, control->type,
-              PEER_FIELDS + PEER_FIELDS_ADDED + COMPARING_FIELDS +
-                  (control->as.peer.has_unfollowed ? UNFOLLOWED_FIELDS : 0));
+              PEER_FIELDS + (size_t)control->as.peer.has_unfollowed);
         write_peer(writer, &control->as.peer);
         break;
     case ASSAY_CONTROL_RECORD:
@@ -434,10 +392,8 @@ static void write_message(struct assay_cbor_writer *writer,
         write_record(writer, &control->as.record);
         break;
     case ASSAY_CONTROL_PROGRESS:
-        begin(
-            writer, control->type,
-            PROGRESS_FIELDS + PROGRESS_FIELDS_ADDED +
-                (control->as.progress.has_unfollowed ? UNFOLLOWED_FIELDS : 0));
+        begin(writer, control->type,
+              PROGRESS_FIELDS + (size_t)control->as.progress.has_unfollowed);
         write_progress(writer, &control->as.progress);
         break;
     case ASSAY_CONTROL_ROOM:

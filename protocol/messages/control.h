@@ -137,8 +137,7 @@ struct assay_control_peer {
     uint64_t bytes_out;
     uint64_t score;
     struct assay_bytes agent; /* What it says it is. */
-    /* An older node leaves zeros in these. */
-    uint64_t heard_s; /* When it was last heard; 0: never. */
+    uint64_t heard_s;         /* When it was last heard; 0: never. */
     bool shares_no_team;
     struct assay_bytes reason; /* Why it is not connected, as one word. */
     struct assay_bytes why;    /* The same as the log has it; any bytes. */
@@ -161,7 +160,7 @@ struct assay_control_progress {
     uint64_t records_out;
     uint64_t bytes_in;
     uint64_t bytes_out;
-    bool shares_no_team; /* An older node leaves it false, and the next. */
+    bool shares_no_team;
     bool has_unfollowed; /* The peer doesn't follow this team of our own: */
     struct assay_id unfollowed;
 };

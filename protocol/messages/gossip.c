@@ -3,50 +3,26 @@
 
 #include "../check.h"
 
-uint64_t assay_tree_of(const struct assay_id *id)
-{
-    uint64_t number = 0;
-
-    for (size_t i = 0; i < sizeof(number); i++) {
-        number = number << 8 | id->hash[i];
-    }
-    return number;
-}
-
-struct assay_id assay_tree_id(uint64_t tree)
-{
-    struct assay_id id = {.hash = {0}};
-
-    for (size_t i = sizeof(tree); i > 0; i--) {
-        id.hash[i - 1] = (uint8_t)tree;
-        tree >>= 8;
-    }
-    return id;
-}
-
 enum assay_err assay_gossip_read(struct assay_message *message,
-                                 struct assay_gossip_message *out,
+                                 struct assay_bytes *item_out,
                                  struct assay_fault *fault_out)
 {
-    struct assay_gossip_message gossip = {.way_ms = 0};
     struct assay_cbor_reader *reader = &message->reader;
 
     assay_message_need(message, 3);
-    /* PROTOCOL 6.3: "A way above 65,535 MUST be treated as 65,535." */
-    uint64_t way_ms = assay_cbor_read_uint(reader);
-    gossip.way_ms =
-        way_ms > ASSAY_WAY_MAX_MS ? ASSAY_WAY_MAX_MS : (uint16_t)way_ms;
-    gossip.tree = assay_cbor_read_uint(reader);
+    /* PROTOCOL 6.3: "A receiver MUST ignore the value of an unused field." */
+    (void)assay_cbor_read_uint(reader);
+    (void)assay_cbor_read_uint(reader);
     size_t item_at = reader->pos;
-    gossip.item = assay_cbor_skip(reader);
-    if (gossip.item.len > ASSAY_ITEM_MAX) {
+    const struct assay_bytes item = assay_cbor_skip(reader);
+    if (item.len > ASSAY_ITEM_MAX) {
         assay_cbor_fail_at(reader, item_at, ASSAY_E_LIMIT,
                            "a record is no larger than its limit");
     }
 
     enum assay_err err = assay_message_finish(message, 3, fault_out);
     if (err == ASSAY_OK) {
-        *out = gossip;
+        *item_out = item;
     }
     return err;
 }
@@ -77,44 +53,19 @@ enum assay_err assay_have_read(struct assay_message *message,
 }
 
 enum assay_err assay_graft_read(struct assay_message *message,
-                                struct assay_graft_message *out,
+                                struct assay_id *id_out,
                                 struct assay_fault *fault_out)
 {
-    struct assay_graft_message graft;
     struct assay_cbor_reader *reader = &message->reader;
+    struct assay_id id;
 
     assay_message_need(message, 2);
-    assay_cbor_read_fixed(reader, graft.id.hash, sizeof(graft.id.hash));
-    size_t mode_at = reader->pos;
-    uint64_t mode = assay_cbor_read_uint(reader);
-    /* PROTOCOL 6.3: "The mode of a graft MUST be 0 or 1." */
-    if (mode > ASSAY_GRAFT_LINK) {
-        assay_cbor_fail_at(reader, mode_at, ASSAY_E_MALFORMED,
-                           "a graft's mode is 0 or 1");
-        mode = 0;
-    }
-    graft.mode = (enum assay_graft_mode)mode;
+    assay_cbor_read_fixed(reader, id.hash, sizeof(id.hash));
+    (void)assay_cbor_read_uint(reader);
 
     enum assay_err err = assay_message_finish(message, 2, fault_out);
     if (err == ASSAY_OK) {
-        *out = graft;
-    }
-    return err;
-}
-
-enum assay_err assay_prune_read(struct assay_message *message,
-                                struct assay_prune_message *out,
-                                struct assay_fault *fault_out)
-{
-    struct assay_prune_message prune;
-    struct assay_cbor_reader *reader = &message->reader;
-
-    assay_message_need(message, 1);
-    assay_cbor_read_fixed(reader, prune.id.hash, sizeof(prune.id.hash));
-
-    enum assay_err err = assay_message_finish(message, 1, fault_out);
-    if (err == ASSAY_OK) {
-        *out = prune;
+        *id_out = id;
     }
     return err;
 }
@@ -129,20 +80,13 @@ struct assay_id assay_have_id(const struct assay_have_message *have,
     return id;
 }
 
-static void write_id(struct assay_cbor_writer *writer,
-                     const struct assay_id *id)
-{
-    assay_cbor_write_bytes(writer,
-                           (struct assay_bytes){id->hash, sizeof(id->hash)});
-}
-
 void assay_gossip_write(struct assay_cbor_writer *writer,
-                        const struct assay_gossip_message *gossip)
+                        struct assay_bytes item)
 {
     assay_message_begin(writer, ASSAY_MSG_GOSSIP, 3);
-    assay_cbor_write_uint(writer, gossip->way_ms);
-    assay_cbor_write_uint(writer, gossip->tree);
-    assay_cbor_write_raw(writer, gossip->item);
+    assay_cbor_write_uint(writer, 0);
+    assay_cbor_write_uint(writer, 0);
+    assay_cbor_write_raw(writer, item);
 }
 
 void assay_have_write(struct assay_cbor_writer *writer,
@@ -155,16 +99,10 @@ void assay_have_write(struct assay_cbor_writer *writer,
 }
 
 void assay_graft_write(struct assay_cbor_writer *writer,
-                       const struct assay_graft_message *graft)
+                       const struct assay_id *id)
 {
     assay_message_begin(writer, ASSAY_MSG_GRAFT, 2);
-    write_id(writer, &graft->id);
-    assay_cbor_write_uint(writer, (uint64_t)graft->mode);
-}
-
-void assay_prune_write(struct assay_cbor_writer *writer,
-                       const struct assay_prune_message *prune)
-{
-    assay_message_begin(writer, ASSAY_MSG_PRUNE, 1);
-    write_id(writer, &prune->id);
+    assay_cbor_write_bytes(writer,
+                           (struct assay_bytes){id->hash, sizeof(id->hash)});
+    assay_cbor_write_uint(writer, 0);
 }

@@ -43,7 +43,6 @@ enum assay_message_type {
     ASSAY_MSG_GOSSIP = 24,
     ASSAY_MSG_HAVE = 26,
     ASSAY_MSG_GRAFT = 28,
-    ASSAY_MSG_PRUNE = 30,
     ASSAY_MSG_JOIN = 32,
     ASSAY_MSG_FORWARD_JOIN = 34,
     ASSAY_MSG_NEIGHBOR = 36,

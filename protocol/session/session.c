@@ -48,9 +48,6 @@ static void set_up(struct assay_session *session,
                                   ASSAY_SYNC_EXCHANGE_PRICE_MS,
                               config->now_ms);
     session->blobs = config->blobs;
-    session->holds_back = config->holds_back;
-    session->knows_desks = config->knows_desks;
-    session->takes_turns = config->takes_turns;
     session->offers_corrections = config->offers_corrections;
     assay_session_bucket_init(&session->blob_bucket, config->blob_rate,
                               ASSAY_BLOB_BURST, config->now_ms);
@@ -64,9 +61,7 @@ enum assay_err assay_session_new(const struct assay_session_config *config,
                                  struct assay_session **session_out)
 {
     struct assay_reconcile_config reconcile = {.is_dialler = config->is_dialler,
-                                               .follows = config->follows,
-                                               .takes_turns =
-                                                   config->takes_turns};
+                                               .follows = config->follows};
     struct assay_session *session = calloc(1, sizeof(*session));
     enum assay_err err = ASSAY_E_NOMEM;
 
@@ -233,13 +228,13 @@ static void on_message(struct session_call *call, struct assay_message *message,
         break;
     case ASSAY_MSG_HAVE:
     case ASSAY_MSG_GRAFT:
-    case ASSAY_MSG_PRUNE:
     case ASSAY_MSG_JOIN:
     case ASSAY_MSG_FORWARD_JOIN:
     case ASSAY_MSG_NEIGHBOR:
     case ASSAY_MSG_DISCONNECT:
     case ASSAY_MSG_SHUFFLE:
     case ASSAY_MSG_SHUFFLE_REPLY:
+    case ASSAY_MSG_DESK:
         pass_on(call, message->type, whole);
         break;
     case ASSAY_MSG_BLOB_WANT:
@@ -252,11 +247,7 @@ static void on_message(struct session_call *call, struct assay_message *message,
         assay_session_on_blob_lack(call, message);
         break;
     default:
-        if (message->type == ASSAY_MSG_DESK && call->session->knows_desks) {
-            pass_on(call, message->type, whole);
-        } else {
-            on_unknown(call, message);
-        }
+        on_unknown(call, message);
         break;
     }
 }

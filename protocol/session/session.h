@@ -50,6 +50,9 @@ extern "C" {
 /* No call makes more events than this. */
 #define ASSAY_SESSION_EVENTS_MAX 8
 
+/* The text of the close for a release that this one can't work with. */
+#define ASSAY_SESSION_OUTDATED "Assay 0.4.0 or earlier must upgrade"
+
 struct assay_session;
 
 struct assay_session_config {
@@ -64,10 +67,7 @@ struct assay_session_config {
     struct assay_bytes agent; /* ASSAY_HELLO_AGENT_MAX at most; or none. */
     struct assay_follows follows;
     const struct assay_blob_view *blobs; /* Borrowed; NULL serves none. */
-    uint64_t blob_rate; /* Bytes of captures to this peer a second. */
-    bool holds_back;    /* Its views keep waiting words in their desk. */
-    bool knows_desks;   /* Messages about desks are passed on, too. */
-    bool takes_turns;   /* The caller gives turns: assay_session_give_turn. */
+    uint64_t blob_rate;      /* Bytes of captures to this peer a second. */
     bool offers_corrections; /* The caller does; the hello says so. */
 };
 
@@ -166,13 +166,6 @@ enum assay_session_offence {
 #define ASSAY_OFFENCE_ENUM(code, points, name) code,
     ASSAY_OFFENCE_MAP(ASSAY_OFFENCE_ENUM)
 #undef ASSAY_OFFENCE_ENUM
-};
-
-/* A record that the peer is to be told of. */
-struct assay_session_news {
-    struct assay_id id;
-    uint16_t way_ms; /* Both as broadcast.h says. */
-    uint64_t tree;
 };
 
 struct assay_session_stats {
@@ -304,7 +297,7 @@ bool assay_session_shares_team(const struct assay_session *session,
  * comes, if it shares its team. False: the queue is full; the next
  * anti-entropy brings it, and this asks for one. */
 bool assay_session_tell(struct assay_session *session,
-                        const struct assay_session_news *news);
+                        const struct assay_id *id);
 
 /* Sends a message of membership or broadcast as it is. ASSAY_E_BUSY: there is
  * no room, the peer is slow. */

@@ -160,7 +160,7 @@ struct session_control {
 struct session_news {
     size_t begin;
     size_t count;
-    struct assay_session_news list[ASSAY_SYNC_GOSSIP_MAX];
+    struct assay_id list[ASSAY_SYNC_GOSSIP_MAX];
 };
 
 /* -------------------------------------------------------- the session */
@@ -177,9 +177,6 @@ struct assay_session {
     bool is_hello_said;
     bool is_opening_known;
     bool peer_serves_blobs;
-    bool holds_back;
-    bool knows_desks;
-    bool takes_turns;
     bool offers_corrections;
     bool is_pong_due;
     bool is_ping_due;

@@ -110,6 +110,19 @@ static bool has_common_version(const struct assay_hello *hello)
     return false;
 }
 
+/* The first releases give their name alone. */
+static bool is_outdated(struct assay_bytes agent)
+{
+    static const char *const releases[] = {"assayd", "assayd 0.2.0",
+                                           "assayd 0.3.0", "assayd 0.4.0"};
+    bool is_found = false;
+
+    for (size_t i = 0; i < sizeof(releases) / sizeof(releases[0]); i++) {
+        is_found |= assay_bytes_equal(agent, assay_bytes_of(releases[i]));
+    }
+    return is_found;
+}
+
 /* Whether the peer is somebody to speak with; closes if not. */
 static bool check_peer(struct session_call *call,
                        const struct assay_hello *hello)
@@ -121,6 +134,12 @@ static bool check_peer(struct session_call *call,
     if (!has_common_version(hello)) {
         assay_session_end(call, ASSAY_CLOSE_VERSION,
                           "no version of the protocol in common");
+        return false;
+    }
+    /* PROTOCOL 3.1: "A side MUST also close with version if feature 1 names a
+     * release of assayd before 0.5.0" */
+    if (is_outdated(hello->agent)) {
+        assay_session_end(call, ASSAY_CLOSE_VERSION, ASSAY_SESSION_OUTDATED);
         return false;
     }
     /* PROTOCOL 3.1: "A side MUST close with self if the peer's hello has the
@@ -189,9 +208,9 @@ struct assay_bytes assay_session_say_hello(struct session_call *call,
     hello.agent = (struct assay_bytes){(const uint8_t *)session->agent,
                                        session->agent_len};
     hello.serves_blobs = session->blobs != NULL;
-    hello.holds_back = session->holds_back;
-    hello.knows_desks = session->knows_desks;
-    hello.sends_portions = session->takes_turns;
+    hello.holds_back = true;
+    hello.knows_desks = true;
+    hello.sends_portions = true;
     hello.record_count = session->opening.record_count;
     hello.offers_corrections = session->offers_corrections;
     session->is_hello_said = true;

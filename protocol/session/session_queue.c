@@ -69,7 +69,7 @@ struct assay_bytes assay_session_say_control(struct session_call *call,
 /* --------------------------------------------------- records to tell */
 
 bool assay_session_tell(struct assay_session *session,
-                        const struct assay_session_news *news)
+                        const struct assay_id *id)
 {
     struct session_news *queue = &session->news;
 
@@ -81,25 +81,23 @@ bool assay_session_tell(struct assay_session *session,
         assay_session_sync(session);
         return false;
     }
-    queue->list[(queue->begin + queue->count) % ASSAY_SYNC_GOSSIP_MAX] = *news;
+    queue->list[(queue->begin + queue->count) % ASSAY_SYNC_GOSSIP_MAX] = *id;
     queue->count++;
     return true;
 }
 
-static struct assay_bytes say_record(const struct assay_session_news *news,
-                                     const struct assay_sync_item *record,
+static struct assay_bytes say_record(const struct assay_sync_item *record,
                                      uint8_t *buffer)
 {
-    struct assay_gossip_message gossip = {.way_ms = news->way_ms,
-                                          .tree = news->tree};
+    struct assay_bytes item;
     struct assay_cbor_writer writer;
     enum assay_err err = assay_record_join(
         record->envelope, record->body, buffer + ASSAY_MESSAGE_MAX,
-        ASSAY_SESSION_BUFFER - ASSAY_MESSAGE_MAX, &gossip.item);
+        ASSAY_SESSION_BUFFER - ASSAY_MESSAGE_MAX, &item);
 
     ASSAY_CHECK(err == ASSAY_OK);
     assay_cbor_writer_init(&writer, buffer, ASSAY_MESSAGE_MAX);
-    assay_gossip_write(&writer, &gossip);
+    assay_gossip_write(&writer, item);
     return assay_session_written(&writer);
 }
 
@@ -153,16 +151,15 @@ struct assay_bytes assay_session_say_news(struct session_call *call,
     /* Those that are left out hold up none behind them: nobody asks again
      * where nothing was said. A full queue of them takes some milliseconds. */
     while (queue->count > 0) {
-        struct assay_session_news news = queue->list[queue->begin];
+        const struct assay_id id = queue->list[queue->begin];
         struct assay_sync_item record;
-        enum assay_err err =
-            find_shared(session, call->view, &news.id, &record);
+        enum assay_err err = find_shared(session, call->view, &id, &record);
 
         queue->begin = (queue->begin + 1) % ASSAY_SYNC_GOSSIP_MAX;
         queue->count--;
         if (err == ASSAY_OK) {
             session->stats.records_out++;
-            return say_record(&news, &record, buffer);
+            return say_record(&record, buffer);
         }
         if (err != ASSAY_E_NOT_FOUND) {
             assay_session_fail(call, err);
@@ -179,15 +176,15 @@ void assay_session_on_gossip(struct session_call *call,
                              struct assay_bytes whole)
 {
     struct assay_fault fault = {0, NULL};
-    struct assay_gossip_message gossip;
+    struct assay_bytes item;
     struct assay_session_event *event;
     struct assay_records records;
     struct assay_bytes envelope;
     struct assay_bytes body;
-    enum assay_err err = assay_gossip_read(message, &gossip, &fault);
+    enum assay_err err = assay_gossip_read(message, &item, &fault);
 
     if (err == ASSAY_OK) {
-        err = assay_record_split(gossip.item, &envelope, &body, &fault);
+        err = assay_record_split(item, &envelope, &body, &fault);
     }
     if (err == ASSAY_OK && envelope.len + body.len > ASSAY_RECORD_MAX) {
         err = ASSAY_E_LIMIT;
@@ -204,7 +201,7 @@ void assay_session_on_gossip(struct session_call *call,
     memset(&records, 0, sizeof(records));
     records.count = 1;
     records.record_len = envelope.len + body.len;
-    assay_cbor_reader_init(&records.reader, gossip.item);
+    assay_cbor_reader_init(&records.reader, item);
     event = assay_session_event_add(call, ASSAY_SESSION_PASS);
     event->message = whole;
     event->message_type = ASSAY_MSG_GOSSIP;

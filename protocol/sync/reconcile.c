@@ -66,7 +66,6 @@ enum assay_err assay_reconcile_new(const struct assay_reconcile_config *config,
     memcpy(reconcile->handshake, config->handshake,
            sizeof(reconcile->handshake));
     reconcile->is_dialler = config->is_dialler;
-    reconcile->takes_turns = config->takes_turns;
     assay_sync_key_make(reconcile->handshake, 0, &reconcile->key);
     err = assay_sync_teams_init(&reconcile->mine, &reconcile->key,
                                 &config->follows);
@@ -194,7 +193,7 @@ void assay_reconcile_start(struct assay_reconcile *reconcile,
     ASSAY_CHECK(reconcile->phase == PHASE_NEW && reconcile->has_sent_root);
     begin_exchange(reconcile);
     reconcile->phase = PHASE_ROOTS;
-    reconcile->has_portions = reconcile->takes_turns && root->has_portion;
+    reconcile->has_portions = root->has_portion;
     reconcile->peer_root = *root;
     reconcile->has_root = true;
     compare_roots(reconcile);

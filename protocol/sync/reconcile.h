@@ -91,7 +91,6 @@ struct assay_reconcile_config {
     uint8_t handshake[ASSAY_HASH_SIZE]; /* The channel's hash: both sides'. */
     bool is_dialler;                    /* Who dialled asks first. */
     struct assay_follows follows;       /* Copied. */
-    bool takes_turns; /* Our hello has feature 5, and the caller gives turns. */
 };
 
 /* What was done so far, for logs and metrics. */

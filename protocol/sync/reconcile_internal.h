@@ -156,9 +156,8 @@ struct assay_reconcile {
     bool has_overtaken; /* They broke off the round before when it had ended. */
     bool says_later;    /* A done that says so is to be produced, */
     uint64_t later_round; /* of this round. */
-    bool takes_turns;
-    bool has_portions; /* Both sides send in portions. */
-    uint64_t portion;  /* What our next root asks for. */
+    bool has_portions;    /* The peer's hello has feature 5. */
+    uint64_t portion;     /* What our next root asks for. */
     enum assay_turn turn;
     uint8_t *buckets; /* Listener: those that came before its turn; or NULL. */
     unsigned bucket_bits;

@@ -38,7 +38,7 @@ static bool was_fruitful(struct assay_reconcile *reconcile)
 static bool needs_turn(const struct assay_reconcile *reconcile)
 {
     if (!reconcile->has_portions) {
-        return reconcile->takes_turns && reconcile->stats.ended_count == 0;
+        return reconcile->stats.ended_count == 0;
     }
     return reconcile->peer_root.record_count >
            reconcile->root.shared_count + ASSAY_RECONCILE_AHEAD_MAX;

@@ -11,8 +11,8 @@
 
 #define STORE_MIRROR_TEAMS_MAX 1024
 
-/* It ends the wants of a mirror that heeds signed decisions, and gives back
- * what it has (recovery.h). */
+/* It ends the wants for the state, the choices and the erasures. Without it,
+ * 0.6.0 would take the asker for a mirror that knows no takedowns. */
 #define STORE_MIRROR_VERSION 2
 
 /* In the order of a round. */

@@ -12,7 +12,6 @@
 #include "../write/batch_internal.h"
 #include "../write/erase_aside.h"
 #include "../write/erase_list.h"
-#include "derived.h"
 
 static struct assay_bytes key_of(const struct store_mirror_entry *entry)
 {
@@ -163,8 +162,7 @@ static enum assay_err take_entry(struct store_recovery *recovery,
         entry->key[0] == STORE_ACCESS_HOSTED) {
         return note_team(batch, entry, STORE_MIRROR_HOSTS);
     }
-    if (!store_contents_carries(STORE_BY_RECOVERY, entry->tag, key_of(entry)) ||
-        store_mirror_is_derived(entry)) {
+    if (!store_contents_carries(STORE_BY_RECOVERY, entry->tag, key_of(entry))) {
         return ASSAY_OK;
     }
     switch ((int)entry->tag) {

@@ -8,7 +8,7 @@
 #include "../teams/mirrored.h"
 #include "../teams/own_teams_cache.h"
 #include "../write/batch_internal.h"
-#include "derived.h"
+#include "lists.h"
 #include "protocol/key.h"
 
 /* The numbers and heads of one item. */
@@ -35,25 +35,6 @@ static enum assay_err hash_choices(struct store_view *view, uint64_t erasures,
             err = store_local_hash(view, tag, hash_out);
         }
     }
-    return err;
-}
-
-/* After the want's other items. */
-static bool is_old(struct assay_cbor_reader *want)
-{
-    return assay_cbor_peek(want) == ASSAY_CBOR_NOTHING;
-}
-
-static enum assay_err hash_derived(struct store_view *view,
-                                   uint8_t hash[ASSAY_HASH_SIZE])
-{
-    struct assay_buffer derived = {0};
-    enum assay_err err = store_mirror_derive(view, &derived);
-
-    assay_buffer_add(&derived, (struct assay_bytes){hash, ASSAY_HASH_SIZE});
-    assay_hash(assay_buffer_bytes(&derived), hash);
-    err = err == ASSAY_OK ? assay_buffer_err(&derived) : err;
-    assay_buffer_clear(&derived);
     return err;
 }
 
@@ -100,9 +81,6 @@ static enum assay_err write_state(struct store_view *view,
     err = err == ASSAY_OK ? find_anchor(view, want, &fits) : err;
     err = err == ASSAY_OK ? store_erased_counts_get(view, &erased) : err;
     err = err == ASSAY_OK ? hash_choices(view, erased.changed, choices) : err;
-    if (err == ASSAY_OK && is_old(want)) {
-        err = hash_derived(view, choices);
-    }
     err = err == ASSAY_OK ? store_own_teams_cached(view->ledger, view, &own)
                           : err;
     if (err == ASSAY_OK) {
@@ -148,27 +126,17 @@ static enum assay_err write_hidden_page(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-/* Import marks end their list. An old mirror would refuse them. */
+/* Of the import marks, a mirror needs only those of erased records. */
 static enum assay_err next_entry(struct store_view *view,
                                  enum store_mirror_list list,
-                                 const struct assay_buffer *derived,
-                                 bool is_for_old,
                                  struct store_mirror_entry *entry)
 {
     enum assay_err err;
 
-    if (derived->len > 0) {
-        return store_mirror_derived_next(view, derived, entry);
-    }
-    while ((err = store_mirror_entry_next(view, list, entry)) == ASSAY_OK &&
-           entry->tag == STORE_LOCAL_IMPORTED) {
-        if (is_for_old) {
-            return ASSAY_E_NOT_FOUND;
-        }
-        if (store_erasures_has_mark(view, entry->value)) {
-            break;
-        }
-    }
+    do {
+        err = store_mirror_entry_next(view, list, entry);
+    } while (err == ASSAY_OK && entry->tag == STORE_LOCAL_IMPORTED &&
+             !store_erasures_has_mark(view, entry->value));
     return err;
 }
 
@@ -178,24 +146,18 @@ static enum assay_err write_entries(struct store_view *view,
                                     struct assay_cbor_writer *piece)
 {
     struct store_mirror_entry entry = {.key_len = 0};
-    struct assay_buffer derived = {0};
     enum assay_err err = ASSAY_OK;
 
     if (want->input.len > 0) {
         store_mirror_entry_read_place(want, &entry);
     }
-    if (list == STORE_MIRROR_CHOICES && is_old(want)) {
-        err = store_mirror_derive(view, &derived);
-    }
     while (err == ASSAY_OK &&
-           (err = next_entry(view, list, &derived, is_old(want), &entry)) ==
-               ASSAY_OK &&
+           (err = next_entry(view, list, &entry)) == ASSAY_OK &&
            has_room(piece, 2 * STORE_KEY_MAX + entry.value.len) &&
            (err = write_hidden_page(view, &entry, piece)) == ASSAY_OK) {
         store_mirror_entry_write_place(piece, &entry);
         assay_cbor_write_bytes(piece, entry.value);
     }
-    assay_buffer_clear(&derived);
     /* An empty piece would end the list. */
     return err == ASSAY_OK && piece->len == 0 ? ASSAY_E_LIMIT : err;
 }
@@ -280,15 +242,4 @@ enum assay_err store_mirror_answer(struct store_ledger *ledger, uint64_t list,
         return err;
     }
     return piece->has_overflowed ? ASSAY_E_LIMIT : reader.err;
-}
-
-bool store_mirror_is_old(struct assay_bytes want)
-{
-    struct assay_cbor_reader reader;
-
-    assay_cbor_reader_init(&reader, want);
-    (void)assay_cbor_read_uint(&reader);
-    (void)assay_cbor_read_uint(&reader);
-    (void)assay_cbor_read_bytes(&reader, ASSAY_ID_SIZE);
-    return is_old(&reader);
 }

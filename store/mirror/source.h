@@ -15,7 +15,4 @@ enum assay_err store_mirror_answer(struct store_ledger *ledger, uint64_t list,
                                    struct assay_bytes want,
                                    struct assay_cbor_writer *piece);
 
-/* Whether a want for the state lacks STORE_MIRROR_VERSION. */
-bool store_mirror_is_old(struct assay_bytes want);
-
 #endif

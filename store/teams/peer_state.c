@@ -153,7 +153,8 @@ const char *store_peer_reason_word(enum store_peer_reason reason)
         [STORE_PEER_NO_WEBSOCKET] = "no-websocket",
         [STORE_PEER_LEFT] = "left",
         [STORE_PEER_LOST] = "lost",
-        [STORE_PEER_DROPPED] = "dropped"};
+        [STORE_PEER_DROPPED] = "dropped",
+        [STORE_PEER_OUTDATED] = "outdated"};
 
     return words[reason];
 }

@@ -33,6 +33,7 @@ enum store_peer_reason {
     STORE_PEER_LEFT,         /* It has closed the connection. */
     STORE_PEER_LOST,         /* The connection broke or fell silent. */
     STORE_PEER_DROPPED,      /* This node has closed the connection. */
+    STORE_PEER_OUTDATED,     /* It is refused until it upgrades. */
     STORE_PEER_REASON_COUNT
 };
 

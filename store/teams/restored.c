@@ -247,10 +247,6 @@ const char *store_restored_reason(enum store_asking asking)
         return "this node refused its connection, but it may have become a "
                "partner after the backup";
     }
-    if (asking == STORE_MIRROR_TOO_OLD) {
-        return "this mirror runs an older Assay, so nothing can be recovered "
-               "from it";
-    }
     return asking == STORE_NOT_REACHED ? "it has not answered" : NULL;
 }
 

@@ -17,8 +17,7 @@ enum store_asking {
     STORE_NOT_TRIED,
     STORE_ASKED,
     STORE_NOT_REACHED,
-    STORE_MIRROR_TOO_OLD,
-    STORE_INTRODUCED, /* It may connect, since a desk has named it. */
+    STORE_INTRODUCED = 4, /* It may connect, since a desk has named it. */
     STORE_CALLER_REFUSED
 };
 

@@ -85,7 +85,6 @@ static void broadcast_step(struct node *node,
     }
     assay_broadcast_count(node->broadcast, &counts);
     ASSAY_CHECK(counts.peers <= PEERS);
-    ASSAY_CHECK(counts.eager <= counts.peers);
     ASSAY_CHECK(counts.seen + counts.missing <= SEEN);
 }
 
@@ -197,7 +196,7 @@ static void hear_gossip(struct node *node, uint32_t conn,
                         struct assay_bytes bytes, struct assay_message *message)
 {
     static uint8_t buffer[ASSAY_MESSAGE_MAX];
-    struct assay_gossip_message gossip;
+    struct assay_bytes gossip;
     struct assay_cbor_writer writer;
     struct assay_broadcast_event event = {.type = ASSAY_BROADCAST_GOSSIP,
                                           .peer = conn};
@@ -206,15 +205,16 @@ static void hear_gossip(struct node *node, uint32_t conn,
         return;
     }
     assay_cbor_writer_init(&writer, buffer, sizeof(buffer));
-    assay_gossip_write(&writer, &gossip);
-    check_same(bytes, &writer, 3, message);
+    assay_gossip_write(&writer, gossip);
+    /* The item ends both, whatever the unused fields were. */
+    ASSAY_CHECK(
+        writer.len <= bytes.len &&
+        memcmp(buffer + writer.len - gossip.len, gossip.data, gossip.len) == 0);
     /* The id stands for the record: its item's first bytes. */
     event.id = node->last;
-    memcpy(event.id.hash, gossip.item.data,
-           gossip.item.len < sizeof(event.id.hash) ? gossip.item.len
-                                                   : sizeof(event.id.hash));
-    event.way_ms = gossip.way_ms;
-    event.tree = gossip.tree;
+    memcpy(event.id.hash, gossip.data,
+           gossip.len < sizeof(event.id.hash) ? gossip.len
+                                              : sizeof(event.id.hash));
     event.is_held = event.id.hash[1] % 4 == 3;
     node->last = event.id;
     broadcast_step(node, &event);
@@ -249,27 +249,13 @@ static void hear_have(struct node *node, uint32_t conn,
 static void hear_graft(struct node *node, uint32_t conn,
                        struct assay_message *message)
 {
-    struct assay_graft_message graft;
+    struct assay_id graft;
     struct assay_broadcast_event event = {.type = ASSAY_BROADCAST_GRAFT,
                                           .peer = conn};
 
     if (assay_graft_read(message, &graft, NULL) == ASSAY_OK) {
-        event.id = graft.id;
-        event.mode = graft.mode;
-        event.is_held = graft.id.hash[1] % 4 == 3;
-        broadcast_step(node, &event);
-    }
-}
-
-static void hear_prune(struct node *node, uint32_t conn,
-                       struct assay_message *message)
-{
-    struct assay_prune_message prune;
-    struct assay_broadcast_event event = {.type = ASSAY_BROADCAST_PRUNE,
-                                          .peer = conn};
-
-    if (assay_prune_read(message, &prune, NULL) == ASSAY_OK) {
-        event.id = prune.id;
+        event.id = graft;
+        event.is_held = graft.hash[1] % 4 == 3;
         broadcast_step(node, &event);
     }
 }
@@ -291,9 +277,6 @@ static void hear(struct node *node, uint8_t peer, struct assay_bytes bytes)
         break;
     case ASSAY_MSG_GRAFT:
         hear_graft(node, conn, &message);
-        break;
-    case ASSAY_MSG_PRUNE:
-        hear_prune(node, conn, &message);
         break;
     case ASSAY_MSG_JOIN:
     case ASSAY_MSG_FORWARD_JOIN:
@@ -364,11 +347,8 @@ static void tell_broadcast(struct node *node, enum happening what, uint8_t how)
                                           .is_good = how % 2 == 0};
 
     if (what == RECORD) {
-        static const enum assay_broadcast_event_type types[] = {
-            ASSAY_BROADCAST_PUBLISH, ASSAY_BROADCAST_ANNOUNCE,
-            ASSAY_BROADCAST_NOT_SENT};
-
-        event.type = types[how % 3];
+        event.type =
+            how % 2 == 0 ? ASSAY_BROADCAST_PUBLISH : ASSAY_BROADCAST_ANNOUNCE;
         event.id.hash[0] = how;
     }
     node->last = event.id;

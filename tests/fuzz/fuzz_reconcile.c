@@ -51,7 +51,7 @@ static struct history *history;
 static struct side subject;
 static struct side peer;
 static struct assay_id teams[2];
-static bool takes_turns;
+static bool has_portions;
 static uint8_t buffer[ASSAY_MESSAGE_MAX];
 static struct assay_bytes said; /* By the subject, last; borrows from buffer. */
 
@@ -111,15 +111,14 @@ static void make_machine(struct side *side, bool is_dialler, bool has_all,
                          struct assay_msg_root *root_out)
 {
     struct assay_reconcile_config config = {.is_dialler = is_dialler,
-                                            .follows = follows_of(has_all),
-                                            .takes_turns = takes_turns};
+                                            .follows = follows_of(has_all)};
     enum assay_err err = assay_reconcile_new(&config, &side->machine);
 
     ASSAY_CHECK(err == ASSAY_OK);
     err = assay_reconcile_opening(side->machine, memledger_view(side->ledger),
                                   root_out);
     ASSAY_CHECK(err == ASSAY_OK);
-    root_out->has_portion = takes_turns;
+    root_out->has_portion = has_portions;
 }
 
 static enum assay_err feed(struct side *side, struct assay_bytes bytes)
@@ -308,7 +307,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
         make_ledgers();
     }
     said = ASSAY_BYTES_NONE;
-    takes_turns = (stage & STAGE_TURNS) != 0;
+    has_portions = (stage & STAGE_TURNS) != 0;
     make_machine(&subject, is_dialler, true, &roots[0]);
     make_machine(&peer, !is_dialler, (stage & STAGE_OTHER_TEAMS) == 0,
                  &roots[1]);

@@ -212,9 +212,8 @@ static void judge(struct play *play, struct history *history, uint8_t how)
 
 static void want(struct play *play, struct history *history, uint8_t what)
 {
-    static const uint8_t prune[] = {0x82, 0x18, 0x1e, 0x00};
-    struct assay_session_news news = {.id =
-                                          history_item(history, what % 16)->id};
+    static const uint8_t have[] = {0x82, 0x18, 0x1a, 0x00};
+    struct assay_id news = history_item(history, what % 16)->id;
     struct assay_id id = {{what}};
     enum assay_err err = ASSAY_OK;
 
@@ -233,7 +232,7 @@ static void want(struct play *play, struct history *history, uint8_t what)
         break;
     case 4:
         err = assay_session_pass(play->session,
-                                 (struct assay_bytes){prune, sizeof(prune)});
+                                 (struct assay_bytes){have, sizeof(have)});
         break;
     case 5:
         assay_session_sync(play->session);

@@ -147,7 +147,7 @@ static void send_record(struct gossip_net *net, uint32_t node,
     uint8_t buffer[ITEM_MAX];
     uint8_t item[ITEM_MAX];
     struct assay_cbor_writer writer;
-    struct assay_gossip_message gossip = {.tree = action->tree};
+    struct assay_bytes gossip;
     uint32_t record = record_of(net, &action->id);
 
     ASSAY_CHECK(holds(net, node, record));
@@ -156,10 +156,10 @@ static void send_record(struct gossip_net *net, uint32_t node,
     assay_cbor_write_bytes(
         &writer, (struct assay_bytes){action->id.hash, ASSAY_ID_SIZE});
     assay_cbor_write_null(&writer);
-    enum assay_err err = assay_cbor_writer_finish(&writer, &gossip.item);
+    enum assay_err err = assay_cbor_writer_finish(&writer, &gossip);
     ASSAY_CHECK(err == ASSAY_OK);
     assay_cbor_writer_init(&writer, buffer, sizeof(buffer));
-    assay_gossip_write(&writer, &gossip);
+    assay_gossip_write(&writer, gossip);
     net->stats.record_count++;
     send_bytes(net, node, action->peer, &writer);
 }
@@ -169,10 +169,9 @@ static void send_graft(struct gossip_net *net, uint32_t node,
 {
     uint8_t buffer[ASSAY_GRAFT_MESSAGE_MAX];
     struct assay_cbor_writer writer;
-    struct assay_graft_message graft = {action->id, action->mode};
 
     assay_cbor_writer_init(&writer, buffer, sizeof(buffer));
-    assay_graft_write(&writer, &graft);
+    assay_graft_write(&writer, &action->id);
     send_bytes(net, node, action->peer, &writer);
 }
 
@@ -195,9 +194,6 @@ static bool carry_out(struct gossip_net *net, uint32_t node,
             break;
         case ASSAY_BROADCAST_SEND_GRAFT:
             send_graft(net, node, action);
-            break;
-        case ASSAY_BROADCAST_SEND_PRUNE:
-            ASSAY_CHECK(false); /* Never given. */
             break;
         case ASSAY_BROADCAST_CHECK:
             ASSAY_CHECK(!has_check);
@@ -239,14 +235,14 @@ static void broadcast_step(struct gossip_net *net, uint32_t node,
 static void on_gossip(struct gossip_net *net, uint32_t node, uint32_t conn,
                       struct assay_message *message)
 {
-    struct assay_gossip_message gossip;
+    struct assay_bytes gossip;
     struct assay_cbor_reader reader;
     struct assay_broadcast_event event = {.type = ASSAY_BROADCAST_GOSSIP,
                                           .peer = conn};
     enum assay_err err = assay_gossip_read(message, &gossip, NULL);
 
     ASSAY_CHECK(err == ASSAY_OK);
-    assay_cbor_reader_init(&reader, gossip.item);
+    assay_cbor_reader_init(&reader, gossip);
     (void)assay_cbor_read_array(&reader, 2);
     assay_cbor_read_fixed(&reader, event.id.hash, ASSAY_ID_SIZE);
     ASSAY_CHECK(reader.err == ASSAY_OK);
@@ -276,16 +272,15 @@ static void on_have(struct gossip_net *net, uint32_t node, uint32_t conn,
 static void on_graft(struct gossip_net *net, uint32_t node, uint32_t conn,
                      struct assay_message *message)
 {
-    struct assay_graft_message graft;
+    struct assay_id graft;
     enum assay_err err = assay_graft_read(message, &graft, NULL);
 
     ASSAY_CHECK(err == ASSAY_OK);
-    uint32_t record = record_of(net, &graft.id);
+    uint32_t record = record_of(net, &graft);
     struct assay_broadcast_event event = {
         .type = ASSAY_BROADCAST_GRAFT,
         .peer = conn,
-        .id = graft.id,
-        .mode = graft.mode,
+        .id = graft,
         .is_held = holds(net, node, record),
     };
     broadcast_step(net, node, &event);

@@ -227,8 +227,7 @@ static void begin_side(struct exchange_side *side, bool is_dialler,
                        uint64_t seed, struct assay_msg_root *root_out)
 {
     struct assay_reconcile_config config = {.is_dialler = is_dialler,
-                                            .follows = side->follows,
-                                            .takes_turns = side->portion > 0};
+                                            .follows = side->follows};
     uint64_t begin = now_ns();
     enum assay_err err;
 
@@ -240,7 +239,7 @@ static void begin_side(struct exchange_side *side, bool is_dialler,
     err = assay_reconcile_opening(side->machine, side->view, root_out);
     ASSAY_CHECK(err == ASSAY_OK);
     /* As its hello would say. */
-    root_out->has_portion = config.takes_turns;
+    root_out->has_portion = side->portion > 0;
     root_out->portion = ASSAY_RECONCILE_PORTION_FIRST;
     side->cpu_ns += now_ns() - begin;
 }

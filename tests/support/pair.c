@@ -319,6 +319,8 @@ void side_feed(struct side *side, uint64_t now_ms, struct assay_bytes message)
 struct assay_bytes side_pull(struct side *side, uint64_t now_ms)
 {
     struct assay_session_events events;
+
+    assay_session_give_turn(side->session);
     bool has_output = assay_session_has_output(side->session, now_ms);
     struct assay_bytes message = assay_session_produce(
         side->session, memledger_view(side->ledger), now_ms, buffer, &events);

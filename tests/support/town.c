@@ -56,9 +56,7 @@ static void send_record(struct town *town, enum townee from,
     ASSAY_CHECK(town->is_stored[from][record_of(&action->id)]);
     say(town, from, to,
         (struct assay_broadcast_event){.type = ASSAY_BROADCAST_GOSSIP,
-                                       .id = action->id,
-                                       .way_ms = action->way_ms,
-                                       .tree = action->tree},
+                                       .id = action->id},
         false);
 }
 
@@ -91,26 +89,10 @@ static void send_graft(struct town *town, enum townee from,
 {
     enum townee to = (enum townee)action->peer;
 
-    if (action->mode == ASSAY_GRAFT_RECORD) {
-        story_add(&town->story, town->now_ms, "%s -> %s: give me %u",
-                  names[from], names[to], record_of(&action->id));
-    }
-    say(town, from, to,
-        (struct assay_broadcast_event){.type = ASSAY_BROADCAST_GRAFT,
-                                       .id = action->id,
-                                       .mode = action->mode},
-        false);
-}
-
-static void send_prune(struct town *town, enum townee from,
-                       const struct assay_broadcast_action *action)
-{
-    enum townee to = (enum townee)action->peer;
-
-    story_add(&town->story, town->now_ms, "%s -> %s: I had %u", names[from],
+    story_add(&town->story, town->now_ms, "%s -> %s: give me %u", names[from],
               names[to], record_of(&action->id));
     say(town, from, to,
-        (struct assay_broadcast_event){.type = ASSAY_BROADCAST_PRUNE,
+        (struct assay_broadcast_event){.type = ASSAY_BROADCAST_GRAFT,
                                        .id = action->id},
         false);
 }
@@ -127,9 +109,6 @@ static void act(struct town *town, enum townee node,
         break;
     case ASSAY_BROADCAST_SEND_GRAFT:
         send_graft(town, node, action);
-        break;
-    case ASSAY_BROADCAST_SEND_PRUNE:
-        send_prune(town, node, action);
         break;
     case ASSAY_BROADCAST_CHECK:
         add(town, node, TOWN_CHECK_MS,
@@ -169,8 +148,7 @@ static void step(struct town *town, enum townee node,
 void town_meet(struct town *town, enum townee one, enum townee other,
                uint64_t delay_ms)
 {
-    struct assay_broadcast_event event = {.type = ASSAY_BROADCAST_UP,
-                                          .way_ms = (uint16_t)delay_ms};
+    struct assay_broadcast_event event = {.type = ASSAY_BROADCAST_UP};
 
     ASSAY_CHECK(delay_ms > 0);
     town->delay_ms[one][other] = delay_ms;
@@ -224,8 +202,7 @@ void town_push(struct town *town, enum townee liar, enum townee to,
               names[to], record, is_bad ? ", bad" : "");
     say(town, liar, to,
         (struct assay_broadcast_event){.type = ASSAY_BROADCAST_GOSSIP,
-                                       .id = id,
-                                       .tree = assay_tree_of(&id)},
+                                       .id = id},
         is_bad);
 }
 

@@ -11,15 +11,10 @@ from sync_client import CLOSE, PING, PONG, Session
 from channel_client import public, read_frame
 from verify_records import Record, decode, encode
 
-(GOSSIP, HAVE, GRAFT, PRUNE, JOIN, FORWARD_JOIN, NEIGHBOR, DISCONNECT, SHUFFLE,
- SHUFFLE_REPLY) = range(24, 44, 2)
+GOSSIP, HAVE, GRAFT = 24, 26, 28
+(JOIN, FORWARD_JOIN, NEIGHBOR, DISCONNECT, SHUFFLE,
+ SHUFFLE_REPLY) = range(32, 44, 2)
 STEP_ASK, STEP_NEED, STEP_ACCEPT = 0, 1, 2
-GRAFT_RECORD, GRAFT_LINK = 0, 1
-
-
-def number_of(record):
-    """A record's number, which its gossip message tells as the tree."""
-    return int.from_bytes(record.id[:8], "big")
 
 
 class Neighbour(Session):
@@ -43,16 +38,13 @@ class Neighbour(Session):
         if message[0] == PING:
             self.say(PONG, message[1])
         elif message[0] == GRAFT:
-            _, name, mode = message
-            if mode == GRAFT_RECORD:
-                self.push(self.ledger.records[name])
+            self.push(self.ledger.records[message[1]])
         elif message[0] == SHUFFLE:
             self.say(SHUFFLE_REPLY, message[1], [])
         elif message[0] == DISCONNECT or message[0] == CLOSE:
             raise EOFError(f"no neighbour any more: {message}")
         else:
-            assert message[0] in (HAVE, GOSSIP, PRUNE, FORWARD_JOIN,
-                                  SHUFFLE_REPLY) \
+            assert message[0] in (HAVE, GOSSIP, FORWARD_JOIN, SHUFFLE_REPLY) \
                 or message[0] % 2 == 1, message
 
     # ----------------------------------------------------- 6.1 Neighbours
@@ -93,20 +85,17 @@ class Neighbour(Session):
     # ------------------------------------------------------ 6.3 Broadcast
 
     def push(self, record):
-        self.say(GOSSIP, 0, number_of(record), [record.envelope, record.body])
+        self.say(GOSSIP, 0, 0, [record.envelope, record.body])
 
     def announce(self, *records):
         self.say(HAVE, b"".join(record.id for record in records))
 
-    def graft(self, name, mode=GRAFT_RECORD):
-        self.say(GRAFT, name, mode)
+    def graft(self, name):
+        self.say(GRAFT, name, 0)
 
     def pushed(self):
         """The next record that is pushed."""
-        _, way, tree, item, *_ = self.hear(GOSSIP)
-        record = Record(encode(item))
-        assert (way, tree) == (0, number_of(record)), (way, tree)
-        return record
+        return Record(encode(self.hear(GOSSIP)[3]))
 
     def announced(self):
         """The ids of the next announcement."""

@@ -201,10 +201,9 @@ static void write_have(struct assay_cbor_writer *writer,
 static enum assay_err gossip_again(struct assay_message *message,
                                    struct assay_cbor_writer *writer)
 {
-    struct assay_gossip_message gossip;
+    struct assay_bytes gossip;
     struct assay_have_message have;
-    struct assay_graft_message graft;
-    struct assay_prune_message prune;
+    struct assay_id graft;
     struct assay_bytes envelope;
     struct assay_bytes body;
     enum assay_err err;
@@ -212,25 +211,20 @@ static enum assay_err gossip_again(struct assay_message *message,
     if (message->type == ASSAY_MSG_GOSSIP) {
         err = assay_gossip_read(message, &gossip, NULL);
         if (err == ASSAY_OK) {
-            err = assay_record_split(gossip.item, &envelope, &body, NULL);
+            err = assay_record_split(gossip, &envelope, &body, NULL);
         }
         if (err == ASSAY_OK) {
-            assay_gossip_write(writer, &gossip);
+            assay_gossip_write(writer, gossip);
         }
     } else if (message->type == ASSAY_MSG_HAVE) {
         err = assay_have_read(message, &have, NULL);
         if (err == ASSAY_OK) {
             write_have(writer, &have);
         }
-    } else if (message->type == ASSAY_MSG_GRAFT) {
+    } else {
         err = assay_graft_read(message, &graft, NULL);
         if (err == ASSAY_OK) {
             assay_graft_write(writer, &graft);
-        }
-    } else {
-        err = assay_prune_read(message, &prune, NULL);
-        if (err == ASSAY_OK) {
-            assay_prune_write(writer, &prune);
         }
     }
     return err;
@@ -266,7 +260,7 @@ static enum assay_err again(struct assay_message *message,
     if (message->type <= ASSAY_MSG_LACK) {
         return transfer_again(message, writer);
     }
-    if (message->type <= ASSAY_MSG_PRUNE) {
+    if (message->type <= ASSAY_MSG_GRAFT) {
         return gossip_again(message, writer);
     }
     if (message->type <= ASSAY_MSG_SHUFFLE_REPLY) {

@@ -15,6 +15,7 @@ assay_script_test(NAME node_names
   COMMAND "${ASSAY_PYTHON3}" node_names.py LABELS extra)
 assay_script_test(NAME node_new_resolver
   COMMAND "${ASSAY_PYTHON3}" node_new_resolver.py LABELS asan extra tsan)
+assay_script_test(NAME node_outdated COMMAND "${ASSAY_PYTHON3}" node_outdated.py)
 assay_script_test(NAME node_start
   COMMAND "${ASSAY_PYTHON3}" node_start.py LABELS asan)
 assay_script_test(NAME node_sync

@@ -11,8 +11,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from channel_client import public
 from driver import TIMEOUT_S, check, document, main, new_ledger, run
-from gossip_client import (FORWARD_JOIN, GRAFT, GRAFT_LINK, GRAFT_RECORD, JOIN,
-                           PRUNE, SHUFFLE, SHUFFLE_REPLY, STEP_ASK, STEP_NEED,
+from gossip_client import (FORWARD_JOIN, GRAFT, JOIN,
+                           SHUFFLE, SHUFFLE_REPLY, STEP_ASK, STEP_NEED,
                            Neighbour)
 from integration.node.hostile import MALFORMED, found_record, sign, write_file
 from sync_client import DONE, RECORDS, WANT, Ledger, Session
@@ -418,7 +418,7 @@ def records_go_from_neighbour_to_neighbour(folder, start):
     # What is announced is asked for, and passed on.
     three = author.claim(two, "Announced")
     second.announce(three)
-    check(second.hear(GRAFT)[1:] == [three.id, GRAFT_RECORD], "it does not ask")
+    check(second.hear(GRAFT)[1:] == [three.id, 0], "it does not ask")
     second.push(three)
     check(first.pushed().id == three.id, "it is not passed on")
 
@@ -433,17 +433,9 @@ def records_go_from_neighbour_to_neighbour(folder, start):
     second.graft(four.id)
     check(second.pushed().id == four.id, "it does not give what it announced")
 
-    # Nodes of earlier versions say which links are in their trees.
-    second.say(PRUNE, four.id)
-    second.graft(bytes(32), GRAFT_LINK)
-    five = author.claim(four, "Sent all the same")
-    write_into(ledger, folder, [five])
-    for each in (first, second):
-        check(each.pushed().id == five.id, "another record")
-
     check(records_of(ledger, folder).records.keys() ==
           {each.id for each in
-           (author.found, one, two, three, four, five)},
+           (author.found, one, two, three, four)},
           "not all is there")
     first.end()
     second.end()

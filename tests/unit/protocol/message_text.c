@@ -122,12 +122,12 @@ static void add_range(struct text *text, struct assay_message *message)
 
 static void add_gossip(struct text *text, struct assay_message *message)
 {
-    struct assay_gossip_message gossip;
+    struct assay_bytes gossip;
     struct assay_bytes envelope;
     struct assay_bytes body;
 
     assert_int_equal(assay_gossip_read(message, &gossip, NULL), ASSAY_OK);
-    assert_int_equal(assay_record_split(gossip.item, &envelope, &body, NULL),
+    assert_int_equal(assay_record_split(gossip, &envelope, &body, NULL),
                      ASSAY_OK);
     add_record(text, place_of_envelope(text->history, envelope));
 }

@@ -124,14 +124,14 @@ void desk_feed_gossip(struct scene *scene, struct assay_bytes envelope,
                       struct assay_bytes body)
 {
     static uint8_t item[ASSAY_ITEM_MAX];
-    struct assay_gossip_message gossip = {.way_ms = 0};
+    struct assay_bytes gossip;
     struct assay_cbor_writer writer;
 
     assert_int_equal(
-        assay_record_join(envelope, body, item, sizeof(item), &gossip.item),
+        assay_record_join(envelope, body, item, sizeof(item), &gossip),
         ASSAY_OK);
     assay_cbor_writer_init(&writer, space, sizeof(space));
-    assay_gossip_write(&writer, &gossip);
+    assay_gossip_write(&writer, gossip);
     feed(scene, &writer);
 }
 

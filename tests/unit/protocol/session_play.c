@@ -326,8 +326,7 @@ void play_run(struct play *play, uint64_t ms)
 
 bool play_announce(struct play *play, enum play_node node, size_t record)
 {
-    struct assay_session_news news = {
-        .id = history_item(play->history, record)->id};
+    struct assay_id news = history_item(play->history, record)->id;
 
     return assay_session_tell(play->pair->sides[node].session, &news);
 }

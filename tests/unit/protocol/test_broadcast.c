@@ -36,7 +36,6 @@ static void ask(struct assay_broadcast *broadcast, uint32_t peer,
                                           .now_ms = 1000,
                                           .peer = peer,
                                           .id = id_of(number),
-                                          .mode = ASSAY_GRAFT_RECORD,
                                           .is_held = is_held};
 
     assay_broadcast_step(broadcast, &event, &actions);
@@ -82,18 +81,6 @@ static int tear_down(void **state)
     return 0;
 }
 
-/* Nodes of earlier versions send a record on at once only if its tree is new to
- * them, and take a way of 0 for that of a record which was written there. */
-static void a_record_is_the_first_of_its_tree(void **state)
-{
-    const struct assay_id id = id_of(7);
-
-    step(*state, ASSAY_BROADCAST_PUBLISH, 1000, 0, 7);
-    expect(ASSAY_BROADCAST_SEND_RECORD, 2);
-    assert_true(actions.items[0].tree == assay_tree_of(&id));
-    assert_int_equal(actions.items[0].way_ms, 0);
-}
-
 /* It is written here while a copy of it is being checked. */
 static void a_record_is_sent_once(void **state)
 {
@@ -103,25 +90,6 @@ static void a_record_is_sent_once(void **state)
     assert_int_equal(actions.items[0].peer, BEN);
     check(*state, 7, true);
     assert_int_equal(actions.count, 0);
-}
-
-static void what_nodes_of_earlier_versions_say_of_trees_is_ignored(void **state)
-{
-    struct assay_broadcast_event event = {.type = ASSAY_BROADCAST_GRAFT,
-                                          .now_ms = 1000,
-                                          .peer = ANN,
-                                          .mode = ASSAY_GRAFT_LINK,
-                                          .is_held = true};
-
-    assay_broadcast_step(*state, &event, &actions);
-    assert_int_equal(actions.count, 0);
-    step(*state, ASSAY_BROADCAST_PUBLISH, 1000, 0, 7);
-    step(*state, ASSAY_BROADCAST_PRUNE, 1000, ANN, 7);
-    assert_int_equal(actions.count, 0);
-    step(*state, ASSAY_BROADCAST_NOT_SENT, 1000, BEN, 7);
-    assert_int_equal(actions.count, 0);
-    step(*state, ASSAY_BROADCAST_PUBLISH, 1000, 0, 8);
-    expect(ASSAY_BROADCAST_SEND_RECORD, 2);
 }
 
 static void what_is_held_is_given_to_neighbours_that_ask(void **state)
@@ -285,9 +253,7 @@ static void sizes_out_of_bounds_are_refused(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(a_record_is_the_first_of_its_tree),
         TEST(a_record_is_sent_once),
-        TEST(what_nodes_of_earlier_versions_say_of_trees_is_ignored),
         TEST(what_is_held_is_given_to_neighbours_that_ask),
         TEST(what_is_held_is_neither_asked_for_nor_checked),
         TEST(an_announced_record_is_not_taken_for_new),

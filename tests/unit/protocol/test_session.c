@@ -119,8 +119,7 @@ static void nothing_but_hello_is_said_before_the_peers(void **state)
     assert_false(assay_session_has_output(side->session, pair->now_ms));
     assert_int_equal(side_pull(side, pair->now_ms).len, 0);
     assert_int_equal(assay_session_pass(side->session, ping), ASSAY_E_BUSY);
-    assert_false(assay_session_tell(side->session,
-                                    &(struct assay_session_news){.way_ms = 0}));
+    assert_false(assay_session_tell(side->session, &(struct assay_id){{0}}));
     assert_int_equal(
         assay_session_fetch(side->session, &(struct assay_id){{0}}),
         ASSAY_E_BUSY);
@@ -229,6 +228,44 @@ static void the_version_is_one_that_both_speak(void **state)
     feed_versions(pair, &pair->sides[1], "\x82\x02\x03", 3);
     assert_closed(pair, &pair->sides[1], ASSAY_CLOSE_VERSION,
                   "no version of the protocol in common");
+}
+
+static void greet_as(struct pair *pair, struct side *side, const char *agent)
+{
+    const struct assay_hello hello = {.versions = {ASSAY_PROTOCOL_VERSION},
+                                      .version_count = 1,
+                                      .nonce = {'N'},
+                                      .agent = assay_bytes_of(agent)};
+    struct assay_cbor_writer writer;
+    uint8_t bytes[160];
+
+    assay_cbor_writer_init(&writer, bytes, sizeof(bytes));
+    assay_hello_write(&writer, &hello);
+    side_feed(side, pair->now_ms, (struct assay_bytes){bytes, writer.len});
+}
+
+static void an_outdated_release_is_told_to_upgrade(void **state)
+{
+    struct pair *pair = *state;
+
+    pair_open(pair);
+    greet_as(pair, &pair->sides[0], "assayd");
+    assert_closed(pair, &pair->sides[0], ASSAY_CLOSE_VERSION,
+                  ASSAY_SESSION_OUTDATED);
+    greet_as(pair, &pair->sides[1], "assayd 0.4.0");
+    assert_closed(pair, &pair->sides[1], ASSAY_CLOSE_VERSION,
+                  ASSAY_SESSION_OUTDATED);
+}
+
+static void later_releases_and_other_programs_are_greeted(void **state)
+{
+    struct pair *pair = *state;
+
+    pair_open(pair);
+    greet_as(pair, &pair->sides[0], "assayd 0.10.0");
+    assert_int_equal(pair->sides[0].hello_count, 1);
+    greet_as(pair, &pair->sides[1], "reader 0.2.0");
+    assert_int_equal(pair->sides[1].hello_count, 1);
 }
 
 static void a_malformed_hello_closes(void **state)
@@ -640,6 +677,8 @@ int main(void)
         TEST(a_node_does_not_speak_with_itself),
         TEST(a_node_with_our_key_is_told_so),
         TEST(the_version_is_one_that_both_speak),
+        TEST(an_outdated_release_is_told_to_upgrade),
+        TEST(later_releases_and_other_programs_are_greeted),
         TEST(a_malformed_hello_closes),
         TEST(a_peer_that_says_no_hello_is_left),
         TEST(an_unknown_odd_message_is_skipped),

@@ -68,7 +68,7 @@ static const struct assay_id *id_of(struct scene *scene, size_t index)
 /* The rich side tells of a record. */
 static void tell(struct scene *scene, size_t index)
 {
-    struct assay_session_news news = {.id = *id_of(scene, index)};
+    struct assay_id news = *id_of(scene, index);
 
     assert_true(assay_session_tell(scene->rich->session, &news));
     pair_run(scene->pair);
@@ -205,7 +205,7 @@ static void a_log_that_grows_meanwhile_is_fetched_once(void **state)
     memledger_put(scene->poor->ledger, history, root);
     begin(scene);
     for (size_t index = 10; index <= 300; index += 10) {
-        struct assay_session_news news = {.id = *id_of(scene, index)};
+        struct assay_id news = *id_of(scene, index);
 
         assert_true(assay_session_tell(scene->rich->session, &news));
         (void)pair_step(scene->pair, 1);
@@ -273,7 +273,7 @@ static void what_is_told_meanwhile_is_fetched_with_it(void **state)
     memledger_put(scene->poor->ledger, history, root);
     begin(scene);
     for (size_t index = 200; index <= 300; index++) {
-        struct assay_session_news news = {.id = *id_of(scene, index)};
+        struct assay_id news = *id_of(scene, index);
 
         assert_true(assay_session_tell(scene->rich->session, &news));
     }
@@ -479,15 +479,15 @@ static void records_without_a_basis_are_an_offence(void **state)
         const struct history_item *item = history_item(history, 101 + round);
         uint8_t space[2048];
         uint8_t bytes[4096];
-        struct assay_gossip_message gossip = {.way_ms = 0};
+        struct assay_bytes gossip;
         struct assay_cbor_writer writer;
         struct assay_bytes message;
 
         assert_int_equal(assay_record_join(item->envelope, item->body, space,
-                                           sizeof(space), &gossip.item),
+                                           sizeof(space), &gossip),
                          ASSAY_OK);
         assay_cbor_writer_init(&writer, bytes, sizeof(bytes));
-        assay_gossip_write(&writer, &gossip);
+        assay_gossip_write(&writer, gossip);
         assert_int_equal(assay_cbor_writer_finish(&writer, &message), ASSAY_OK);
         side_feed(scene->poor, scene->pair->now_ms, message);
         pair_run(scene->pair);

@@ -159,7 +159,7 @@ static void input_waits_for_the_ingest(void **state)
 static void control_messages_come_before_the_close(void **state)
 {
     struct scene *scene = *state;
-    struct assay_prune_message prune = {.id = {{1}}};
+    const struct assay_id wanted = {{1}};
     struct assay_session_events events;
     struct assay_cbor_writer writer;
     struct assay_bytes bytes;
@@ -170,14 +170,14 @@ static void control_messages_come_before_the_close(void **state)
     while (side_pull(scene->side, scene->pair->now_ms).len > 0) {
     }
     assay_cbor_writer_init(&writer, buffer, sizeof(buffer));
-    assay_prune_write(&writer, &prune);
+    assay_graft_write(&writer, &wanted);
     assert_int_equal(assay_cbor_writer_finish(&writer, &bytes), ASSAY_OK);
     assert_int_equal(assay_session_pass(scene->side->session, bytes), ASSAY_OK);
     assay_session_close(scene->side->session, ASSAY_CLOSE_FULL, "", &events);
     assert_int_equal(assay_message_open(
                          side_pull(scene->side, scene->pair->now_ms), &message),
                      ASSAY_OK);
-    assert_int_equal(message.type, ASSAY_MSG_PRUNE);
+    assert_int_equal(message.type, ASSAY_MSG_GRAFT);
     assert_int_equal(assay_message_open(
                          side_pull(scene->side, scene->pair->now_ms), &message),
                      ASSAY_OK);
@@ -190,12 +190,12 @@ static void news_for_a_slow_reader_are_bounded(void **state)
 {
     struct scene *scene = *state;
     struct assay_session_stats stats;
-    struct assay_session_news news = {.way_ms = 3, .tree = 77};
+    struct assay_id news;
     size_t told = 0;
 
     (void)desk_hold_claims(scene, 2);
     desk_begin_following(scene);
-    news.id = *desk_id_of(scene, 1);
+    news = *desk_id_of(scene, 1);
     for (size_t count = 0; count < 5000; count++) {
         told += assay_session_tell(scene->side->session, &news) ? 1 : 0;
     }
@@ -204,13 +204,11 @@ static void news_for_a_slow_reader_are_bounded(void **state)
     assert_int_equal(stats.gossip_dropped, 5000 - told);
     for (size_t count = 0; count < told; count++) {
         struct assay_message message;
-        struct assay_gossip_message gossip;
+        struct assay_bytes gossip;
 
         assert_true(desk_pull(scene, &message));
         assert_int_equal(message.type, ASSAY_MSG_GOSSIP);
         assert_int_equal(assay_gossip_read(&message, &gossip, NULL), ASSAY_OK);
-        assert_int_equal(gossip.way_ms, 3);
-        assert_int_equal(gossip.tree, 77);
     }
     assert_int_equal(side_pull(scene->side, scene->pair->now_ms).len, 0);
 }
@@ -219,14 +217,13 @@ static void news_for_a_slow_reader_are_bounded(void **state)
 static void news_of_what_is_not_held_are_left_out(void **state)
 {
     struct scene *scene = *state;
-    struct assay_session_news news = {.id = {{1}}};
+    struct assay_id news = {{1}};
     const struct history_item *item =
         history_item(scene->history, history_found(scene->history));
 
     (void)memledger_take(scene->side->ledger, item->envelope, ASSAY_BYTES_NONE);
     desk_begin_following(scene);
-    assert_true(assay_session_tell(
-        scene->side->session, &(struct assay_session_news){.id = item->id}));
+    assert_true(assay_session_tell(scene->side->session, &item->id));
     for (size_t count = 0; count < 100; count++) {
         assert_true(assay_session_tell(scene->side->session, &news));
     }
@@ -241,7 +238,7 @@ static void news_of_teams_that_are_not_shared_are_left_out(void **state)
 {
     struct scene *scene = *state;
     const struct assay_sync_view *view = memledger_view(scene->side->ledger);
-    struct assay_session_news news = {.way_ms = 0};
+    struct assay_id news;
     struct assay_id teams[1];
     size_t ours;
     size_t other;
@@ -260,14 +257,14 @@ static void news_of_teams_that_are_not_shared_are_left_out(void **state)
                                       desk_id_of(scene, other)));
     assert_false(assay_session_shares(scene->side->session, view,
                                       &(struct assay_id){{1}}));
-    news.id = *desk_id_of(scene, other);
+    news = *desk_id_of(scene, other);
     assert_true(assay_session_tell(scene->side->session, &news));
     assert_int_equal(side_pull(scene->side, scene->pair->now_ms).len, 0);
     /* However many there are, they hold up nothing behind them. */
     for (size_t i = 1; i < ASSAY_SYNC_GOSSIP_MAX; i++) {
         assert_true(assay_session_tell(scene->side->session, &news));
     }
-    news.id = *desk_id_of(scene, ours);
+    news = *desk_id_of(scene, ours);
     assert_true(assay_session_tell(scene->side->session, &news));
     assert_true(side_pull(scene->side, scene->pair->now_ms).len > 0);
 }
@@ -310,12 +307,11 @@ static void news_and_answers_take_turns(void **state)
 {
     struct scene *scene = *state;
     size_t root = desk_hold_claims(scene, 1000);
-    struct assay_session_news news;
+    struct assay_id news;
     uint64_t types[6];
 
     desk_begin_following(scene);
-    memset(&news, 0, sizeof(news));
-    news.id = *desk_id_of(scene, root);
+    news = *desk_id_of(scene, root);
     desk_feed_range(scene, 1, desk_id_of(scene, root), 1, 1000);
     for (size_t count = 0; count < 10; count++) {
         assert_true(assay_session_tell(scene->side->session, &news));

@@ -217,14 +217,13 @@ static void ask(struct scene *scene, uint64_t number)
 
 static void tell_and_pass(struct scene *scene)
 {
-    static const uint8_t prune[] = {0x82, 0x18, 0x1e, 0x00};
-    struct assay_session_news news = {.id =
-                                          history_item(scene->history, 1)->id};
+    static const uint8_t have[] = {0x82, 0x18, 0x1a, 0x00};
+    struct assay_id news = history_item(scene->history, 1)->id;
 
     while (assay_session_tell(scene->session, &news)) {
     }
     while (assay_session_pass(scene->session,
-                              (struct assay_bytes){prune, sizeof(prune)}) ==
+                              (struct assay_bytes){have, sizeof(have)}) ==
            ASSAY_OK) {
     }
 }
@@ -246,16 +245,16 @@ static void fetch_all(struct scene *scene)
 static void gossip_until_full(struct scene *scene)
 {
     const struct history_item *record = history_item(scene->history, 2);
-    struct assay_gossip_message gossip = {.way_ms = 0};
+    struct assay_bytes gossip;
     struct assay_cbor_writer writer;
 
     assert_int_equal(assay_record_join(record->envelope, record->body,
                                        scene->item, sizeof(scene->item),
-                                       &gossip.item),
+                                       &gossip),
                      ASSAY_OK);
     while (assay_session_wants_input(scene->session)) {
         assay_cbor_writer_init(&writer, scene->message, sizeof(scene->message));
-        assay_gossip_write(&writer, &gossip);
+        assay_gossip_write(&writer, gossip);
         feed(scene, &writer);
     }
 }

@@ -65,8 +65,7 @@ static void write_record(struct play *play)
         struct side *side = &play->pair->sides[(first + turn) % 2];
 
         if (can_put(side, play->history, index)) {
-            struct assay_session_news news = {
-                .id = history_item(play->history, index)->id};
+            struct assay_id news = history_item(play->history, index)->id;
 
             memledger_put(side->ledger, play->history, index);
             play->next++;

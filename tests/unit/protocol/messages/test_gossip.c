@@ -44,39 +44,37 @@ static void write_bytes(struct fixture *fixture, const void *data, size_t len)
 static void gossip_is_read_as_it_was_written(void **state)
 {
     static const uint8_t item[] = {0x82, 0x41, 0x07, 0xf6};
-    struct assay_gossip_message gossip = {3, UINT64_MAX, {item, sizeof(item)}};
-    struct assay_gossip_message back;
+    const struct assay_bytes gossip = {item, sizeof(item)};
+    struct assay_bytes back;
     struct fixture fixture;
     (void)state;
 
     begin(&fixture);
-    assay_gossip_write(&fixture.writer, &gossip);
+    assay_gossip_write(&fixture.writer, gossip);
     end(&fixture);
     assert_true(fixture.bytes.len <= sizeof(item) + ASSAY_GOSSIP_OVERHEAD_MAX);
     assert_int_equal(fixture.message.type, ASSAY_MSG_GOSSIP);
     assert_int_equal(assay_gossip_read(&fixture.message, &back, NULL),
                      ASSAY_OK);
-    assert_int_equal(back.way_ms, 3);
-    assert_true(back.tree == UINT64_MAX);
-    assert_true(assay_bytes_equal(back.item, gossip.item));
+    assert_true(assay_bytes_equal(back, gossip));
 }
 
-/* The way is told by peers; a machine counts on its being small. */
-static void a_way_beyond_the_longest_is_taken_for_it(void **state)
+/* 0.6.0 sends a number in the second. */
+static void unused_fields_may_have_any_value(void **state)
 {
-    struct assay_gossip_message back;
+    struct assay_bytes back;
     struct fixture fixture;
     (void)state;
 
     begin(&fixture);
     assay_message_begin(&fixture.writer, ASSAY_MSG_GOSSIP, 3);
     assay_cbor_write_uint(&fixture.writer, UINT64_MAX);
-    assay_cbor_write_uint(&fixture.writer, ASSAY_TREE_NONE);
+    assay_cbor_write_uint(&fixture.writer, UINT64_MAX);
     assay_cbor_write_array(&fixture.writer, 0);
     end(&fixture);
     assert_int_equal(assay_gossip_read(&fixture.message, &back, NULL),
                      ASSAY_OK);
-    assert_int_equal(back.way_ms, ASSAY_WAY_MAX_MS);
+    assert_int_equal(back.len, 1);
 }
 
 static void a_record_beyond_its_limit_is_refused(void **state)
@@ -85,14 +83,14 @@ static void a_record_beyond_its_limit_is_refused(void **state)
     static uint8_t buffer[ASSAY_MESSAGE_MAX];
     struct assay_cbor_writer writer;
     struct assay_message message;
-    struct assay_gossip_message back;
+    struct assay_bytes back;
     struct assay_bytes bytes;
     (void)state;
 
     assay_cbor_writer_init(&writer, buffer, sizeof(buffer));
     assay_message_begin(&writer, ASSAY_MSG_GOSSIP, 3);
     assay_cbor_write_uint(&writer, 0);
-    assay_cbor_write_uint(&writer, ASSAY_TREE_NONE);
+    assay_cbor_write_uint(&writer, 0);
     assay_cbor_write_bytes(&writer, (struct assay_bytes){body, sizeof(body)});
     assert_int_equal(assay_cbor_writer_finish(&writer, &bytes), ASSAY_OK);
     assert_int_equal(assay_message_open(bytes, &message), ASSAY_OK);
@@ -152,12 +150,10 @@ static void have_with_no_or_half_or_too_many_ids_is_refused(void **state)
     }
 }
 
-static void graft_and_prune_are_read_as_they_were_written(void **state)
+static void graft_is_read_as_it_was_written(void **state)
 {
-    struct assay_graft_message graft = {id_of(1), ASSAY_GRAFT_LINK};
-    struct assay_graft_message graft_back;
-    struct assay_prune_message prune = {id_of(2)};
-    struct assay_prune_message prune_back;
+    const struct assay_id graft = id_of(1);
+    struct assay_id graft_back;
     struct fixture fixture;
     (void)state;
 
@@ -166,41 +162,16 @@ static void graft_and_prune_are_read_as_they_were_written(void **state)
     end(&fixture);
     assert_int_equal(assay_graft_read(&fixture.message, &graft_back, NULL),
                      ASSAY_OK);
-    assert_true(assay_id_equal(&graft_back.id, &graft.id));
-    assert_int_equal(graft_back.mode, ASSAY_GRAFT_LINK);
-
-    begin(&fixture);
-    assay_prune_write(&fixture.writer, &prune);
-    end(&fixture);
-    assert_int_equal(assay_prune_read(&fixture.message, &prune_back, NULL),
-                     ASSAY_OK);
-    assert_true(assay_id_equal(&prune_back.id, &prune.id));
-}
-
-static void a_graft_of_an_unknown_mode_is_refused(void **state)
-{
-    struct assay_id id = id_of(1);
-    struct assay_graft_message back;
-    struct fixture fixture;
-    (void)state;
-
-    begin(&fixture);
-    assay_message_begin(&fixture.writer, ASSAY_MSG_GRAFT, 2);
-    write_bytes(&fixture, id.hash, sizeof(id.hash));
-    assay_cbor_write_uint(&fixture.writer, 3);
-    end(&fixture);
-    assert_int_equal(assay_graft_read(&fixture.message, &back, NULL),
-                     ASSAY_E_MALFORMED);
+    assert_true(assay_id_equal(&graft_back, &graft));
 }
 
 /* Opens and reads a message of any type of this file. */
 static enum assay_err read_any(struct assay_bytes bytes)
 {
     struct assay_message message;
-    struct assay_gossip_message gossip;
+    struct assay_bytes gossip;
     struct assay_have_message have;
-    struct assay_graft_message graft;
-    struct assay_prune_message prune;
+    struct assay_id graft;
 
     enum assay_err err = assay_message_open(bytes, &message);
     if (err != ASSAY_OK) {
@@ -211,10 +182,8 @@ static enum assay_err read_any(struct assay_bytes bytes)
         return assay_gossip_read(&message, &gossip, NULL);
     case ASSAY_MSG_HAVE:
         return assay_have_read(&message, &have, NULL);
-    case ASSAY_MSG_GRAFT:
-        return assay_graft_read(&message, &graft, NULL);
     default:
-        return assay_prune_read(&message, &prune, NULL);
+        return assay_graft_read(&message, &graft, NULL);
     }
 }
 
@@ -233,14 +202,13 @@ static void a_message_cut_anywhere_is_refused(void **state)
 {
     static const uint8_t item[] = {0x82, 0x41, 0x07, 0xf6};
     struct assay_id ids[2] = {id_of(1), id_of(2)};
-    struct assay_graft_message graft = {id_of(3), ASSAY_GRAFT_LINK};
-    struct assay_prune_message prune = {id_of(4)};
-    struct assay_gossip_message gossip = {1, 0, {item, sizeof(item)}};
+    const struct assay_id graft = id_of(3);
+    const struct assay_bytes gossip = {item, sizeof(item)};
     struct fixture fixture;
     (void)state;
 
     begin(&fixture);
-    assay_gossip_write(&fixture.writer, &gossip);
+    assay_gossip_write(&fixture.writer, gossip);
     check_cuts(&fixture);
     begin(&fixture);
     assay_have_write(&fixture.writer, ids, 2);
@@ -248,15 +216,12 @@ static void a_message_cut_anywhere_is_refused(void **state)
     begin(&fixture);
     assay_graft_write(&fixture.writer, &graft);
     check_cuts(&fixture);
-    begin(&fixture);
-    assay_prune_write(&fixture.writer, &prune);
-    check_cuts(&fixture);
 }
 
 static void a_lacking_field_is_refused_and_a_new_one_skipped(void **state)
 {
     struct assay_id id = id_of(1);
-    struct assay_graft_message back;
+    struct assay_id back;
     struct fixture fixture;
     (void)state;
 
@@ -265,7 +230,7 @@ static void a_lacking_field_is_refused_and_a_new_one_skipped(void **state)
         assay_message_begin(&fixture.writer, ASSAY_MSG_GRAFT, count);
         write_bytes(&fixture, id.hash, sizeof(id.hash));
         for (size_t i = 1; i < count; i++) {
-            assay_cbor_write_uint(&fixture.writer, ASSAY_GRAFT_LINK);
+            assay_cbor_write_uint(&fixture.writer, 0);
         }
         end(&fixture);
         assert_int_equal(assay_graft_read(&fixture.message, &back, NULL),
@@ -273,30 +238,17 @@ static void a_lacking_field_is_refused_and_a_new_one_skipped(void **state)
     }
 }
 
-static void a_record_s_number_is_the_beginning_of_its_id(void **state)
-{
-    const struct assay_id id = {{1, 2, 3, 4, 5, 6, 7, 8, 9}};
-    const struct assay_id expected = {{1, 2, 3, 4, 5, 6, 7, 8}};
-    (void)state;
-
-    assert_true(assay_tree_of(&id) == UINT64_C(0x0102030405060708));
-    const struct assay_id tree_id = assay_tree_id(assay_tree_of(&id));
-    assert_true(assay_id_equal(&tree_id, &expected));
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(gossip_is_read_as_it_was_written),
-        cmocka_unit_test(a_way_beyond_the_longest_is_taken_for_it),
+        cmocka_unit_test(unused_fields_may_have_any_value),
         cmocka_unit_test(a_record_beyond_its_limit_is_refused),
         cmocka_unit_test(have_is_read_as_it_was_written),
         cmocka_unit_test(have_with_no_or_half_or_too_many_ids_is_refused),
-        cmocka_unit_test(graft_and_prune_are_read_as_they_were_written),
-        cmocka_unit_test(a_graft_of_an_unknown_mode_is_refused),
+        cmocka_unit_test(graft_is_read_as_it_was_written),
         cmocka_unit_test(a_message_cut_anywhere_is_refused),
         cmocka_unit_test(a_lacking_field_is_refused_and_a_new_one_skipped),
-        cmocka_unit_test(a_record_s_number_is_the_beginning_of_its_id),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
