@@ -116,11 +116,10 @@ struct store_act {
     uint64_t now_s;
     uint64_t schedule_lsn; /* The records from here on wait for at_s. */
     struct assay_bytes edit_reason; /* For withdrawing an edited source. */
-    bool will_publish;   /* The caller publishes later in this batch. */
-    bool is_for_old_app; /* It refuses marks that came after its release. */
-    bool omits_past; /* It refuses an edit that names a retracted verdict. */
-    /* It refuses retractions that the member has not asked for. */
-    bool omits_retractions;
+    bool will_publish; /* The caller publishes later in this batch. */
+    /* It reads a check for an import, which neither brings back a retracted
+     * version nor leaves a draft behind. */
+    bool reads_for_import;
     uint64_t begin_lsn; /* The act's records come after it. */
 };
 
@@ -303,8 +302,7 @@ void store_act_withdraw(struct store_act *act,
 void store_act_take_down(struct store_act *act, const struct assay_id *id);
 void store_act_show_again(struct store_act *act, const struct assay_id *id);
 
-/* The same takedown, but these parts stay. With NULL, it takes along neither
- * parts nor such versions, as in 0.5.0. */
+/* The same takedown, but these parts stay. keep may be NULL. */
 void store_act_take_down_keeping(struct store_act *act,
                                  const struct assay_id *id,
                                  const struct store_ids *keep);

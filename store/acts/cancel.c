@@ -41,7 +41,7 @@ static void cancel(struct store_act *act, const struct store_target *target,
 
     act->outcome.ended = schedule->id;
     act->outcome.ended_s = schedule->at_s;
-    if (act->omits_retractions || !store_act_may_retract(act, &target->item)) {
+    if (!store_act_may_retract(act, &target->item)) {
         act->outcome.hints |= STORE_HINT_NOT_CANCELLED;
         return;
     }

@@ -165,7 +165,7 @@ void store_act_list_edit(struct store_act *act, const struct assay_id *id,
                                        : NULL;
     const struct assay_joined *all = &discarding.wordings.all;
 
-    if (claim == NULL || act->omits_retractions ||
+    if (claim == NULL ||
         !store_act_ok(act, store_wordings_find(store_act_view(act), claim,
                                                STORE_FOR_DESK,
                                                &discarding.wordings))) {

@@ -382,7 +382,6 @@ static void discard(struct store_act *act, const struct store_target *edit)
     size_t at = 0;
 
     while (edit->item.is_waiting && !edit->item.is_overtaken &&
-           !act->omits_retractions &&
            (id = assay_next_earlier(&edit->row.record, &at)) != NULL) {
         if (store_act_found(act,
                             store_item_find(store_act_view(act), id,

@@ -24,10 +24,9 @@ static struct store_editing *begin(struct store_act *act,
     editing->draft.kind = ASSAY_KIND_VERDICT;
     if (store_act_find(act, edit->from_verdict, ASSAY_KIND_VERDICT, &from)) {
         edit->claim = *assay_record_about(&from.row.record, ASSAY_REL_ON);
-        /* A version that was taken back after this one doesn't come back. */
-        act->omits_retractions = true;
+        act->reads_for_import = true;
         store_editing_read(editing);
-        act->omits_retractions = false;
+        act->reads_for_import = false;
     }
     return editing;
 }

@@ -177,13 +177,13 @@ static void read_verdicts(struct store_editing *editing,
     const struct store_chain_verdict *newest = find_newest(editing, succession);
     struct store_act *act = editing->act;
 
-    if (succession->past != NULL && !act->omits_past) {
+    if (succession->past != NULL) {
         editing->has_past = true;
         editing->past = succession->past->item.id;
     }
     if (from != NULL && newest == NULL && editing->edit->restores) {
         read_retracted(editing,
-                       act->omits_retractions ? NULL : succession->past);
+                       act->reads_for_import ? NULL : succession->past);
         return;
     }
     if (from != NULL) {

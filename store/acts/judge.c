@@ -64,7 +64,7 @@ static bool is_left(struct store_act *act,
     for (size_t i = 0; i < succession->count; i++) {
         has_public |= store_succession_is_public(succession->open[i]);
     }
-    return has_public && !act->omits_retractions &&
+    return has_public && !act->reads_for_import &&
            !succession->chain->item.is_waiting &&
            ((act->publishes && act->at_s == 0) ||
             !assay_record_is_on(record, &succession->chain->item.id)) &&

@@ -261,8 +261,7 @@ struct assay_id store_act_put(struct store_act *act, struct store_draft *draft)
         .makes_drafts = act->makes_drafts || act->at_s != 0,
         .may_replace = act->by.signoffs > 0 || act->will_publish ||
                        store_act_is_publishing(act),
-        .needs_editor = !assay_holding_may_release(&act->by),
-        .omits_saw = act->is_for_old_app};
+        .needs_editor = !assay_holding_may_release(&act->by)};
     struct store_outcome *outcome = &act->outcome;
     const bool is_private =
         store_draft_names(draft, ASSAY_REL_HELD_FOR, &act->by.team);

@@ -395,8 +395,7 @@ static bool moves_signoff(struct store_act *act, const struct assay_id *id,
     struct store_approvals approvals;
     struct store_schedule schedule;
 
-    return act->at_s != 0 && !act->omits_retractions &&
-           act->by.role == ASSAY_ROLE_EDITOR &&
+    return act->at_s != 0 && act->by.role == ASSAY_ROLE_EDITOR &&
            find_schedule(act, id, &schedule) &&
            schedule.state != STORE_SCHEDULE_OVER &&
            store_schedule_releases(store_act_view(act), &schedule, id) &&

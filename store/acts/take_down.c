@@ -134,10 +134,12 @@ static void step_from(struct store_walk *walk, size_t index, uint32_t bonds)
 
 /* Signs for a record, and then for its other versions or its parts. */
 static void put_takedowns(struct store_act *act, const struct assay_id *on,
-                          const struct store_ids *keep)
+                          struct store_ids keep)
 {
     struct store_part_query query = {.team = act->by.team,
-                                     .purpose = STORE_TO_TAKE_DOWN};
+                                     .purpose = STORE_TO_TAKE_DOWN,
+                                     .keep = keep.items,
+                                     .keep_count = keep.count};
     struct store_lsn_set versions = {0};
     struct store_walk walk = {.view = store_act_view(act),
                               .purpose = STORE_TO_TAKE_DOWN,
@@ -151,12 +153,8 @@ static void put_takedowns(struct store_act *act, const struct assay_id *on,
     store_walk_take_id(&walk, on);
     step_from(&walk, 0, STORE_BOND(EARLIER_EDITS));
     step_from(&walk, versions.count - 1, STORE_BOND(LATER_EDITS));
-    if (keep != NULL) {
-        walk.rules = &further_rules;
-        query.keep = keep->items;
-        query.keep_count = keep->count;
-        step_from(&walk, 0, STORE_BOND(SUPERSEDED) | STORE_BOND(PARTS));
-    }
+    walk.rules = &further_rules;
+    step_from(&walk, 0, STORE_BOND(SUPERSEDED) | STORE_BOND(PARTS));
     if (store_act_ok(act, walk.err) && are_taken_down(act, &versions)) {
         act->outcome.hints |= STORE_HINT_DOWN_ALREADY;
     }
@@ -256,7 +254,7 @@ static bool is_undone(struct store_act *act, const struct undoing *undoing,
 
 void store_act_take_down(struct store_act *act, const struct assay_id *id)
 {
-    store_act_take_down_keeping(act, id, &(struct store_ids){NULL, 0});
+    store_act_take_down_keeping(act, id, NULL);
 }
 
 void store_act_take_down_keeping(struct store_act *act,
@@ -280,7 +278,7 @@ void store_act_take_down_keeping(struct store_act *act,
                 act, store_wordings_public(store_act_view(act), id, &on)),
             STORE_REFUSAL_NOT_PUBLISHED, id);
     }
-    put_takedowns(act, &on, keep);
+    put_takedowns(act, &on, keep != NULL ? *keep : (struct store_ids){});
 }
 
 void store_act_show_again(struct store_act *act, const struct assay_id *id)

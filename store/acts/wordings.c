@@ -174,29 +174,6 @@ bool store_act_may_reword(struct store_act *act, const struct store_item *claim)
                           STORE_REFUSAL_DROPPED, &claim->id);
 }
 
-/* RECORDS 12.13: "A link that gives a published wording another speaker names
- * that wording with `saw`, too." */
-static void put_public_link(struct store_act *act, const struct assay_id *next,
-                            const struct store_rewording *rewording,
-                            const struct assay_id *published)
-{
-    struct store_draft link = store_draft_on(ASSAY_KIND_LINK, next);
-    struct assay_claim old;
-    struct store_row row;
-
-    store_act_name(act, &link, ASSAY_REL_REPLACES, published);
-    if (!act->is_for_old_app &&
-        store_act_ok(act,
-                     store_view_by_id(store_act_view(act), published, &row)) &&
-        row.record.body.data != NULL &&
-        assay_claim_read(row.record.body, &old, NULL) == ASSAY_OK &&
-        old.speaker.len > 0 &&
-        !assay_bytes_equal(old.speaker, rewording->claim->speaker)) {
-        store_act_name(act, &link, ASSAY_REL_SAW, published);
-    }
-    (void)store_act_put_note(act, &link, rewording->note);
-}
-
 /* The note is for readers of a published wording. On the link to a draft it
  * could go out, and tell what was taken out of that draft. */
 struct assay_id store_act_put_wording(struct store_act *act,
@@ -228,7 +205,7 @@ struct assay_id store_act_put_wording(struct store_act *act,
                  ASSAY_BYTES_NONE);
     }
     if (has_public) {
-        put_public_link(act, &id, rewording, &published);
+        put_link(act, &id, ASSAY_REL_REPLACES, &published, rewording->note);
     } else if (rewording->note.len > 0) {
         act->outcome.hints |= STORE_HINT_NOTE_LEFT_OUT;
     }
@@ -246,8 +223,7 @@ void store_act_reword(struct store_act *act, const struct assay_id *claim,
                       const struct assay_claim *wording,
                       struct assay_bytes note)
 {
-    const bool is_minor = check_rewording(act, claim, wording) &&
-                          note.len == 0 && !act->is_for_old_app;
+    const bool is_minor = check_rewording(act, claim, wording) && note.len == 0;
 
     act->outcome.id = store_act_put_wording(
         act, &(struct store_rewording){*claim, wording, note, is_minor, NULL});

@@ -123,7 +123,7 @@ enum assay_err store_mark_new_record(struct store_view *view,
     enum store_reach reach = STORE_REACH_NONE;
     enum assay_err err = store_verdicts_name_ancestors(view, record);
 
-    if (err == ASSAY_OK && !author->omits_saw) {
+    if (err == ASSAY_OK) {
         err = store_verdicts_name_seen(view, record);
     }
     if (err == ASSAY_OK && author->needs_editor) {

@@ -14,7 +14,6 @@ struct store_mark_author {
     bool may_replace;  /* The record needs a sign-off, or is about to be
                           published. */
     bool needs_editor; /* The author has no right to publish. */
-    bool omits_saw;    /* For a desk app of a release that refuses it. */
 };
 
 enum store_marking {

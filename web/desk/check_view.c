@@ -249,11 +249,6 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     if (err == ASSAY_OK) {
         err = put_delivery(call, &wordings.current);
     }
-    /* The client of 0.1.0 refuses what waits on another wording. */
-    if (!json_is_true(json_object_get(call->in, "all_wordings"))) {
-        wordings.all.count = 1;
-        wordings.current = wordings.all.claims[0].id;
-    }
     return err == ASSAY_OK ? web_entries_put_waiting(call, &wordings) : err;
 }
 

@@ -171,10 +171,6 @@ static enum assay_err plan(struct web_desk_call *call)
     struct store_act act;
 
     store_act_begin(&act, call->batch, &call->me.grant, NULL, time_of(call));
-    act.is_for_old_app = !json_is_true(json_object_get(call->in, "knows_saw"));
-    act.omits_past = !json_is_true(json_object_get(call->in, "knows_past"));
-    act.omits_retractions =
-        !json_is_true(json_object_get(call->in, "knows_cancelling"));
     web_plan_run(call->in, &act);
     store_act_cancel_stale(&act);
     if (act.err == ASSAY_OK) {

@@ -327,13 +327,11 @@ static void withdraw(const struct reader *reader)
     store_act_withdraw(reader->act, &withdrawal);
 }
 
-/* The guard of an app that sends no list refuses further takedowns. */
 static void take_down(const struct reader *reader)
 {
     const struct store_ids keep = read_ids(reader, "keep");
 
-    store_act_take_down_keeping(reader->act, &reader->id,
-                                has(reader->in, "keep") ? &keep : NULL);
+    store_act_take_down_keeping(reader->act, &reader->id, &keep);
 }
 
 static void note(const struct reader *reader)

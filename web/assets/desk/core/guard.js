@@ -111,8 +111,7 @@ async function checkRewording(plan, link) {
     (!verdict?.isEdit || CAUSES.includes(verdict.cause ?? ""));
   const isUndone = verdict?.isEdit && isEqual(fieldsOf(next), fieldsOf(old));
 
-  expect(hasOnly(link, on, replaces, RELATION.saw) && plan.has(next.id));
-  expect(named(link, RELATION.saw).every((id) => id === old.id));
+  expect(hasOnly(link, on, replaces) && plan.has(next.id));
   expect(named(link, replaces).length === 1 && countTwins(plan, link) === 1);
   expect(says(link, hasNote ? text : undefined) ||
     (isUndone && says(link, undefined)));

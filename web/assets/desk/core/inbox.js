@@ -12,7 +12,6 @@ export const inboxCalls = (member) => ({
   /** @returns {Promise<Json>} */
   async inbox({ countOnly = false } = {}) {
     const inbox = await member.call("inbox", { count_only: countOnly });
-    inbox.checks ??= []; // An older node has none.
     const all = [...inbox.items, ...inbox.checks];
     for (const { claim, subject, other, late = [] } of all) {
       [claim, subject, other, ...late].filter(Boolean).forEach(checkEntry);

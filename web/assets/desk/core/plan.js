@@ -129,8 +129,7 @@ export async function signPlan(batch, request, wish) {
   const { at } = request;
   const isTried = Boolean(rehearsal ?? agreed);
   const plan = await call("plan", {
-    ...request, now: now(), imagine: isTried, knows_saw: true, knows_past: true,
-    knows_cancelling: true,
+    ...request, now: now(), imagine: isTried,
   });
   /** @type {SignedRecord[]} */
   const records = plan.records.map(parsed);

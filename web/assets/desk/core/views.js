@@ -36,7 +36,7 @@ const notesIn = (entries) =>
     })
     .filter(({ type, value }) => type && !((value?.until ?? NaN) < now()));
 
-/** @param {Json} entry Of what waits. An older node has no `sent_back`. */
+/** @param {Json} entry Of what waits. */
 function openSentBack(entry) {
   const [note] = notesIn(entry.sent_back ? [entry.sent_back] : []);
   entry.sent_back = note ?? null;
@@ -49,7 +49,7 @@ const claimIn = (entry) => ({
   notes: notesIn(entry.notes),
 });
 
-/** @param {Json} part Of a claim. An older node has no `waiting`. */
+/** @param {Json} part Of a claim. */
 function openWaiting(part) {
   part.waiting ??= [];
   part.waiting.map(checkEntry).forEach(openSentBack);
@@ -109,7 +109,7 @@ async function draftSourcesOn(call, wordings) {
 
 /** @type {(member: Member, id: string) => Promise<Json>} */
 export async function chain({ call, me, seen }, id) {
-  const answer = await call("chain", { id, all_wordings: true });
+  const answer = await call("chain", { id });
   expect(hex(answer.claim.record.id) === hex(id));
   const own = ownParts(answer);
   const shown = [answer, ...answer.joined].flatMap((part) => {
@@ -121,7 +121,6 @@ export async function chain({ call, me, seen }, id) {
   // The desk's next verdict replaces these.
   shown.push(...takenOver(answer, isOurs).flatMap(({ verdicts }) => verdicts)
     .filter(isOurs).map(({ record }) => hex(record.id)));
-  answer.parts ??= []; // An older node has none.
   answer.parts.map(openWaiting).forEach(checkPart);
   answer.wordings = own.map(({ claim }) => claim.record.id);
   // The wordings of a desk that this one doesn't count are not joined.
@@ -138,10 +137,7 @@ export async function chain({ call, me, seen }, id) {
     if (entry.kind === "carry") seen.add(hex(entry.id));
   }
   answer.waiting.forEach(openSentBack);
-  answer.reports ??= []; // An older node has none.
-  answer.closed_reports ??= [];
   for (const { claim } of answer.reports) if (claim) checkEntry(claim);
-  answer.takedowns ??= []; // An older node has none.
   for (const { kind, about, subject } of answer.takedowns.map(checkEntry)) {
     expect(kind === "takedown");
     expect(hex(about[0].id) === hex(checkEntry(subject).id));

@@ -141,7 +141,6 @@ function ourRow(session, check, verdict) {
 /** @type {Of} */
 function earlierRow(session, check, verdict) {
   const { record, version } = verdict;
-  // Servers with an older release still show these.
   const isLeft = ["overtaken", "outdated"].includes(version?.state);
   return verdictRow(
     session,
