@@ -11,9 +11,6 @@
 #define CONTEXT_LEN_MIN 16
 #define CONTEXT_LEN_MAX 4096
 
-/* A longer quote is not signed in both forms, so that its record has room. */
-#define BOTH_FORMS_LEN_MAX 2048
-
 static bool is_pdf(const struct cli_quotable *page)
 {
     return page->pdf.text.len > 0;
@@ -68,8 +65,7 @@ static bool suits_first_rule(const struct store_page *saved,
            assay_sighting_in_text(saved->page.text, quote).count == 1;
 }
 
-/* Older programs know only rule 1, so rule 3 is signed only where it is needed,
- * and then with a quote of the bytes if there is one. */
+/* Rule 3 is signed only where it is needed. */
 static void set_text_quote(const struct store_page *saved,
                            struct fmt_range whole,
                            struct assay_text_quote quote,
@@ -82,14 +78,6 @@ static void set_text_quote(const struct store_page *saved,
     memcpy(quote.root, is_marked ? saved->marked.root : saved->page.root,
            sizeof(quote.root));
     place->text_quote = quote;
-    if (is_marked && whole.end - whole.begin <= BOTH_FORMS_LEN_MAX &&
-        assay_capture_is_text(saved->page.media_type) &&
-        assay_sighting_in_text(saved->page.bytes, &quote).count == 1 &&
-        assay_sighting_in_text(saved->page.text, &quote).count == 1) {
-        place->exact = quote.exact;
-        place->prefix = quote.prefix;
-        place->suffix = quote.suffix;
-    }
 }
 
 /* Replaces the typed words of a place by the page's. */
@@ -184,6 +172,24 @@ static enum assay_err find_matches(const struct fmt_folded *text,
                : err;
 }
 
+/* Several matches are no doubt if one alone is spelled as it was typed. */
+static bool find_as_typed(struct assay_bytes text,
+                          const struct assay_place *typed,
+                          struct fmt_match *match_out)
+{
+    const struct assay_text_quote quote = fmt_signed_words(typed);
+    const struct assay_quote_result found =
+        assay_sighting_in_text(text, &quote);
+    const size_t end = found.offset + quote.exact.len;
+
+    if (found.count == 1) {
+        *match_out = (struct fmt_match){
+            .whole = {found.offset - quote.prefix.len, end + quote.suffix.len},
+            .exact = {found.offset, end}};
+    }
+    return found.count == 1;
+}
+
 static enum cli_exit settle_in_text(const struct cli_quotable *page,
                                     const struct cli_quoter *quoter,
                                     struct assay_place *place,
@@ -199,8 +205,10 @@ static enum cli_exit settle_in_text(const struct cli_quotable *page,
     if (matches.count == 0) {
         return refuse(page, quoter, place);
     }
-    if (matches.count > 1 && cli_advice_choose(quoter, page->text->original,
-                                               &matches, &index) != CLI_DONE) {
+    if (matches.count > 1 &&
+        !find_as_typed(page->text->original, place, &matches.list[0]) &&
+        cli_advice_choose(quoter, page->text->original, &matches, &index) !=
+            CLI_DONE) {
         return CLI_REFUSED;
     }
     return take_match(page, quoter, matches.list[index], place, words);
@@ -223,65 +231,6 @@ static enum cli_exit settle_in_source(const struct assay_page *page,
         return CLI_REFUSED;
     }
     return CLI_DONE;
-}
-
-/* Older programs check only quotes of the bytes. So words that are once in the
- * bytes, and that a reader sees, are signed as that, too. Returns whether the
- * quote is settled. */
-static bool settle_verbatim(const struct assay_page *page,
-                            const struct cli_quoter *quoter,
-                            struct assay_place *place)
-{
-    struct assay_text_quote quote = {.rule = ASSAY_READING_RULE,
-                                     .exact = place->exact,
-                                     .prefix = place->prefix,
-                                     .suffix = place->suffix};
-    struct assay_sighting sighting;
-
-    if (!assay_capture_is_text(page->media_type) ||
-        assay_sighting_check(page, place, &sighting) != ASSAY_OK ||
-        sighting.state != ASSAY_QUOTE_FOUND || sighting.sight == ASSAY_UNSEEN) {
-        return false;
-    }
-    struct assay_quote_result found =
-        assay_sighting_in_text(page->text, &quote);
-    if (found.count != 1) {
-        return found.count == 0;
-    }
-    cli_advice_if_cut(
-        quoter, page->text,
-        (struct fmt_range){found.offset, found.offset + quote.exact.len});
-    if (quote.prefix.len + quote.exact.len + quote.suffix.len <=
-        BOTH_FORMS_LEN_MAX) {
-        memcpy(quote.root, page->root, sizeof(quote.root));
-        place->text_quote = quote;
-    }
-    return true;
-}
-
-/* Whether the page has markup in the lines of the words as they were typed. */
-static bool is_near_markup(const struct store_page *saved,
-                           const struct assay_place *typed)
-{
-    const struct assay_text_quote quote = fmt_signed_words(typed);
-    const struct assay_bytes text = saved->page.text;
-    struct assay_text_span span = {0, 0};
-
-    if (saved->markup.changes.len == 0) {
-        return false;
-    }
-    const struct assay_quote_result found =
-        assay_sighting_in_text(text, &quote);
-
-    if (found.count == 1) {
-        span = (struct assay_text_span){found.offset,
-                                        found.offset + quote.exact.len};
-    } else if (assay_sighting_locate(&saved->page, typed, &span) != ASSAY_OK ||
-               span.end == 0) {
-        return found.count > 0;
-    }
-    span = store_page_lines(text, span);
-    return assay_markup_touches(&saved->markup, span.begin, span.end);
 }
 
 static bool has_match(const struct fmt_folded *text,
@@ -383,10 +332,6 @@ enum cli_exit cli_quote_settle(const struct cli_quotable *page,
     }
     if (is_pdf(page)) {
         return settle_in_pdf(page, quoter, place, words);
-    }
-    if (!is_near_markup(&page->saved, place) &&
-        settle_verbatim(&page->saved.page, quoter, place)) {
-        return CLI_DONE;
     }
     return settle_in_text(page, quoter, place, words);
 }

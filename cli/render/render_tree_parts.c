@@ -338,8 +338,8 @@ static const char *unread_words(const struct store_item *item)
                                            : "an unreadable source";
 }
 
-/* An imported check's note begins by saying the check again, for older
- * programs. Returns the note without that paragraph. */
+/* An imported check's note begins by saying the check again, since pages
+ * show only the note. Returns the note without that paragraph. */
 static struct assay_bytes note_of(const struct assay_source *source)
 {
     const struct assay_desk_check *check = &source->check;

@@ -249,7 +249,6 @@ void store_act_admit(struct store_act *act,
                 put_grant(act, admission, &changes[i].grant);
 
             first = successor_count++ == 0 ? successor : first;
-            store_successor_put(act, &changes[i].grant, &successor);
         }
     }
     if (successor_count == 0) {

@@ -426,7 +426,7 @@ static void check_kept(struct store_act *act,
 /* With keeps_verdict, the member has changed nothing, and signs for the claim's
  * newest wording even if readers have not been told of that. */
 static void run(struct store_act *act, const struct store_edit *edit,
-                bool keeps_verdict, struct store_replacing replacing)
+                bool keeps_verdict, const struct assay_id *planned)
 {
     struct store_editing *editing = calloc(1, sizeof(*editing));
 
@@ -436,12 +436,10 @@ static void run(struct store_act *act, const struct store_edit *edit,
     }
     editing->act = act;
     editing->edit = edit;
-    editing->set_aside = replacing.wording;
     editing->draft.kind = ASSAY_KIND_VERDICT;
     store_editing_read(editing);
-    if (replacing.planned != NULL) {
-        store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES,
-                       replacing.planned);
+    if (planned != NULL) {
+        store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES, planned);
     }
     if (keeps_verdict) {
         const struct store_edit_decision decision = {.cause =
@@ -465,8 +463,7 @@ void store_act_keep_verdict(struct store_act *act, const struct assay_id *claim)
         check_kept(act, &succession);
     }
     store_succession_clear(&succession);
-    run(act, &(struct store_edit){.claim = *claim}, true,
-        (struct store_replacing){NULL, NULL});
+    run(act, &(struct store_edit){.claim = *claim}, true, NULL);
 }
 
 void store_act_edit_source(struct store_act *act,
@@ -480,12 +477,12 @@ void store_act_edit_source(struct store_act *act,
 
 void store_act_edit(struct store_act *act, const struct store_edit *edit)
 {
-    run(act, edit, false, (struct store_replacing){NULL, NULL});
+    run(act, edit, false, NULL);
 }
 
 void store_act_edit_replacing(struct store_act *act,
                               const struct store_edit *edit,
-                              struct store_replacing replacing)
+                              const struct assay_id *planned)
 {
-    run(act, edit, false, replacing);
+    run(act, edit, false, planned);
 }

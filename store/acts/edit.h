@@ -204,14 +204,10 @@ bool store_edit_adds_only_details(const struct assay_claim *now,
 bool store_act_has_room_for_minor(struct store_act *act,
                                   struct assay_id verdict);
 
-/* What an edit that is applied again takes the place of. Each may be NULL. */
-struct store_replacing {
-    const struct assay_id *wording; /* One that is set aside. */
-    const struct assay_id *planned; /* A reserved draft; the new one is, too. */
-};
-
+/* An edit that is applied again. planned is a reserved draft whose place it
+ * takes, which makes it reserved too; or NULL. */
 void store_act_edit_replacing(struct store_act *act,
                               const struct store_edit *edit,
-                              struct store_replacing replacing);
+                              const struct assay_id *planned);
 
 #endif

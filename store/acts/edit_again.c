@@ -350,23 +350,6 @@ void store_again_read(struct store_act *act, const struct assay_id *id,
     (void)store_act_ok(act, assay_buffer_err(&again->sources));
 }
 
-/* Releases before 0.5.0 set no wording aside. Without a link from the new one,
- * their readers might end at the edit's. */
-static bool has_public_wording_aside(struct store_act *act,
-                                     const struct store_again *again)
-{
-    struct store_wordings wordings;
-    struct store_target wording;
-
-    return again->wording.is_there &&
-           store_act_find(act, &again->wording.id, 0, &wording) &&
-           store_item_is_live(&wording.item) && !wording.item.is_waiting &&
-           store_act_ok(act, store_wordings_find(store_act_view(act),
-                                                 &again->wording.id,
-                                                 STORE_FOR_DESK, &wordings)) &&
-           wordings.all.claims[0].is_set_aside;
-}
-
 /* The earlier edits of its row go with it, and the drafts that it was made
  * from.
  */
@@ -398,7 +381,6 @@ static void discard(struct store_act *act, const struct store_target *edit)
  * no room for a retraction. */
 void store_again_apply(struct store_act *act, struct store_again *again)
 {
-    const bool has_aside = has_public_wording_aside(act, again);
     struct store_stale_draft stale;
     struct store_target edit;
 
@@ -410,9 +392,6 @@ void store_again_apply(struct store_act *act, struct store_again *again)
     const bool makes_drafts = act->makes_drafts;
     struct assay_id planned;
     const bool is_reserved = store_again_find_reserved(act, &edit, &planned);
-    const struct store_replacing replacing = {
-        has_aside ? &again->wording.id : NULL,
-        is_reserved && again->verdict.is_there ? &planned : NULL};
 
     again->edit.note = store_again_barred(act, again, again->edit.note);
     if (may_discard) {
@@ -422,7 +401,9 @@ void store_again_apply(struct store_act *act, struct store_again *again)
 
     act->outcome.has_subject = false;
     act->makes_drafts |= is_reserved;
-    store_act_edit_replacing(act, &again->edit, replacing);
+    store_act_edit_replacing(act, &again->edit,
+                             is_reserved && again->verdict.is_there ? &planned
+                                                                    : NULL);
     act->makes_drafts = makes_drafts;
     if (act->err == ASSAY_E_REFUSED &&
         act->outcome.refusal == STORE_REFUSAL_UNCHANGED) {

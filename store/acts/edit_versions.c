@@ -248,9 +248,7 @@ static void begin_from_public(struct store_editing *editing)
     const struct assay_id *published = &claims[STORE_PUBLIC].id;
 
     editing->left_wording = claims[STORE_NEWEST].id;
-    if (editing->set_aside == NULL) {
-        editing->set_aside = &editing->left_wording;
-    }
+    editing->set_aside = &editing->left_wording;
     if (assay_id_equal(&claims[STORE_FROM].id, &editing->left_wording)) {
         clear_claim(&claims[STORE_FROM]);
         store_edited_copy_claim(editing->act, published, &claims[STORE_FROM]);

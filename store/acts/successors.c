@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Both writers of the note spell its JSON in this one way. */
+/* All notes spell their JSON in this one way. */
 #define OPENING "{\"type\":\"successors\",\"value\":{"
 #define PAIR_SIZE (2 * ASSAY_ID_TEXT_MAX + 8)
 
@@ -98,8 +98,7 @@ static void search_notes(struct search *search)
     }
 }
 
-/* Released programs wrote only the note, and went on signing in the old role.
- */
+/* A note alone changes no signer's role. */
 static bool takes_over_signing(struct store_view *view,
                                const struct assay_authority *old,
                                const struct assay_authority *next)

@@ -313,7 +313,7 @@ static void put_lines(struct web_desk_call *call, const char *key,
     assay_buffer_clear(&lines);
 }
 
-/* If so, it answers with both texts. Older apps sign the output by rule 1. */
+/* If so, it answers with the texts of both rules. */
 static bool has_markup(struct web_desk_call *call,
                        const struct assay_capture *capture)
 {

@@ -15,12 +15,25 @@ static const char *state_of(const struct assay_authority *authority)
     return authority->is_ended ? "ended" : "in-force";
 }
 
-static void add_grant(struct fmt_doc *doc, json_t *grants,
-                      const struct store_team_grant *seat)
+static const uint8_t *predecessor_of(struct store_view *view,
+                                     const struct assay_id *grant,
+                                     struct store_row *row)
+{
+    const struct assay_id *old =
+        store_view_by_id(view, grant, row) == ASSAY_OK
+            ? assay_record_about(&row->record, ASSAY_REL_SUCCEEDS)
+            : NULL;
+
+    return old != NULL ? old->hash : NULL;
+}
+
+static void add_grant(struct fmt_doc *doc, struct store_view *view,
+                      json_t *grants, const struct store_team_grant *seat)
 {
     const struct assay_authority *authority = seat->authority;
     bool is_first = assay_id_equal(&authority->grant, &authority->team);
     json_t *object = fmt_doc_object(doc);
+    struct store_row row;
 
     fmt_doc_put_id(doc, object, "grant",
                    is_first ? ASSAY_ID_TEAM : ASSAY_ID_RECORD,
@@ -31,6 +44,8 @@ static void add_grant(struct fmt_doc *doc, json_t *grants,
     fmt_doc_put_bool(doc, object, "is_root", authority->is_root);
     fmt_doc_put_number(doc, object, "signoffs", authority->signoffs);
     fmt_doc_put_word(doc, object, "state", state_of(authority));
+    fmt_doc_put_id(doc, object, "succeeds", ASSAY_ID_RECORD,
+                   predecessor_of(view, &authority->grant, &row));
     fmt_doc_put_number(doc, object, "record_count", seat->log.record_count);
     fmt_doc_put_bool(doc, object, "is_log_forked", seat->log.head_count > 1);
     fmt_doc_add(doc, grants, object);
@@ -124,7 +139,7 @@ enum assay_err web_team_json(struct fmt_doc *doc, struct store_view *view,
     fmt_doc_put_bool(doc, document, "has_root_fork", root->has_root_fork);
     while ((err = store_team_grants_next(view, team, &after, &seat)) ==
            ASSAY_OK) {
-        add_grant(doc, grants, &seat);
+        add_grant(doc, view, grants, &seat);
     }
     fmt_doc_put(doc, document, "grants", grants);
     if (err != ASSAY_E_NOT_FOUND) {

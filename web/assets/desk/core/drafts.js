@@ -29,7 +29,7 @@ import * as input from "./input.js";
 /**
  * With a root, the quote is of the page's text; else of its bytes.
  * @typedef {Partial<Quote> & Details & {url?: Typed, capture?: string,
- *   root?: string, rule?: number, is_in_bytes?: boolean}} Place
+ *   root?: string, rule?: number}} Place
  */
 /**
  * @typedef {{text: string, lang?: Typed, speaker?: Typed, said?: Typed,
@@ -98,7 +98,7 @@ export function placeFields({ url, capture, root, ...place }) {
   return {
     1: address,
     ...(capture && { 2: fromHex(input.hex(capture)) }),
-    ...((!root || place.is_in_bytes) && quote),
+    ...(!root && quote),
     ...(root && { 8: mapOf({ 1: rule, 2: fromHex(root), ...quote }) }),
     ...detailFields(place),
   };

@@ -2,10 +2,9 @@
 //
 // Turns a selection into the quote that is signed (records.md, 5.3). The words
 // are the member's; the page decides only white space and what is around them.
-import { toBinary, toUtf8 } from "../../verify/bytes.js";
 import { rootOf } from "../../verify/merkle.js";
 import { wholeQuote } from "./blackout.js";
-import { captureBytes, captureText, signPost } from "./captures.js";
+import { captureText, signPost } from "./captures.js";
 import { need } from "./error.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
@@ -17,10 +16,7 @@ import { entryOf } from "./member.js";
 // Characters around a quote that tell two places apart.
 const CONTEXTS = [0, 16, 32, 64, 128, 256, 512, 1024, 2048];
 
-// A longer quote is not signed in both forms, so that its record has room.
-const BOTH_FORMS_MAX = 2048;
-
-// Older programs know only rule 1, so this one is signed only where needed.
+// This rule is signed only where it is needed.
 const MARKUP_RULE = 3;
 
 const AMBIGUOUS = "The page has these words several times. Select more words.";
@@ -152,17 +148,10 @@ export async function place(member, capture, selection) {
     // No rule gives the text of a PDF.
     return { capture, url, ...quote };
   }
-  // Older programs check only quotes of the bytes.
-  const bytes = toBinary(toUtf8(joined(quote)));
   const { unmarked = text } = saved;
-  const isOnceUnmarked = hasOnce(unmarked, joined(quote));
-  const isInBytes =
-    isTextual &&
-    isOnceUnmarked &&
-    bytes.length <= BOTH_FORMS_MAX &&
-    hasOnce(toBinary(await captureBytes(member, capture)), bytes);
-  const rule = isOnceUnmarked && unmarked.includes(linesAt(text, span))
+  const rule = hasOnce(unmarked, joined(quote)) &&
+      unmarked.includes(linesAt(text, span))
     ? { root: rootOf(unmarked) }
     : { root: rootOf(text), rule: MARKUP_RULE };
-  return { capture, url, ...quote, ...rule, is_in_bytes: isInBytes };
+  return { capture, url, ...quote, ...rule };
 }

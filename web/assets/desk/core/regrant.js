@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Changes a member's role or sign-offs. Both are fixed in a grant, so the root
-// signs a successor for each device's grant, and for released programs a note
-// that pairs them. Each device thus keeps a log of its own.
+// signs a successor for each device's grant. Each device thus keeps a log of
+// its own.
 //
 // An old grant ends only if it allows more than the new one, since that voids
 // what the member has signed on a node that is not in step. It ends after its
@@ -19,8 +19,6 @@ import { overview } from "./views.js";
 /** @import { Member } from "./member.js" */
 /** @typedef {{role: string, signoffs: number}} Terms */
 
-const NOTE = "successors";
-
 /**
  * The values of the notes on the team that a root key has signed.
  * @type {(overview: Json, type: string) => Json[]}
@@ -34,11 +32,16 @@ export function rootNotes(overview, type) {
 }
 
 /**
- * Maps replaced grants to their successors.
+ * Maps replaced grants to their successors (records.md, 8.4).
  * @type {(overview: Json) => Record<string, string>}
  */
-const successors = (overview) =>
-  Object.assign({}, ...rootNotes(overview, NOTE));
+function successors(overview) {
+  const next = Object.assign({}, ...rootNotes(overview, "successors"));
+  for (const { grant, succeeds, state } of overview.team.grants) {
+    if (succeeds && ["in-force", "ended"].includes(state)) next[succeeds] = grant;
+  }
+  return next;
+}
 
 /** @type {(overview: Json, key: string) => Json[]} */
 const grantsInForce = ({ team }, key) =>
@@ -92,7 +95,6 @@ export const regrant = (root, key, terms) =>
       draft.about.push(...drafts.naming(RELATION.succeeds, grant));
       pairs[grant] = await batch.sign(draft);
     }
-    await batch.sign(drafts.heldFor(drafts.note(NOTE, team, pairs), team));
     for (const old of grantsInForce(now, key)) {
       if (!allowsMore(old, terms)) continue;
       // A node leaves the desk with the grant that added it (records.md, 12.2).

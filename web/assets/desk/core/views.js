@@ -51,7 +51,6 @@ const claimIn = (entry) => ({
 
 /** @param {Json} part Of a claim. */
 function openWaiting(part) {
-  part.waiting ??= [];
   part.waiting.map(checkEntry).forEach(openSentBack);
   return part;
 }
