@@ -19,6 +19,7 @@
 #include "store/mirror/start.h"
 #include "store/service.h"
 #include "store/teams/counted.h"
+#include "store/transfer/upgrade.h"
 #include "store/where.h"
 #include "web/effect/effect.h"
 #include "workflow/bucket/fetcher.h"
@@ -118,11 +119,16 @@ enum cli_exit cli_context_open(struct cli_context *context,
         cli_report("%s is a mirror, which only copies another node. Run the "
                    "command on that node.",
                    folder);
+        code = CLI_REFUSED;
+    } else if (mode == STORE_WRITE) {
+        code = cli_context_err(context,
+                               store_upgrade(context->ledger, context->now_s));
+    }
+    if (code == CLI_DONE) {
+        bucket_fetcher_attach(context->ledger, cli_interrupt_has_come);
+    } else {
         store_ledger_close(context->ledger);
         context->ledger = NULL;
-        code = CLI_REFUSED;
-    } else {
-        bucket_fetcher_attach(context->ledger, cli_interrupt_has_come);
     }
     free(folder);
     return code;

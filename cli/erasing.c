@@ -2,6 +2,7 @@
 #include "erasing.h"
 
 #include "bucket.h"
+#include "optional_ledger.h"
 #include "report.h"
 #include "search/index/maintenance.h"
 #include "store/contents.h"
@@ -71,6 +72,9 @@ static void close_ledger(struct cli_context *context)
 
 void cli_erasing_enforce(struct cli_context *context)
 {
+    /* The first release's erasures enter the list with the upgrade. */
+    close_ledger(context);
+    store_ledger_close(cli_optional_ledger_write(context));
     if (cli_context_open(context, STORE_READ) == CLI_DONE &&
         store_tidy_is_due(context->ledger, STORE_TIDY_ALL, context->now_s)) {
         char *folder = cli_context_folder(context);

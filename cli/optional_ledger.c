@@ -2,6 +2,7 @@
 #include "optional_ledger.h"
 
 #include "store/mirror/start.h"
+#include "store/transfer/upgrade.h"
 #include "store/where.h"
 
 #include <stdlib.h>
@@ -30,7 +31,8 @@ cli_optional_ledger_write(const struct cli_context *context)
 {
     struct store_ledger *ledger = open_in(context, STORE_WRITE);
 
-    if (ledger != NULL && store_mirror_role(ledger) != STORE_NO_MIRROR) {
+    if (ledger != NULL && (store_mirror_role(ledger) != STORE_NO_MIRROR ||
+                           store_upgrade(ledger, context->now_s) != ASSAY_OK)) {
         store_ledger_close(ledger);
         return NULL;
     }

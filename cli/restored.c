@@ -54,14 +54,7 @@ enum cli_exit cli_restored_mark_if_new(struct cli_context *context)
 {
     const bool is_running = has_running_node(context->ledger);
     struct store_batch *batch = NULL;
-    /* The file doesn't tell which partings need a yes, and a correction matters
-     * more. So its former partners are asked. */
-    enum cli_exit code = cli_context_err(
-        context, store_former_begin(context->ledger, context->now_s, NULL));
-
-    if (code == CLI_DONE) {
-        code = cli_context_batch(context, &batch);
-    }
+    enum cli_exit code = cli_context_batch(context, &batch);
 
     if (code == CLI_DONE && !is_running &&
         store_view_last_lsn(store_batch_view(batch)) == 0) {
@@ -99,11 +92,11 @@ static bool has_met_peers(struct store_ledger *ledger)
 
 static bool asks_former_partners(struct store_view *view)
 {
-    struct store_former_state state = {.needs_yes = false};
+    struct store_former_state state = {.is_unasked = false};
 
     while (!store_former_settings(view).is_off &&
            store_former_state_next(view, &state) == ASSAY_OK) {
-        if (state.is_shown && !state.needs_yes) {
+        if (state.is_shown && !state.is_unasked) {
             return true;
         }
     }

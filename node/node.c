@@ -15,6 +15,7 @@
 #include "requests.h"
 #include "store/contents.h"
 #include "store/mirror/start.h"
+#include "store/transfer/upgrade.h"
 #include "store/where.h"
 #include "sync_once.h"
 #include "system/files.h"
@@ -72,6 +73,9 @@ static enum node_exit open_ledger(struct node *node)
     if (err == ASSAY_E_BUSY) {
         node_say(node->options, node->dir, "another assayd serves this ledger");
         return NODE_EXIT_ENVIRONMENT;
+    }
+    if (err == ASSAY_OK) {
+        err = store_upgrade(node->ledger, node_clock_wall_s());
     }
     return err == ASSAY_OK ? NODE_EXIT_DONE : fail(node, node->dir, err);
 }

@@ -9,6 +9,7 @@
 #include "process/files.h"
 #include "store/teams/dialled.h"
 #include "store/teams/hosted.h"
+#include "store/transfer/upgrade.h"
 #include "system/files.h"
 #include "system/sandbox.h"
 #include "web/desk/desk.h"
@@ -288,12 +289,10 @@ static void start_for_colleagues(struct node *node, struct node_sockets *kept)
     }
 }
 
-/* Releases before 0.6.0 noted no address when they invited. */
 static void note_served(struct node *node)
 {
     const struct node_listeners *listeners =
         node_server_listeners(node->room.server);
-    struct store_dialled dialled = {.is_default = false};
 
     if (node_listeners_count(listeners) == 0 ||
         node->config.http.url[0] != '\0') {
@@ -301,12 +300,8 @@ static void note_served(struct node *node)
     }
     node_endpoint_format(node_listeners_at(listeners, 0),
                          node->job_shared.served);
-    if (!store_dialled_read(node->ledger, &dialled) &&
-        store_dialled_has_callers(node->ledger)) {
-        (void)snprintf(dialled.listen, sizeof(dialled.listen), "%.*s",
-                       ASSAY_ADDRESS_MAX, node->job_shared.served);
-        (void)!store_dialled_put(node->ledger, node_clock_wall_s(), &dialled);
-    }
+    (void)!store_upgrade_invitations(node->ledger, node_clock_wall_s(),
+                                     node->job_shared.served);
 }
 
 enum assay_err node_room_open(struct node *node, struct node_sockets *kept,

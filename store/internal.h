@@ -25,10 +25,7 @@
 #include "view_cache.h"
 #include "view_memo.h"
 
-/* A new ledger has the first format. It gets the second with the first body
- * that was written to wait, since older programs would give that body to
- * anybody. A larger one is refused. */
-#define STORE_FORMAT_FIRST 1
+/* Format 1 is the same without drafts. A larger one is refused. */
 #define STORE_FORMAT 2
 
 /* The tables, in one LMDB environment. */

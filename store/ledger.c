@@ -64,6 +64,7 @@ enum assay_err store_meta_get(struct store_ledger *ledger, MDB_txn *txn,
         return ASSAY_E_CORRUPT;
     }
     memcpy(meta_out, val.mv_data, sizeof(*meta_out));
+    meta_out->format = STORE_FORMAT;
     return ASSAY_OK;
 }
 
@@ -92,7 +93,7 @@ static enum assay_err open_table(struct store_ledger *ledger, MDB_txn *txn,
 static enum assay_err open_meta(struct store_ledger *ledger, MDB_txn *txn,
                                 bool create)
 {
-    struct store_meta meta = {.format = STORE_FORMAT_FIRST};
+    struct store_meta meta = {.format = STORE_FORMAT};
     enum assay_err err = open_table(ledger, txn, STORE_META, create);
 
     if (err != ASSAY_OK) {

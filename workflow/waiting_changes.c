@@ -12,7 +12,6 @@
 #include <sodium.h>
 #include <unistd.h>
 
-/* Released versions report an unknown folder at the ledger's top. */
 #define SUBFOLDER "waiting"
 #define FOLDER STORE_PATH_CACHE "/" SUBFOLDER
 

@@ -245,9 +245,6 @@ static enum cli_exit run_leave(struct cli_context *context,
     enum cli_exit code = find_desks(context, &desks);
 
     if (code == CLI_DONE) {
-        code = cli_former_begin(context);
-    }
-    if (code == CLI_DONE) {
         code =
             leave_all(context, cli_args_positional(args, 0), &desks, &leaving);
     }

@@ -152,8 +152,7 @@ static enum cli_exit list(struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    const bool dismisses =
-        cli_args_has(args, "dismiss") || cli_args_has(args, "confirm");
+    const bool dismisses = cli_args_has(args, "dismiss");
     struct cli_client *client = NULL;
     enum cli_exit code =
         cli_context_open(context, dismisses ? STORE_WRITE : STORE_READ);
@@ -182,7 +181,6 @@ static const struct cli_option options[] = {
      false, false},
     {"limit", "N", "rows of each kind (default: 10)", false, false},
     {"dismiss", "ID", "close a row that needs nothing more", false, true},
-    {"confirm", "ID", "say yes to a row about a former partner", false, true},
     CLI_CLIENT_OPTION,
     {0},
 };

@@ -234,9 +234,6 @@ static enum cli_exit run_remove(struct cli_context *context,
         find_entry(context, args, find_partner_or_request, &entry);
 
     if (code == CLI_DONE) {
-        code = cli_former_begin(context);
-    }
-    if (code == CLI_DONE) {
         code = end_entry(context, &entry);
     }
     if (code == CLI_DONE) {

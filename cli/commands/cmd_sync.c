@@ -297,7 +297,6 @@ static enum cli_exit sync_and_renew(struct cli_context *context,
                                     const struct cli_args *args,
                                     const char *address)
 {
-    cli_former_before_sync(context);
     enum cli_exit code = sync_with(context, args, address);
 
     if (code == CLI_DONE && address != NULL) {

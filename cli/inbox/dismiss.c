@@ -5,19 +5,15 @@
 #include "../write/act.h"
 #include "desks.h"
 #include "system/array.h"
-#include "web/desk/former.h"
 #include "web/desk/notes.h"
 
 struct dismissal {
     const char *row;
-    const char *key; /* For the note. */
     struct assay_id on;
 };
 
 struct request {
     const struct cli_args *args;
-    const char *option; /* "dismiss" or "confirm". */
-    bool confirms;
     struct dismissal *list;
     size_t count;
     struct cli_signer signer;
@@ -26,9 +22,8 @@ struct request {
 static bool is_named(const struct request *request, const char *row,
                      const char **given_out)
 {
-    for (size_t i = 0; i < cli_args_count(request->args, request->option);
-         i++) {
-        *given_out = cli_args_value_at(request->args, request->option, i);
+    for (size_t i = 0; i < cli_args_count(request->args, "dismiss"); i++) {
+        *given_out = cli_args_value_at(request->args, "dismiss", i);
         if (strcmp(*given_out, row) == 0) {
             return true;
         }
@@ -44,10 +39,6 @@ static enum cli_exit add_item(struct request *request, struct cli_inbox *inbox,
     const struct assay_id *on = web_inbox_done_on(item);
     struct cli_signer *signer = &request->signer;
 
-    if (request->confirms && item->kind != WEB_INBOX_FORMER) {
-        cli_report("the row %s asks no question. See: assay inbox", row);
-        return CLI_REFUSED;
-    }
     if (on == NULL) {
         cli_report("the row %s can't be dismissed. It goes when somebody has "
                    "dealt with it. See: assay inbox",
@@ -55,9 +46,9 @@ static enum cli_exit add_item(struct request *request, struct cli_inbox *inbox,
         return CLI_REFUSED;
     }
     if (member == NULL) {
-        cli_report("no key here may %s the row %s. Ask an editor, or "
-                   "%s it in the desk app.",
-                   request->option, row, request->option);
+        cli_report("no key here may dismiss the row %s. Ask an editor, or "
+                   "dismiss it in the desk app.",
+                   row);
         return CLI_REFUSED;
     }
     if (request->count > 0 &&
@@ -66,8 +57,7 @@ static enum cli_exit add_item(struct request *request, struct cli_inbox *inbox,
                    "with --team or --as.");
         return CLI_USAGE;
     }
-    const struct dismissal dismissal = {
-        row, request->confirms ? WEB_FORMER_YES : row, *on};
+    const struct dismissal dismissal = {row, *on};
 
     signer->key = member->key;
     signer->grant = member->authority.grant;
@@ -95,9 +85,8 @@ static enum cli_exit add_named(void *context, struct cli_inbox *inbox)
 
 static enum cli_exit require_all(const struct request *request)
 {
-    for (size_t i = 0; i < cli_args_count(request->args, request->option);
-         i++) {
-        const char *row = cli_args_value_at(request->args, request->option, i);
+    for (size_t i = 0; i < cli_args_count(request->args, "dismiss"); i++) {
+        const char *row = cli_args_value_at(request->args, "dismiss", i);
         bool is_found = false;
 
         for (size_t at = 0; at < request->count; at++) {
@@ -127,7 +116,7 @@ static enum cli_exit sign(struct cli_context *context, struct request *request)
     }
     cli_act_begin(context, batch, &request->signer, &act);
     for (size_t i = 0; i < request->count; i++) {
-        web_note_put_done(&act, &request->list[i].on, request->list[i].key);
+        web_note_put_done(&act, &request->list[i].on, request->list[i].row);
     }
     /* These notes are no drafts that somebody should publish. */
     act.outcome.draft_count = 0;
@@ -137,15 +126,7 @@ static enum cli_exit sign(struct cli_context *context, struct request *request)
 enum cli_exit cli_inbox_dismiss(struct cli_context *context,
                                 const struct cli_args *args)
 {
-    const bool confirms = cli_args_has(args, "confirm");
-    struct request request = {.args = args,
-                              .option = confirms ? "confirm" : "dismiss",
-                              .confirms = confirms};
-
-    if (confirms && cli_args_has(args, "dismiss")) {
-        cli_report("give --confirm and --dismiss in separate commands.");
-        return CLI_USAGE;
-    }
+    struct request request = {.args = args};
     enum cli_exit code = cli_inbox_each(context, add_named, &request);
 
     if (code == CLI_DONE) {
@@ -155,10 +136,7 @@ enum cli_exit cli_inbox_dismiss(struct cli_context *context,
         code = sign(context, &request);
     }
     if (code == CLI_DONE) {
-        cli_note(
-            confirms
-                ? "Your desk's nodes now ask that site for corrections."
-                : "Dismissed for the whole desk. Readers see nothing of it.");
+        cli_note("Dismissed for the whole desk. Readers see nothing of it.");
     }
     cli_signer_clear(&request.signer);
     free(request.list);

@@ -58,7 +58,7 @@ static const char *detail_of(const struct listing *listing,
 
     if (item->kind == WEB_INBOX_STOPPED || item->kind == WEB_INBOX_WITHDRAWN ||
         item->kind == WEB_INBOX_WITHHELD_FILE ||
-        item->kind == WEB_INBOX_FORMER || item->kind == WEB_INBOX_SENDER ||
+        item->kind == WEB_INBOX_SENDER ||
         item->kind == WEB_INBOX_QUOTE_DIFFERS) {
         return message(listing, "inbox.why", web_inbox_kind_name(item->kind));
     }

@@ -174,7 +174,6 @@ static const struct step steps[] = {
     {WEB_INBOX_STALE, SIGNS | WITHOUT_CAUSE, NULL, "to judge it yourself",
      "verdict add {claim} --rating RATING --rationale TEXT --update TEXT",
      NULL},
-    {WEB_INBOX_UPGRADED, 0, NULL, NULL, NULL, settle},
     {WEB_INBOX_STILL_PUBLIC, SIGNS, "parts-of-takedown",
      "to take the parts down, too", "takedown {claim}", NULL},
     {WEB_INBOX_STILL_PUBLIC, SIGNS, "parts", "to take this part down",
@@ -199,8 +198,6 @@ static const struct step steps[] = {
      "to admit it to your alliance, open Partners in the app", "desk", NULL},
     {WEB_INBOX_LEFT, WHOLE_LEDGER, NULL,
      "to take it off your list, open Partners in the app", "desk", NULL},
-    {WEB_INBOX_FORMER, SIGNS, NULL, "to let your node ask its public site",
-     "inbox --confirm {row}", NULL},
     {WEB_INBOX_WEBSITE, SIGNS, NULL, "to import them", "import {url}", NULL},
     {WEB_INBOX_UNDELIVERED, WHOLE_LEDGER, NULL,
      "to change the address, open Settings in the app", "desk", NULL},
@@ -420,7 +417,7 @@ json_t *cli_inbox_steps(struct cli_inbox *inbox,
 
     if (item->is_import) {
         add_step(&writer, &read_import);
-    } else if (web_inbox_has_claim(item) && item->kind != WEB_INBOX_UPGRADED) {
+    } else if (web_inbox_has_claim(item)) {
         add_step(&writer, &read_check);
     }
     for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++) {

@@ -6,19 +6,7 @@
 #include "../terminal/term.h"
 #include "store/chain/chain.h"
 #include "system/array.h"
-#include "web/desk/former.h"
 #include "workflow/partners/ask_former.h"
-
-enum cli_exit cli_former_begin(struct cli_context *context)
-{
-    const enum cli_exit code = cli_context_open(context, STORE_WRITE);
-
-    return code == CLI_DONE
-               ? cli_context_err(
-                     context,
-                     store_former_begin(context->ledger, context->now_s, NULL))
-               : code;
-}
 
 void cli_former_tell(const struct cli_context *context)
 {
@@ -76,23 +64,12 @@ static enum assay_err ask_all(struct partners_asking *asking,
     asking->formers = found;
     for (size_t i = 0; err == ASSAY_OK && i < found->len / sizeof(*formers);
          i++) {
-        asking->has_yes = web_former_has_yes(asking->ledger, &formers[i].team);
         err = partners_former_ask(asking, &formers[i]);
         if (err == ASSAY_OK) {
             tell_outcome(asking, &formers[i].team);
         }
     }
     return err;
-}
-
-void cli_former_before_sync(const struct cli_context *context)
-{
-    struct store_ledger *ledger = cli_optional_ledger_write(context);
-
-    if (ledger != NULL) {
-        (void)!store_former_begin(ledger, context->now_s, NULL);
-    }
-    store_ledger_close(ledger);
 }
 
 void cli_former_ask(const struct cli_context *context)

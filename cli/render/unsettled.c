@@ -26,16 +26,7 @@ static const char *const explanations[] = {
         "still want it, edit the check",
     [STORE_UNSETTLED_CONCURRENT] =
         "two versions were written without each other, and readers get both. "
-        "Retract one, or replace both",
-    [STORE_UNSETTLED_OUTDATED] =
-        "the verdict on the newer wording was retracted. Releases before 0.5.0 "
-        "still exported this one. See the check",
-    [STORE_UNSETTLED_SPEAKER] =
-        "the speaker was corrected. Releases before 0.5.0 still named this one "
-        "in lists. See the check",
-    [STORE_UNSETTLED_TAKEN_DOWN] =
-        "the takedown of an earlier version covers this one. Releases before "
-        "0.5.0 showed it. See the check"};
+        "Retract one, or replace both"};
 
 static enum assay_err put_record(struct cli_page *page,
                                  const struct assay_id *id)
@@ -109,9 +100,7 @@ const char *cli_unsettled_advise(const struct store_unsettled *item,
 
     fmt_id_short(ASSAY_ID_CLAIM, item->claim.hash, 0, claim);
     fmt_id_short(assay_id_type_of_kind(item->kind), item->id.hash, 0, verdict);
-    if (store_unsettled_is_news(item)) {
-        (void)snprintf(command_out, CLI_ADVICE_MAX, "chain %s", claim);
-    } else if (item->cause == STORE_UNSETTLED_SET_ASIDE) {
+    if (item->cause == STORE_UNSETTLED_SET_ASIDE) {
         (void)snprintf(command_out, CLI_ADVICE_MAX,
                        "edit %s --text TEXT --correction TEXT", claim);
     } else if (item->cause == STORE_UNSETTLED_REMOVED) {
@@ -143,8 +132,7 @@ enum assay_err cli_unsettled_add(struct cli_page *page,
     for (size_t i = 0; err == ASSAY_OK && i < items.len / sizeof(*list); i++) {
         err = page->list != NULL ? put_json(page, &list[i])
                                  : put_text(page, &list[i]);
-        /* News never leaves the list, so it must not keep a script alarmed. */
-        page->count += !store_unsettled_is_news(&list[i]);
+        page->count++;
     }
     assay_buffer_clear(&items);
     return err;

@@ -97,9 +97,8 @@ void cli_root_keys_base(const char *name, char base_out[CLI_KEY_NAME_SIZE])
     static const char bech32[] = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
 
     memcpy(base_out, name, strlen(name) + 1);
-    if (!cut(base_out, ".after-", digits, 1, sizeof("1000") - 1) &&
-        !cut(base_out, ".next-", bech32, TEAM_CHARS, TEAM_CHARS)) {
-        (void)cut(base_out, ".next", "", 0, 0);
+    if (!cut(base_out, ".after-", digits, 1, sizeof("1000") - 1)) {
+        (void)cut(base_out, ".next-", bech32, TEAM_CHARS, TEAM_CHARS);
     }
 }
 

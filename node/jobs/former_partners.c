@@ -3,7 +3,6 @@
 
 #include "../process/clock.h"
 #include "system/array.h"
-#include "web/desk/former.h"
 #include "workflow/partners/ask_former.h"
 
 #define REST_MIN_MS 5000
@@ -14,34 +13,27 @@
 
 struct turn {
     struct assay_id team;
-    bool has_yes;
     bool has_failed;
     uint64_t due_ms;
     uint64_t rest_ms;
 };
 
-/* A yes makes it due at once. A team mostly keeps its index. */
+/* A team mostly keeps its index. */
 static struct turn turn_of(const struct node_job_run *run,
                            const struct store_former *former, size_t index)
 {
     const struct node_former_partners *job = run->state;
     const struct turn *turns = system_array_items(&job->turns);
     const size_t count = job->turns.len / sizeof(*turns);
-    const struct turn fresh = {
-        .team = former->team,
-        .has_yes = !former->is_indirect &&
-                   web_former_has_yes(run->ledger, &former->team),
-        .rest_ms = REST_MIN_MS};
 
     for (size_t i = 0; i < count; i++) {
         const struct turn *turn = &turns[(index + i) % count];
 
-        if (assay_id_equal(&turn->team, &fresh.team) &&
-            turn->has_yes == fresh.has_yes) {
+        if (assay_id_equal(&turn->team, &former->team)) {
             return *turn;
         }
     }
-    return fresh;
+    return (struct turn){.team = former->team, .rest_ms = REST_MIN_MS};
 }
 
 static void ask(const struct node_job_run *run,
@@ -51,8 +43,7 @@ static void ask(const struct node_job_run *run,
     struct partners_asking asking = {.ledger = run->ledger,
                                      .now_s = node_clock_wall_s(),
                                      .watch = run->watch,
-                                     .formers = found,
-                                     .has_yes = turn->has_yes};
+                                     .formers = found};
     const enum assay_err err = partners_former_ask(&asking, former);
     char team[ASSAY_ID_TEXT_MAX];
 
@@ -102,8 +93,8 @@ void node_former_partners_prepare(void *state,
         .allows_private = shared->config->allows_private != 0};
 }
 
-/* The node's start waits for the first run, since a peer may end a tie at once.
- * So that run asks nobody. */
+/* The node's start waits for the first run, so that commands know the settings
+ * from then on. That run asks nobody. */
 void node_former_partners_run(struct node_job_run *run)
 {
     struct node_former_partners *job = run->state;
@@ -111,7 +102,7 @@ void node_former_partners_run(struct node_job_run *run)
     const uint64_t now_s = node_clock_wall_s();
     struct assay_buffer found = {0};
     const enum assay_err err =
-        store_former_begin(run->ledger, now_s, &job->settings);
+        store_former_settings_put(run->ledger, now_s, &job->settings);
 
     if (!job->has_begun) {
         job->has_begun = true;

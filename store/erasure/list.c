@@ -66,54 +66,6 @@ bool store_erasures_next(const struct store_erasures *list, size_t *at,
     return reader.err == ASSAY_OK;
 }
 
-/* Adds the note on a row, unless the ledger's list says the same. */
-static enum assay_err add_unlisted(struct store_erasures *list,
-                                   struct store_view *view, uint64_t lsn)
-{
-    struct store_erasure note;
-    struct store_erased entry;
-    struct store_row row;
-    enum assay_err err = store_view_by_lsn(view, lsn, &row);
-
-    if (err == ASSAY_OK) {
-        err = store_view_erasure(view, lsn, &note);
-    }
-    if (err == ASSAY_OK) {
-        err = store_erased_get(view, &row.record.id, &entry);
-    }
-    if (err == ASSAY_OK &&
-        (note.has_by ? !entry.has_by : entry.order != STORE_ORDER_ERASE)) {
-        err = store_erasures_add_note(list, &row.record.id, &note);
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err; /* The record was lost. */
-}
-
-static enum assay_err add_notes(struct store_erasures *list,
-                                struct store_view *view)
-{
-    uint8_t from[sizeof(uint64_t)];
-    struct assay_bytes key;
-    struct assay_bytes value;
-    uint64_t lsn = 0;
-    enum assay_err err = ASSAY_OK;
-
-    while (err == ASSAY_OK) {
-        store_put_u64(from, lsn + 1);
-        err = store_local_next(view, STORE_LOCAL_ERASURE,
-                               (struct assay_bytes){from, sizeof(from)}, &key,
-                               &value);
-        if (err != ASSAY_OK) {
-            break;
-        }
-        if (key.len != sizeof(from) || store_get_u64(key.data) <= lsn) {
-            return ASSAY_E_CORRUPT;
-        }
-        lsn = store_get_u64(key.data);
-        err = add_unlisted(list, view, lsn);
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
 enum assay_err store_erasures_of_view(struct store_erasures *list,
                                       struct store_view *view)
 {
@@ -126,5 +78,5 @@ enum assay_err store_erasures_of_view(struct store_erasures *list,
             err = store_erasures_add(list, &entry);
         }
     }
-    return err == ASSAY_E_NOT_FOUND ? add_notes(list, view) : err;
+    return assay_allow_not_found(err);
 }

@@ -28,7 +28,7 @@ ASSAY_MUST_CHECK
 enum assay_err store_erasures_add(struct store_erasures *list,
                                   const struct store_erased *entry);
 
-/* Adds an entry for the note on an erased row. Older programs left only such
+/* Adds an entry for the note on an erased row. The first release left only such
  * notes. */
 ASSAY_MUST_CHECK
 enum assay_err store_erasures_add_note(struct store_erasures *list,

@@ -67,26 +67,16 @@ enum assay_err store_tidy_take(struct store_ledger *ledger,
     return err;
 }
 
-/* Older programs erased without counting. */
-static bool needs_wipe(const struct store_erased_counts *counts,
-                       const struct store_meta *meta)
-{
-    return counts->changed != counts->wiped ||
-           (counts->changed == 0 && meta->stats.erased > 0);
-}
-
 bool store_tidy_is_due(struct store_ledger *ledger, enum store_tidy_mode mode,
                        uint64_t now_s)
 {
     struct store_view *view = NULL;
     struct store_erased_counts counts = {0, 0};
-    struct store_meta meta;
     bool is_due = false;
 
     if (store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
-        store_meta_get(ledger, view->txn, &meta) == ASSAY_OK &&
         store_erased_counts_get(view, &counts) == ASSAY_OK) {
-        is_due = needs_wipe(&counts, &meta) ||
+        is_due = counts.changed != counts.wiped ||
                  store_erase_aside_is_due(view, now_s) ||
                  store_decisions_are_due(view);
     }
@@ -187,7 +177,7 @@ static enum assay_err wipe(struct store_batch *batch,
     int fd = -1;
     enum assay_err err = store_erased_counts_get(&batch->view, &counts);
 
-    if (err != ASSAY_OK || !needs_wipe(&counts, &batch->meta)) {
+    if (err != ASSAY_OK || counts.changed == counts.wiped) {
         return err;
     }
     err = wait_for_readers(batch);
@@ -201,7 +191,6 @@ static enum assay_err wipe(struct store_batch *batch,
     if (err == ASSAY_OK) {
         err = begun != NULL ? store_wipe_last_pass(begun) : store_wipe(fd);
     }
-    counts.changed += counts.changed == 0 ? 1 : 0;
     counts.wiped = counts.changed;
     return err == ASSAY_OK ? store_erased_counts_put(&batch->view, &counts)
                            : err;
@@ -211,12 +200,10 @@ static enum assay_err wipe(struct store_batch *batch,
 static int file_to_wipe(struct store_view *view)
 {
     struct store_erased_counts counts;
-    struct store_meta meta;
     int fd = -1;
 
-    return store_meta_get(view->ledger, view->txn, &meta) == ASSAY_OK &&
-                   store_erased_counts_get(view, &counts) == ASSAY_OK &&
-                   needs_wipe(&counts, &meta) &&
+    return store_erased_counts_get(view, &counts) == ASSAY_OK &&
+                   counts.changed != counts.wiped &&
                    mdb_env_get_fd(view->ledger->env, &fd) == 0
                ? fd
                : -1;

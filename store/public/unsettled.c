@@ -1,12 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Few checks are ever edited. So the search begins at the verdicts that
- * supersede another, the links of rewordings, the retractions of verdicts and
- * the takedowns, and asks the rules about each.
- *
- * A ledger doesn't know when it was upgraded, and a colleague may still write
- * with an older release. But writers since 0.5.0 say with "saw" what they had,
- * so records without it are the ones whose effect the desk may not expect.
+ * supersede another and the links of rewordings, and asks the rules about each.
  */
 #include "unsettled.h"
 
@@ -114,11 +109,6 @@ static bool has_state(struct search *search, const struct assay_record *verdict,
 
     return is_ok(search, store_version_state(search->view, verdict, &state)) &&
            state == wanted;
-}
-
-static bool has_saw(const struct assay_record *record)
-{
-    return assay_record_about(record, ASSAY_REL_SAW) != NULL;
 }
 
 /* other may be NULL. */
@@ -270,33 +260,6 @@ static bool is_set_aside(struct search *search, const struct rewording *link)
            !is_listed_as_late(search, id);
 }
 
-/* Whether lists went on rating somebody whom the desk had taken out. */
-static bool has_named_wrong_speaker(struct search *search,
-                                    const struct rewording *link)
-{
-    const struct assay_bytes speaker = link->old_fields.speaker;
-    struct found verdict;
-    bool was_rated = false;
-    uint64_t lsn = 0;
-
-    if (speaker.len == 0 || link->next.item.is_waiting ||
-        link->old.item.is_retracted ||
-        assay_bytes_equal(speaker, link->next_fields.speaker)) {
-        return false;
-    }
-    while (next_verdict_on(search, &link->next.item.id, &lsn, &verdict)) {
-        if (has_saw(&verdict.row.record)) {
-            return false;
-        }
-    }
-    for (lsn = 0;
-         next_verdict_on(search, &link->old.item.id, &lsn, &verdict);) {
-        was_rated |=
-            verdict.item.publication.was_public && !verdict.item.is_retracted;
-    }
-    return was_rated;
-}
-
 static void look_at_link(struct search *search, const struct assay_record *link)
 {
     struct rewording ends;
@@ -311,72 +274,7 @@ static void look_at_link(struct search *search, const struct assay_record *link)
     }
     if (!ends.next.item.is_waiting && is_set_aside(search, &ends)) {
         add(search, STORE_UNSETTLED_SET_ASIDE, &ends.next.row, NULL);
-    } else if (!has_saw(link) && has_named_wrong_speaker(search, &ends)) {
-        add(search, STORE_UNSETTLED_SPEAKER, &ends.old.row, NULL);
     }
-}
-
-static void add_outdated_on(struct search *search, const struct assay_id *claim)
-{
-    struct found verdict;
-    uint64_t lsn = 0;
-
-    while (next_verdict_on(search, claim, &lsn, &verdict)) {
-        if (has_state(search, &verdict.row.record, STORE_VERSION_OUTDATED)) {
-            add(search, STORE_UNSETTLED_OUTDATED, &verdict.row, NULL);
-        }
-    }
-}
-
-/* A removal has always had "saw", with its signer's grant. Then the verdict has
- * to tell which release was in use. */
-static void look_at_retraction(struct search *search,
-                               const struct assay_record *retraction)
-{
-    struct store_wordings wordings;
-    struct found verdict;
-
-    if ((has_saw(retraction) &&
-         !assay_record_names(retraction, ASSAY_REL_SAW,
-                             assay_record_log(retraction))) ||
-        !find_own(search, assay_record_about(retraction, ASSAY_REL_ON),
-                  &verdict) ||
-        !store_item_is_withdrawn(&verdict.item) ||
-        !verdict.item.publication.was_public || has_saw(&verdict.row.record)) {
-        return;
-    }
-    const struct assay_id *claim =
-        assay_record_about(&verdict.row.record, ASSAY_REL_ON);
-
-    if (claim == NULL ||
-        !is_ok(search, store_wordings_find(search->view, claim,
-                                           STORE_FOR_PUBLIC, &wordings))) {
-        return;
-    }
-    for (size_t i = 1; i < wordings.all.count; i++) {
-        add_outdated_on(search, &wordings.all.claims[i].id);
-    }
-}
-
-/* Writers since 0.5.0 sign a takedown for each edit that they have. */
-static void look_at_takedown(struct search *search,
-                             const struct store_takedown *takedown)
-{
-    struct store_lineage edits;
-    struct store_cover cover;
-    struct found edit;
-
-    is_ok(search, store_takedown_list_edits(search->view, &takedown->on,
-                                            &takedown->id, &edits));
-    for (size_t i = 1; i < edits.count; i++) {
-        if (find_own(search, &edits.entries[i].id, &edit) &&
-            store_item_is_live(&edit.item) && !edit.item.is_waiting &&
-            store_cover_find(&search->room, &edit.row.record, &cover) &&
-            cover.is_down_only_as_edit) {
-            add(search, STORE_UNSETTLED_TAKEN_DOWN, &edit.row, NULL);
-        }
-    }
-    store_lineage_clear(&edits);
 }
 
 static void look_at(struct search *search, uint64_t lsn)
@@ -391,8 +289,6 @@ static void look_at(struct search *search, uint64_t lsn)
         look_at_version(search, &row);
     } else if (row.record.payload.kind == ASSAY_KIND_LINK) {
         look_at_link(search, &row.record);
-    } else {
-        look_at_retraction(search, &row.record);
     }
 }
 
@@ -473,7 +369,6 @@ static enum assay_err list_team(struct store_view *view,
         .room = store_cover_visibility(store_view_lowest(view), team),
         .items = items};
     const uint64_t *lsns = system_array_items(causes);
-    struct store_takedown takedown = {0};
 
     is_ok(&search, store_view_validity(view, &search.validity));
     for (size_t i = 0;
@@ -481,12 +376,6 @@ static enum assay_err list_team(struct store_view *view,
         look_at(&search, lsns[i]);
     }
     look_at_drafts(&search);
-    while (search.room.err == ASSAY_OK &&
-           is_ok(&search, store_takedown_next(view, NULL, &takedown))) {
-        if (assay_id_equal(&takedown.team, team)) {
-            look_at_takedown(&search, &takedown);
-        }
-    }
     store_visibility_clear(&search.room);
     return search.room.err;
 }
@@ -590,9 +479,9 @@ enum assay_err store_unsettled_began_from(struct store_view *view,
 
 const char *store_unsettled_name(enum store_unsettled_cause cause)
 {
-    static const char *const names[] = {
-        "overtaken",  "after-retraction", "after-removal", "set-aside",
-        "concurrent", "outdated",         "speaker",       "taken-down"};
+    static const char *const names[] = {"overtaken", "after-retraction",
+                                        "after-removal", "set-aside",
+                                        "concurrent"};
 
     return names[cause];
 }

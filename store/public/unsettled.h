@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * unsettled.h - what the versions of a desk's checks leave for people to decide
- * or to know (RECORDS 12.13). Errors are the view's and ASSAY_E_NOMEM. Not
- * installed.
+ * (RECORDS 12.13). Errors are the view's and ASSAY_E_NOMEM. Not installed.
  */
 #ifndef ASSAY_STORE_PUBLIC_UNSETTLED_H
 #define ASSAY_STORE_PUBLIC_UNSETTLED_H
@@ -16,11 +15,7 @@ enum store_unsettled_cause {
     STORE_UNSETTLED_RETRACTED, /* The same, and no version is current. */
     STORE_UNSETTLED_REMOVED,   /* A draft whose claim was withdrawn. */
     STORE_UNSETTLED_SET_ASIDE, /* A wording without a verdict. */
-    STORE_UNSETTLED_CONCURRENT,
-    /* Releases before 0.5.0 gave readers something else: */
-    STORE_UNSETTLED_OUTDATED,
-    STORE_UNSETTLED_SPEAKER,
-    STORE_UNSETTLED_TAKEN_DOWN
+    STORE_UNSETTLED_CONCURRENT
 };
 
 struct store_unsettled {
@@ -34,14 +29,8 @@ struct store_unsettled {
     struct assay_id other;
 };
 
-/* Whether there is nothing to decide, only something to know. */
-static inline bool store_unsettled_is_news(const struct store_unsettled *item)
-{
-    return item->cause >= STORE_UNSETTLED_OUTDATED;
-}
-
 /* Fills an empty array for some teams: by cause, then by check. Time is linear
- * in the edits and takedowns, once ../desk/stale_causes.h has its memo. */
+ * in the edits, once ../desk/stale_causes.h has its memo. */
 ASSAY_MUST_CHECK
 enum assay_err store_unsettled_list(struct store_view *view,
                                     const struct assay_id *teams,

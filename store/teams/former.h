@@ -52,7 +52,7 @@ void store_former_room(struct store_view *view,
 /* What is noted of a former partner. */
 struct store_former_state {
     struct assay_id team;
-    bool needs_yes;     /* The tie had ended before Assay asked rooms. */
+    bool is_unasked;    /* The tie had ended before Assay asked rooms. */
     bool is_shown;      /* Rooms here may have its words. */
     bool is_tied;       /* As above. */
     uint64_t cut_off_s; /* Since when its corrections are not learnt; or 0. */
@@ -68,6 +68,10 @@ enum assay_err store_former_state_get(struct store_view *view,
 ASSAY_MUST_CHECK
 enum assay_err store_former_state_next(struct store_view *view,
                                        struct store_former_state *state);
+
+ASSAY_MUST_CHECK
+enum assay_err store_former_state_write(struct store_batch *batch,
+                                        const struct store_former_state *state);
 
 /* The following write only if something changes. The thread must have no view.
  */
@@ -87,11 +91,9 @@ struct store_former_settings {
 };
 
 struct store_former_settings store_former_settings(struct store_view *view);
-
-/* Call it before a tie can end. The first time, it notes that the teams which
- * are former ones already need a yes. With NULL, the settings stay. */
 ASSAY_MUST_CHECK
-enum assay_err store_former_begin(struct store_ledger *ledger, uint64_t now_s,
-                                  const struct store_former_settings *settings);
+enum assay_err
+store_former_settings_put(struct store_ledger *ledger, uint64_t now_s,
+                          const struct store_former_settings *settings);
 
 #endif

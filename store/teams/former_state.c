@@ -5,9 +5,8 @@
 #include "../numbers.h"
 #include "../write/batch_end.h"
 #include "room_notes.h"
-#include "system/array.h"
 
-enum { NEEDS_YES = 1, IS_SHOWN = 2, IS_TIED = 4 };
+enum { IS_UNASKED = 1, IS_SHOWN = 2, IS_TIED = 4 };
 enum { IS_OFF = 1, ALLOWS_PRIVATE = 2 };
 
 /* The flags and the time, before the room. */
@@ -24,7 +23,7 @@ static enum assay_err read_state(const struct store_room_note *note,
     }
     *state_out = (struct store_former_state){
         .team = note->id,
-        .needs_yes = (value.data[0] & NEEDS_YES) != 0,
+        .is_unasked = (value.data[0] & IS_UNASKED) != 0,
         .is_shown = (value.data[0] & IS_SHOWN) != 0,
         .is_tied = (value.data[0] & IS_TIED) != 0,
         .cut_off_s = store_get_u64(value.data + 1)};
@@ -37,7 +36,7 @@ static struct store_room_note note_of(const struct store_former_state *state,
 {
     const size_t len = strlen(state->room);
 
-    space[0] = (uint8_t)((state->needs_yes ? NEEDS_YES : 0) |
+    space[0] = (uint8_t)((state->is_unasked ? IS_UNASKED : 0) |
                          (state->is_shown ? IS_SHOWN : 0) |
                          (state->is_tied ? IS_TIED : 0));
     store_put_u64(space + 1, state->cut_off_s);
@@ -47,45 +46,27 @@ static struct store_room_note note_of(const struct store_former_state *state,
 }
 
 /* A write makes all kept pages and static files out of date. */
-static bool is_stored(struct store_ledger *ledger,
-                      const struct store_room_note *note)
+static enum assay_err put_if_changed(struct store_ledger *ledger,
+                                     uint64_t now_s,
+                                     const struct store_room_note *note)
 {
     struct store_room_note stored = *note;
     struct store_view *view = NULL;
+    struct store_batch *batch = NULL;
     const bool is_same =
         store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
         store_room_note_get(view, &stored) == ASSAY_OK &&
-        (note->value.len == 0 || assay_bytes_equal(stored.value, note->value));
+        assay_bytes_equal(stored.value, note->value);
 
     store_view_end(view);
-    return is_same;
-}
-
-static enum assay_err mark_earlier(struct store_ledger *ledger,
-                                   struct store_batch *batch)
-{
-    struct store_view *view = store_batch_view(batch);
-    struct store_teams own = {NULL, 0};
-    struct assay_buffer found = {0};
-    enum assay_err err = store_own_teams(ledger, view, &own);
-
-    if (err == ASSAY_OK) {
-        err = store_former_list(view, &own, NULL, &found);
+    if (is_same) {
+        return ASSAY_OK;
     }
-    const struct store_former *formers = system_array_items(&found);
+    const enum assay_err err = store_batch_begin(ledger, now_s, &batch);
 
-    for (size_t i = 0; err == ASSAY_OK && i < found.len / sizeof(*formers);
-         i++) {
-        const struct store_former_state state = {.team = formers[i].team,
-                                                 .needs_yes = true};
-        uint8_t space[VALUE_MAX];
-        const struct store_room_note note = note_of(&state, space);
-
-        err = store_room_note_put(batch, &note);
-    }
-    assay_buffer_clear(&found);
-    store_teams_clear(&own);
-    return err;
+    return err == ASSAY_OK
+               ? store_batch_end(batch, store_room_note_put(batch, note))
+               : err;
 }
 
 enum assay_err store_former_state_get(struct store_view *view,
@@ -112,22 +93,23 @@ enum assay_err store_former_state_next(struct store_view *view,
     return err == ASSAY_OK ? read_state(&note, state) : err;
 }
 
+enum assay_err store_former_state_write(struct store_batch *batch,
+                                        const struct store_former_state *state)
+{
+    uint8_t space[VALUE_MAX];
+    const struct store_room_note note = note_of(state, space);
+
+    return store_room_note_put(batch, &note);
+}
+
 enum assay_err store_former_state_put(struct store_ledger *ledger,
                                       uint64_t now_s,
                                       const struct store_former_state *state)
 {
     uint8_t space[VALUE_MAX];
     const struct store_room_note note = note_of(state, space);
-    struct store_batch *batch = NULL;
 
-    if (is_stored(ledger, &note)) {
-        return ASSAY_OK;
-    }
-    const enum assay_err err = store_batch_begin(ledger, now_s, &batch);
-
-    return err == ASSAY_OK
-               ? store_batch_end(batch, store_room_note_put(batch, &note))
-               : err;
+    return put_if_changed(ledger, now_s, &note);
 }
 
 enum assay_err store_former_state_remove(struct store_ledger *ledger,
@@ -157,31 +139,15 @@ struct store_former_settings store_former_settings(struct store_view *view)
                                               (flags & ALLOWS_PRIVATE) != 0};
 }
 
-enum assay_err store_former_begin(struct store_ledger *ledger, uint64_t now_s,
-                                  const struct store_former_settings *settings)
+enum assay_err
+store_former_settings_put(struct store_ledger *ledger, uint64_t now_s,
+                          const struct store_former_settings *settings)
 {
-    struct store_room_note note = {.sort = STORE_NOTE_ASKING};
-    struct store_room_note old = note;
-    struct store_batch *batch = NULL;
-    uint8_t flags = 0;
+    const uint8_t flags =
+        (uint8_t)((settings->is_off ? IS_OFF : 0) |
+                  (settings->allows_private ? ALLOWS_PRIVATE : 0));
 
-    if (settings != NULL) {
-        flags = (uint8_t)((settings->is_off ? IS_OFF : 0) |
-                          (settings->allows_private ? ALLOWS_PRIVATE : 0));
-        note.value = (struct assay_bytes){&flags, 1};
-    }
-    if (is_stored(ledger, &note)) {
-        return ASSAY_OK;
-    }
-    enum assay_err err = store_batch_begin(ledger, now_s, &batch);
-
-    if (err == ASSAY_OK &&
-        (err = store_room_note_get(store_batch_view(batch), &old)) ==
-            ASSAY_E_NOT_FOUND) {
-        err = mark_earlier(ledger, batch);
-    }
-    if (err == ASSAY_OK) {
-        err = store_room_note_put(batch, &note);
-    }
-    return store_batch_end(batch, err);
+    return put_if_changed(ledger, now_s,
+                          &(struct store_room_note){.sort = STORE_NOTE_ASKING,
+                                                    .value = {&flags, 1}});
 }

@@ -185,15 +185,6 @@ static enum assay_err put_index(void *context, const struct store_entry *entry)
     return store_index_put(&batch->view, entry);
 }
 
-/* Shuts out programs that don't hold words back. */
-static void raise_format(struct store_batch *batch,
-                         const struct assay_record *record)
-{
-    if (record->body.data != NULL && assay_holding_is_marked(record)) {
-        batch->meta.format = STORE_FORMAT;
-    }
-}
-
 static enum assay_err append_row(struct store_batch *batch,
                                  const struct store_row *row)
 {
@@ -206,7 +197,6 @@ static enum assay_err append_row(struct store_batch *batch,
     };
 
     memcpy(raw.id, record->id.hash, sizeof(raw.id));
-    raise_format(batch, record);
     batch->meta.stats.record_bytes += record->envelope.len + record->body.len;
     return store_row_append(&batch->view, row->lsn, &raw);
 }
@@ -333,7 +323,6 @@ enum assay_err store_batch_fill(struct store_batch *batch, uint64_t lsn,
         return store_erase_doubt(batch, &row);
     }
     row.record.body = body;
-    raise_format(batch, &row.record);
     store_entry_of_bodiless(lsn, &bodiless);
     err = store_index_del(&batch->view, &bodiless);
     if (err == ASSAY_OK) {

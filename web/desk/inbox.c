@@ -51,14 +51,12 @@ static const struct {
     [WEB_INBOX_STALE] = {"stale", "today", PUBLISHERS, true},
     [WEB_INBOX_SENDER] = {"sender", "today", EDITORS, true},
     [WEB_INBOX_QUOTE_DIFFERS] = {"quote-differs", "today", PUBLISHERS, true},
-    [WEB_INBOX_UPGRADED] = {"upgraded", "today", PUBLISHERS, true},
     [WEB_INBOX_STILL_PUBLIC] = {"still-public", "today", EDITORS, true},
     [WEB_INBOX_WITHHELD_FILE] = {"withheld-file", "today", PUBLISHERS, true},
     [WEB_INBOX_LENT] = {"lent", "today", PUBLISHERS, true},
     [WEB_INBOX_NOT_ARRIVED] = {"not-arrived", "partners", PUBLISHERS, true},
     [WEB_INBOX_PARTNER] = {"partner", "partners", EDITORS, false},
     [WEB_INBOX_LEFT] = {"left", "partners", EDITORS, false},
-    [WEB_INBOX_FORMER] = {"former", "partners", EDITORS, true},
     [WEB_INBOX_WEBSITE] = {"website", "website", PUBLISHERS, true},
     [WEB_INBOX_UNDELIVERED] = {"undelivered", "settings", EDITORS, false},
     [WEB_INBOX_CONDITION] = {"condition", "today", EDITORS, true},
@@ -86,7 +84,6 @@ static const struct web_inbox_source sources[] = {
     {web_inbox_add_joins, WEB_INBOX_UNCACHED},
     {web_inbox_add_partners, WEB_INBOX_UNCACHED},
     {web_inbox_add_leavers, WEB_INBOX_UNTIL_WRITE},
-    {web_inbox_add_former, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_reports, WEB_INBOX_UNCACHED},
     {web_inbox_add_websites, WEB_INBOX_UNCACHED},
     {web_inbox_add_import_waits, WEB_INBOX_UNCACHED},
@@ -282,8 +279,7 @@ const struct assay_id *web_inbox_done_on(const struct web_inbox_item *item)
         item->kind == WEB_INBOX_WITHDRAWN ||
         item->kind == WEB_INBOX_IMPORT_WAITS ||
         item->kind == WEB_INBOX_REPORTED ||
-        item->kind == WEB_INBOX_CONCURRENT ||
-        item->kind == WEB_INBOX_SET_ASIDE || item->kind == WEB_INBOX_UPGRADED;
+        item->kind == WEB_INBOX_CONCURRENT || item->kind == WEB_INBOX_SET_ASIDE;
 
     return web_inbox_has_claim(item) && !stays_closed ? &item->claim
                                                       : &item->subject;

@@ -106,8 +106,6 @@ enum assay_err web_inbox_add_partners(struct web_desk_call *call,
                                       struct web_inbox *inbox);
 enum assay_err web_inbox_add_leavers(struct web_desk_call *call,
                                      struct web_inbox *inbox);
-enum assay_err web_inbox_add_former(struct web_desk_call *call,
-                                    struct web_inbox *inbox);
 enum assay_err web_inbox_add_reports(struct web_desk_call *call,
                                      struct web_inbox *inbox);
 enum assay_err web_inbox_add_websites(struct web_desk_call *call,

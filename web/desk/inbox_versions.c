@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Edits that have crossed, and checks that an upgrade has changed
- * (store/public/unsettled.h); what removals have left (leftovers.h there). */
+/* Edits that have crossed (store/public/unsettled.h), and what removals have
+ * left (leftovers.h there). */
 #include "inbox_sources.h"
 
 #include "store/desk/schedule.h"
@@ -10,9 +10,6 @@
 
 static enum web_inbox_kind kind_of(const struct store_unsettled *found)
 {
-    if (store_unsettled_is_news(found)) {
-        return WEB_INBOX_UPGRADED;
-    }
     if (found->cause == STORE_UNSETTLED_CONCURRENT) {
         return WEB_INBOX_CONCURRENT;
     }
@@ -29,7 +26,6 @@ static enum assay_err add_item(struct web_desk_call *call,
                                   .subject = found->id,
                                   .other = found->other,
                                   .claim = found->claim,
-                                  .is_quiet = store_unsettled_is_news(found),
                                   .cause = store_unsettled_name(found->cause),
                                   .signer_count = 1};
     struct store_schedule schedule;

@@ -11,8 +11,7 @@
 #include <sodium.h>
 #include <unistd.h>
 
-/* It lies below the reports, because released versions refuse a backup that has
- * a folder which they don't know. */
+/* It lies below the reports, where whole backups have it. */
 #define FOLDER "notices"
 
 /* Every channel with a full inbox. */

@@ -258,7 +258,8 @@ static void choose_room(struct round *round, struct store_view *view,
     memcpy(round->room, round->state.room, sizeof(round->room));
     round->settings.allows_private |= former->allows_private;
     if (round->room[0] != '\0' || !former->is_indirect ||
-        (store_former_state_get(view, &state) == ASSAY_OK && state.needs_yes)) {
+        (store_former_state_get(view, &state) == ASSAY_OK &&
+         state.is_unasked)) {
         return;
     }
     for (size_t i = 0; i < all->len / sizeof(*list); i++) {
@@ -289,7 +290,6 @@ static enum assay_err begin(struct round *round,
     }
     store_view_end(view);
     load_memo(round);
-    round->state.needs_yes &= !round->asking->has_yes;
     round->state.is_tied = former->is_tied;
     round->state.is_shown = round->in_use.len > 0;
     round->reader = (struct partners_reader){
@@ -316,7 +316,7 @@ enum assay_err partners_former_ask(struct partners_asking *asking,
     asking->change_count = 0;
     round.err = begin(&round, former);
     const bool asks = round.err == ASSAY_OK && state->is_shown &&
-                      !state->needs_yes && !round.settings.is_off;
+                      !state->is_unasked && !round.settings.is_off;
 
     if (asks) {
         ask(&round);

@@ -30,7 +30,6 @@ struct partners_asking {
     uint64_t now_s;
     const struct store_watch *watch;
     const struct assay_buffer *formers; /* All that were found. */
-    bool has_yes; /* An editor has agreed, if that was needed. */
     /* Out: */
     bool has_asked;
     bool has_failed;     /* Its room was to be asked, and gave no answer. */

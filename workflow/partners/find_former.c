@@ -84,7 +84,7 @@ static bool is_any_asked(struct store_view *view,
         struct store_former_state state = {.team = list[i].team};
 
         if (store_former_state_get(view, &state) != ASSAY_OK ||
-            !state.needs_yes) {
+            !state.is_unasked) {
             return true;
         }
     }
@@ -155,7 +155,7 @@ static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
                            struct assay_buffer *formers,
                            struct assay_buffer *others)
 {
-    struct store_former_state state = {.needs_yes = false};
+    struct store_former_state state = {.is_unasked = false};
     bool is_laptop = true;
     enum assay_err err = find_former(ledger, view, formers, &is_laptop);
 

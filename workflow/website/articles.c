@@ -186,9 +186,6 @@ void website_articles_read(struct website_run *run)
         CHOOSE " AND " WEBSITE_IS_DUE " AND due = " WEBSITE_SQL_DUE_OLD
                " ORDER BY published_s DESC LIMIT ?4";
 
-    if (run->form != WEBSITE_IS_ARTICLE) {
-        website_backlog_begin(run);
-    }
     expire_bare(run);
     website_signed_update(run);
     website_catch_up_choose(run);

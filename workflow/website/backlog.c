@@ -9,22 +9,6 @@
 /* A person has to type the claim of each. */
 #define OFFERED_MAX 100
 
-void website_backlog_begin(struct website_run *run)
-{
-    if (website_fact(run->site, WEBSITE_FACT_HAS_BACKLOG) != 0) {
-        return;
-    }
-    /* A person may have left the newer ones out. */
-    SEARCH_SQL_RUN(run->sql,
-                   "INSERT OR IGNORE INTO backlog SELECT id FROM articles"
-                   " WHERE visit > 0 AND had_markup = 0 AND print > 0"
-                   " AND url NOT NULL AND published_s + ? <= ?"
-                   " AND id NOT IN (SELECT article FROM pages)",
-                   WEBSITE_LATELY_S,
-                   website_fact(run->site, WEBSITE_FACT_FIRST_S));
-    website_fact_set(run->site, WEBSITE_FACT_HAS_BACKLOG, 1);
-}
-
 void website_backlog_add(struct website_run *run, uint64_t article)
 {
     SEARCH_SQL_RUN(run->sql, "INSERT OR IGNORE INTO backlog VALUES (?)",

@@ -10,12 +10,6 @@
 
 #include "ask.h"
 
-/* How long an article without markup is news. */
-#define WEBSITE_LATELY_S (14 * WEBSITE_DAY_S)
-
-/* Once for each site: adds those that a released version has passed over. */
-void website_backlog_begin(struct website_run *run);
-
 void website_backlog_add(struct website_run *run, uint64_t article);
 void website_backlog_remove(struct website_run *run, uint64_t article);
 

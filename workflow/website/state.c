@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 #define DATABASE "state.db"
-#define VERSION 1
+#define VERSION 2
 
 /* The saved bytes of all pending articles: a thousand heavy pages. */
 #define PENDING_SIZE_MAX (UINT64_C(1) << 30)
@@ -25,6 +25,8 @@
 #define LITTER_MAX 200
 
 #define NUMBER " INTEGER NOT NULL DEFAULT 0"
+#define ARTICLES_HAVE                                                          \
+    "SELECT 1 FROM pragma_table_info('articles') WHERE name = "
 
 static const char schema[] =
     "PRAGMA journal_mode = WAL; BEGIN;"
@@ -48,7 +50,7 @@ static const char schema[] =
     "CREATE TABLE litter (id INTEGER PRIMARY KEY, hash, until_s);"
     "PRAGMA user_version = 1; COMMIT";
 
-/* Released versions ignore these tables, so the version stays. */
+/* Releases up to 0.6.0 made some of these under version 1. */
 static const char additions[] =
     "CREATE TABLE IF NOT EXISTS backlog (article INTEGER PRIMARY KEY);"
     "CREATE TABLE IF NOT EXISTS sought (article INTEGER PRIMARY KEY);"
@@ -86,6 +88,37 @@ static void delete_database(const struct website *site)
     }
 }
 
+static bool has_column(struct search_sql *sql, const char *query)
+{
+    return search_sql_value(search_sql_begin(sql, query, NULL, 0)) != 0;
+}
+
+/* Old articles without markup that 0.2.0 passed over join the backlog. A person
+ * may have left the newer ones out. */
+static void upgrade(struct website *site)
+{
+    struct search_sql *sql = &site->sql;
+
+    search_sql_script(sql, additions);
+    if (!has_column(sql, ARTICLES_HAVE "'is_signed'")) {
+        search_sql_script(sql, signed_additions);
+    }
+    if (!has_column(sql, ARTICLES_HAVE "'texts'")) {
+        search_sql_script(sql, texts_addition);
+    }
+    if (website_fact(site, WEBSITE_FACT_HAS_BACKLOG) == 0 &&
+        website_fact(site, WEBSITE_FACT_FORM) != WEBSITE_IS_ARTICLE) {
+        SEARCH_SQL_RUN(sql,
+                       "INSERT OR IGNORE INTO backlog SELECT id FROM articles"
+                       " WHERE visit > 0 AND had_markup = 0 AND print > 0"
+                       " AND url NOT NULL AND published_s + ? <= ?"
+                       " AND id NOT IN (SELECT article FROM pages)",
+                       WEBSITE_LATELY_S,
+                       website_fact(site, WEBSITE_FACT_FIRST_S));
+    }
+    search_sql_script(sql, "PRAGMA user_version = 2");
+}
+
 static void open_database(struct website *site, const char *path)
 {
     struct search_sql *sql = &site->sql;
@@ -109,21 +142,11 @@ static void open_database(struct website *site, const char *path)
         search_sql_value(search_sql_begin(sql, "PRAGMA user_version", NULL, 0));
     if (version == 0) {
         search_sql_script(sql, schema);
-    } else if (version != VERSION) {
+    }
+    if (version < VERSION) {
+        upgrade(site);
+    } else if (version > VERSION) {
         search_sql_damaged(sql);
-    }
-    search_sql_script(sql, additions);
-    if (search_sql_value(search_sql_begin(
-            sql, "SELECT 1 FROM sqlite_schema WHERE name = 'signed'", NULL,
-            0)) == 0) {
-        search_sql_script(sql, signed_additions);
-    }
-    if (search_sql_value(
-            search_sql_begin(sql,
-                             "SELECT 1 FROM pragma_table_info('articles')"
-                             " WHERE name = 'texts'",
-                             NULL, 0)) == 0) {
-        search_sql_script(sql, texts_addition);
     }
 }
 

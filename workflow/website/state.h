@@ -38,6 +38,9 @@ enum website_due {
 /* SQLite uses the index due only for a query that has this very condition. */
 #define WEBSITE_IS_DUE "due > " WEBSITE_SQL_NOT_DUE
 
+/* How long an article without markup is news. */
+#define WEBSITE_LATELY_S (14 * WEBSITE_DAY_S)
+
 /* What the address has turned out to be. */
 enum website_form {
     WEBSITE_IS_SITE,
@@ -68,7 +71,7 @@ enum website_fact {
     WEBSITE_FACT_FILE_SETTLED,
     WEBSITE_FACT_ERASURES,
     WEBSITE_FACT_REFUSAL, /* The problem for which no article can be read. */
-    WEBSITE_FACT_HAS_BACKLOG,
+    WEBSITE_FACT_HAS_BACKLOG,   /* Only version 1 sets it. */
     WEBSITE_FACT_SIGNED_LSN,    /* The last verdict that was indexed, */
     WEBSITE_FACT_SIGNED_ID,     /* and the print of its id. */
     WEBSITE_FACT_ABSENCES,      /* Counts those that have become pending. */

@@ -331,11 +331,6 @@ state_of Cyd in-force
 state_of Ben rotated
 state_of Cynthia in-force
 
-# An older ledger calls it NAME.next; it serves all the same.
-mv "desk/keys/$next_name.key" desk/keys/ann.next.key
-expect 0 'ann is now the root key' team rotate
-[ -f "desk/keys/$next_name.key" ] || fail 'the key after next has another name'
-
 # Two teams with one root: each has a next key of its own, and what replaces
 # the root of one leaves the other its key.
 expect 0 '' key new --name two

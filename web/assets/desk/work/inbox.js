@@ -230,8 +230,6 @@ const ROWS = {
     [colleagueRow(session, item), overtakenView(session, item)],
   "set-aside": (session, item) =>
     [colleagueRow(session, item), setAsideView(item)],
-  upgraded: (_, item) =>
-    [headOf(item), h("p", "small", t(`unsettled.${item.cause}`))],
   sender: (_, item) =>
     [headOf(item, said(item.words)), h("p", "small", t("inbox.why.sender"))],
   "quote-differs": (_, item) =>
@@ -274,15 +272,6 @@ const ROWS = {
   "not-arrived": notArrivedRow,
   partner: (_, item) => linkRow(item),
   left: (_, item) => linkRow(item, item.subject && said(deskOf(item.subject))),
-  former(session, item) {
-    const agree = () =>
-      session.desk.markDone({ ...item, key: "ask" }).then(refresh);
-    return [
-      linkRow(item, item.subject && said(deskOf(item.subject))),
-      h("p", "small", t("inbox.why.former")),
-      acts(button("inbox.former.do", agree)),
-    ];
-  },
   website: (_, item) => linkRow(item),
   undelivered: undeliveredRow,
   condition: conditionRow,

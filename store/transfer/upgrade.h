@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * upgrade.h - brings what earlier releases have left in a ledger into today's
+ * form, so that no other code needs to know the old one.
+ *
+ * The programs call this when they have opened a ledger for writing. A mark in
+ * the table meta says that the steps have run. An old backup lacks the mark,
+ * and so does a repaired ledger, so a step must do no harm if it runs again.
+ *
+ * Signed records can't be changed, and may arrive at any time. Their old forms
+ * keep their readers. Not installed.
+ */
+#ifndef ASSAY_STORE_TRANSFER_UPGRADE_H
+#define ASSAY_STORE_TRANSFER_UPGRADE_H
+
+#include "../ledger.h"
+
+/* Does nothing to a mirror, or once the mark is there. The thread must have no
+ * view. Errors are the view's and the batch's. */
+ASSAY_MUST_CHECK
+enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s);
+
+/* The step that only a node can take: invitations before 0.6.0 noted no
+ * address, so colleagues are taken to dial the first HOST:PORT that is served.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_upgrade_invitations(struct store_ledger *ledger,
+                                         uint64_t now_s, const char *served);
+
+#endif
