@@ -12,6 +12,7 @@
 #include "hints.h"
 #include "interrupt.h"
 #include "private_details.h"
+#include "protocol/id_prefix.h"
 #include "report.h"
 #include "store/chain/chain.h"
 #include "store/contents.h"

@@ -7,6 +7,7 @@
 
 #include "options.h"
 #include "protocol/id.h"
+#include "protocol/id_prefix.h"
 #include "protocol/kind.h"
 #include "protocol/limits.h"
 #include "report.h"

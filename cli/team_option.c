@@ -2,6 +2,7 @@
 #include "team_option.h"
 
 #include "formats/text/characters.h"
+#include "protocol/id_prefix.h"
 #include "report.h"
 #include "store/chain/chain.h"
 #include "store/teams/follows.h"

@@ -1,68 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # libassay: pure functions over bytes.
 set(ASSAY_PROTOCOL_HEADERS
-  buffer.h
+  authority.h
   bytes.h
-  cbor.h
-  channel/channel.h
-  channel/noise.h
-  check.h
-  date.h
   err.h
-  gossip/broadcast.h
-  gossip/membership.h
-  gossip_limits.h
   id.h
-  key.h
-  kind.h
-  kinds/body.h
-  kinds/capture.h
-  kinds/claim.h
-  kinds/source.h
-  kinds/team.h
-  kinds/team_texts.h
-  kinds/verdict.h
+  kind_numbers.h
+  kinds/check_fields.h
   limits.h
-  messages/blob.h
-  messages/control.h
-  messages/gossip.h
-  messages/hello.h
-  messages/message.h
-  messages/peers.h
-  messages/sync.h
-  messages/transfer.h
-  proof/proof.h
-  random.h
-  reading/reading.h
-  receipts/receipt.h
-  receipts/witness.h
-  record/grant.h
-  record/links.h
-  record/record.h
-  rules/ancestry.h
-  rules/basis.h
-  rules/endorsement.h
-  rules/holding.h
-  rules/joining.h
-  rules/joint.h
-  rules/logview.h
-  rules/names.h
-  rules/profile.h
-  rules/publication.h
-  rules/quote.h
-  rules/retraction.h
-  rules/review.h
-  rules/sighting.h
-  rules/standing.h
-  rules/team_name.h
-  rules/validity.h
-  session/blobview.h
-  session/session.h
-  sync/frontier.h
-  sync/reconcile.h
-  sync/syncview.h
-  sync_limits.h
-  text.h
 )
 
 assay_library(assay_protocol)

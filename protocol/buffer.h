@@ -11,10 +11,6 @@
 #include "bytes.h"
 #include "err.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Zeros are an empty buffer. End it with assay_buffer_clear. */
 struct assay_buffer {
     uint8_t *data; /* NULL while nothing was added. */
@@ -43,9 +39,5 @@ void assay_buffer_clear(struct assay_buffer *buffer);
  * result. */
 void assay_buffer_clear_for(struct assay_buffer *buffer,
                             struct assay_buffer *result);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

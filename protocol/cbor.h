@@ -17,10 +17,6 @@
 #include "bytes.h"
 #include "err.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 enum assay_cbor_type {
     ASSAY_CBOR_NOTHING, /* The input has ended, or the reader has failed. */
     ASSAY_CBOR_UINT,
@@ -125,7 +121,6 @@ struct assay_cbor_writer {
 void assay_cbor_writer_init(struct assay_cbor_writer *writer, uint8_t *data,
                             size_t cap);
 void assay_cbor_write_uint(struct assay_cbor_writer *writer, uint64_t value);
-void assay_cbor_write_int(struct assay_cbor_writer *writer, int64_t value);
 void assay_cbor_write_tag(struct assay_cbor_writer *writer, uint64_t tag);
 void assay_cbor_write_bool(struct assay_cbor_writer *writer, bool value);
 void assay_cbor_write_null(struct assay_cbor_writer *writer);
@@ -150,9 +145,5 @@ void assay_cbor_write_fail(struct assay_cbor_writer *writer,
 ASSAY_MUST_CHECK
 enum assay_err assay_cbor_writer_finish(const struct assay_cbor_writer *writer,
                                         struct assay_bytes *out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

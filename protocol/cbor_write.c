@@ -39,16 +39,6 @@ void assay_cbor_write_uint(struct assay_cbor_writer *writer, uint64_t value)
     advance(writer, cbor_encode_uint(value, end(writer), room(writer)));
 }
 
-void assay_cbor_write_int(struct assay_cbor_writer *writer, int64_t value)
-{
-    if (value >= 0) {
-        assay_cbor_write_uint(writer, (uint64_t)value);
-        return;
-    }
-    advance(writer, cbor_encode_negint((uint64_t)(-1 - value), end(writer),
-                                       room(writer)));
-}
-
 void assay_cbor_write_tag(struct assay_cbor_writer *writer, uint64_t tag)
 {
     advance(writer, cbor_encode_tag(tag, end(writer), room(writer)));

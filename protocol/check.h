@@ -9,10 +9,6 @@
 #ifndef ASSAY_PROTOCOL_CHECK_H
 #define ASSAY_PROTOCOL_CHECK_H
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Stops the program when the condition, which has no side effects, fails. */
 #define ASSAY_CHECK(condition)                                                 \
     do {                                                                       \
@@ -24,9 +20,5 @@ extern "C" {
 /* Writes what failed to standard error and aborts. */
 __attribute__((noreturn)) void assay_check_failed(const char *condition,
                                                   const char *file, int line);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

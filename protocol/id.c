@@ -3,6 +3,7 @@
 
 #include "bech32m.h"
 #include "check.h"
+#include "id_prefix.h"
 #include "kind_row.h"
 
 /* Index: enum assay_id_type. */

@@ -66,12 +66,6 @@ static inline bool assay_key_equal(const struct assay_key *a,
     return memcmp(a->bytes, b->bytes, sizeof(a->bytes)) == 0;
 }
 
-/* The prefix of a type, for instance "claim"; static. */
-const char *assay_id_type_name(enum assay_id_type type);
-
-/* The type that a record kind (kind.h) is written with. */
-enum assay_id_type assay_id_type_of_kind(uint64_t kind);
-
 /*
  * Writes 32 bytes as text with a final zero into text_out, which has room
  * for ASSAY_ID_TEXT_MAX bytes.
@@ -91,15 +85,6 @@ ASSAY_MUST_CHECK
 enum assay_err assay_id_parse(struct assay_bytes text,
                               struct assay_id_prefix *prefix_out,
                               struct assay_fault *fault_out);
-
-/* Whether 32 bytes begin with the prefix's bits. */
-bool assay_id_matches(const struct assay_id_prefix *prefix,
-                      const uint8_t *bytes);
-
-/* Upper and lower bound of the first eight bytes of what can match, as
- * big-endian numbers, for a search in an ordered index. */
-void assay_id_range(const struct assay_id_prefix *prefix, uint64_t *first_out,
-                    uint64_t *last_out);
 
 #ifdef __cplusplus
 }

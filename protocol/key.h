@@ -16,10 +16,6 @@
 #include "id.h"
 #include "limits.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /*
  * Signs an honest message and checks it, then refuses a published signature
  * whose R has a small-order part, a non-canonical S, a small-order key and a
@@ -47,9 +43,5 @@ enum assay_err assay_key_verify(const struct assay_key *key,
 
 /* SHA-256 (FIPS 180-4). */
 void assay_hash(struct assay_bytes input, uint8_t hash_out[ASSAY_HASH_SIZE]);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -240,17 +240,6 @@ const char *assay_kind_name(uint64_t kind)
     return row != NULL ? row->name : "unknown";
 }
 
-uint64_t assay_kind_by_name(struct assay_bytes name)
-{
-    uint64_t kind = assay_kind_next(0);
-
-    while (kind != 0 &&
-           !assay_bytes_equal(assay_bytes_of(rows[kind].name), name)) {
-        kind = assay_kind_next(kind);
-    }
-    return kind;
-}
-
 const char *assay_relation_name(uint64_t relation)
 {
     for (size_t index = 0; index < RELATION_WORD_COUNT; index++) {

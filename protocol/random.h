@@ -11,10 +11,6 @@
 
 #include "bytes.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 #define ASSAY_RANDOM_SEED_SIZE 32
 
 struct assay_random {
@@ -32,9 +28,5 @@ uint64_t assay_random_next(struct assay_random *random);
 
 /* A number below bound, each as likely as any other; bound is not 0. */
 uint64_t assay_random_below(struct assay_random *random, uint64_t bound);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -8,10 +8,6 @@
 #include "bytes.h"
 #include "err.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /*
  * Checks that text is valid UTF-8 (RFC 3629: no overlong forms, surrogates
  * or code points above U+10FFFF) without control characters (U+0000-001F,
@@ -50,9 +46,5 @@ bool assay_text_is_date(struct assay_bytes date);
 
 /* Whether a code point is in a set that ends with 0, such as U".,". */
 bool assay_text_is_in(uint32_t c, const uint_least32_t *set);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

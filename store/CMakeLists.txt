@@ -2,32 +2,13 @@
 # The ledger in LMDB.
 set(ASSAY_STORE_HEADERS
   acts/acts.h
-  captures/captures.h
-  captures/incoming.h
-  chain/chain.h
+  chain/check_state.h
   chain/event_kind.h
-  check/check.h
-  desk/gate.h
-  fact_check/event_kind.h
-  keys/keyring.h
-  keys/node_key.h
+  keys/secret.h
   ledger.h
-  lists.h
-  log.h
-  peers/blob_view.h
-  peers/sync_view.h
   public/check.h
-  refs.h
   refusal.h
-  teams/drop.h
-  teams/follows.h
-  teams/trust.h
-  transfer/transfer.h
-  view.h
-  watch.h
-  where.h
-  write/author.h
-  write/batch.h
+  write/draft.h
 )
 
 assay_library(assay_store)

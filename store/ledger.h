@@ -1,12 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * ledger.h - opens the ledger: a folder that holds an LMDB environment,
- * captured bytes and keys.
- *
- *   DIR/db/data.mdb, lock.mdb   records and their indexes
- * (docs/engineers/store.md) DIR/captures/ab/cdef...     captured bytes by
- * SHA-256 (captures.h) DIR/keys/NAME.key           key files (keyring.h), mode
- * 0600 in 0700
+ * captured bytes and keys. docs/engineers/store.md describes it.
  *
  * Any number of processes may have it open: readers never wait, writers take
  * turns. DIR must be a real folder (no symlink) that belongs to the caller and
@@ -18,13 +13,13 @@
 #include "protocol/bytes.h"
 #include "protocol/err.h"
 #include "protocol/id.h"
-#include "watch.h"
 
 #ifdef __cplusplus
 extern "C" {
 #endif
 
 struct store_ledger; /* Opaque. One per process and folder. */
+struct store_view;   /* Opaque: a transaction in which the ledger is read. */
 
 enum store_mode { STORE_READ, STORE_WRITE };
 
@@ -65,16 +60,6 @@ enum assay_err store_ledger_open(const char *dir, enum store_mode mode,
 /* Closes; accepts NULL. No view or batch may be open. */
 void store_ledger_close(struct store_ledger *ledger);
 
-/* Frees what processes that were killed while they read still hold: until then
- * the file grows with each write. Opening does it, too; a program that stays
- * calls it now and then. */
-void store_ledger_sweep(struct store_ledger *ledger);
-
-/* Waits while another thread needs all views to end, because the map has to
- * grow. Threads whose views overlap without a break call it between two views.
- */
-void store_ledger_yield(struct store_ledger *ledger);
-
 /* The folder as it was given; lives as long as the ledger. */
 const char *store_ledger_dir(const struct store_ledger *ledger);
 
@@ -82,19 +67,15 @@ const char *store_ledger_dir(const struct store_ledger *ledger);
  * was added: who remembers it sees cheaply that nothing has changed. */
 uint64_t store_ledger_commits(struct store_ledger *ledger);
 
-/* Lets long work on this ledger be followed and stopped; NULL ends that. The
- * watch is lent until then. Set by the thread that does the work. */
-void store_ledger_watch(struct store_ledger *ledger,
-                        const struct store_watch *watch);
-
-/* Who watches; NULL where nobody does. */
-const struct store_watch *
-store_ledger_watcher(const struct store_ledger *ledger);
-
 /* Counters, kept with every batch; nothing is walked. */
 ASSAY_MUST_CHECK
 enum assay_err store_ledger_stats(struct store_ledger *ledger,
                                   struct store_stats *stats_out);
+
+/* The first error of any read in a view, or in one that shares its state.
+ * ASSAY_E_NOT_FOUND is none. After an error, discard what was concluded from
+ * the view: a function that returns no code may have taken it for "no". */
+ASSAY_MUST_CHECK enum assay_err store_view_err(struct store_view *view);
 
 #ifdef __cplusplus
 }

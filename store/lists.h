@@ -7,10 +7,6 @@
 
 #include "view.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 enum store_list {
     STORE_LIST_KIND,        /* All of a kind: kind is given. */
     STORE_LIST_TOPIC,       /* Claims with a topic: text is given. */
@@ -37,9 +33,5 @@ ASSAY_MUST_CHECK
 enum assay_err store_list_next(struct store_view *view,
                                const struct store_list_query *query,
                                uint64_t *cursor_lsn, struct store_row *row_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

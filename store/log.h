@@ -8,10 +8,6 @@
 #include "protocol/limits.h"
 #include "view.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct store_head {
     uint64_t lsn;
     uint64_t seq;
@@ -74,9 +70,5 @@ ASSAY_MUST_CHECK
 enum assay_err store_log_next_row(struct store_view *view, uint64_t log_lsn,
                                   struct store_log_cursor *cursor,
                                   struct store_row *row_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -12,10 +12,6 @@
 
 #include "view.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /*
  * The next record of that kind, after *after_lsn (begin with 0), which names
  * id; sets *after_lsn to its LSN. In order of LSN. ASSAY_E_NOT_FOUND at the
@@ -59,9 +55,5 @@ ASSAY_MUST_CHECK
 enum assay_err store_refs_namers(struct store_view *view,
                                  const struct assay_id *id, size_t max,
                                  uint64_t *lsns_out, size_t *count_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

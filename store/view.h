@@ -13,14 +13,9 @@
 #include "protocol/record/record.h"
 #include "protocol/rules/logview.h"
 #include "protocol/rules/validity.h"
-
-#ifdef __cplusplus
-extern "C" {
-#endif
+#include "watch.h"
 
 #define STORE_NOW UINT64_MAX
-
-struct store_view;
 
 /* A stored record. */
 struct store_row {
@@ -67,11 +62,6 @@ enum assay_err store_view_mask(struct store_view *base, uint64_t as_of_s,
 
 /* Ends it; accepts NULL. */
 void store_view_end(struct store_view *view);
-
-/* The first error of any read in this view, or in one that shares its state.
- * ASSAY_E_NOT_FOUND is none. After an error, discard what was concluded from
- * the view: a function that returns no code may have taken it for "no". */
-ASSAY_MUST_CHECK enum assay_err store_view_err(struct store_view *view);
 
 /* The time that it was begun for; STORE_NOW for one of all. */
 uint64_t store_view_as_of(const struct store_view *view);
@@ -120,8 +110,14 @@ ASSAY_MUST_CHECK
 enum assay_err store_view_validity(struct store_view *view,
                                    struct assay_validity **validity_out);
 
-#ifdef __cplusplus
-}
-#endif
+/* Frees what processes that were killed while they read still hold: until then
+ * the file grows with each write. Opening does it, too; a program that stays
+ * calls it now and then. */
+void store_ledger_sweep(struct store_ledger *ledger);
+
+/* Waits while another thread needs all views to end, because the map has to
+ * grow. Threads whose views overlap without a break call it between two views.
+ */
+void store_ledger_yield(struct store_ledger *ledger);
 
 #endif

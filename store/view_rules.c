@@ -4,6 +4,7 @@
 
 #include "entry.h"
 #include "inputs.h"
+#include "protocol/id_prefix.h"
 #include "protocol/record/earlier.h"
 #include "refs.h"
 #include "rows.h"

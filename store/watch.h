@@ -13,11 +13,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "protocol/err.h"
-
-#ifdef __cplusplus
-extern "C" {
-#endif
+#include "ledger.h"
 
 struct store_watch {
     void *context;
@@ -39,8 +35,13 @@ enum assay_err store_watch_tell(const struct store_watch *watch, uint64_t done,
 /* The descriptor that ends waiting; -1 where there is none. */
 int store_watch_stop_fd(const struct store_watch *watch);
 
-#ifdef __cplusplus
-}
-#endif
+/* Lets long work on this ledger be followed and stopped; NULL ends that. The
+ * watch is lent until then. Set by the thread that does the work. */
+void store_ledger_watch(struct store_ledger *ledger,
+                        const struct store_watch *watch);
+
+/* Who watches; NULL where nobody does. */
+const struct store_watch *
+store_ledger_watcher(const struct store_ledger *ledger);
 
 #endif

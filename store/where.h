@@ -7,10 +7,6 @@
 
 #include "protocol/err.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /*
  * The folder of the ledger: named, unless it is NULL or empty; else
  * $ASSAY_LEDGER, $XDG_DATA_HOME/assay or ~/.local/share/assay. Root and the
@@ -24,9 +20,5 @@ enum assay_err store_where(const char *named, char **dir_out);
 /* The same, but root gets the service's folder also while it has no ledger. */
 ASSAY_MUST_CHECK
 enum assay_err store_where_to_restore(const char *named, char **dir_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -17,7 +17,7 @@ import sys
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 PROGRAMS = {"node", "cli"}
 PRINTING = re.compile(r"std(out|err)|(__)?v?printf(_chk)?|puts|putchar|perror")
-SIGNING = re.compile(r"store_author_write|store_keyring_.*|assay_record_seal")
+SIGNING = re.compile(r"store_author_write|store_keyring_.*|assay_envelope_sign")
 # These end the program, and say why.
 MAY_PRINT = {"protocol/check.c", "store/guard.c"}
 

@@ -340,7 +340,7 @@ BEGIN {
          "randomness")
     fill(told, "randombytes uv_random", "randomness")
     # The codec and the rules.
-    fill(may_supersede, "protocol/kind.c protocol/kind.h protocol/record/earlier.h", 1)
+    fill(may_supersede, "protocol/kind.c protocol/kind_numbers.h protocol/record/earlier.h", 1)
     fill(may_supersede, "protocol/rules/overtaken.c", 1)
     fill(may_supersede, "protocol/rules/standing.c store/view_rules.c", 1)
     # The writers.
@@ -476,7 +476,7 @@ check_headers()
     tr '\n' '\0' <"$work/headers" | xargs -0 -r -n 8 -P "$(nproc)" sh -c '
         for header in "$@"; do
             why=$(printf "#include \"%s\"\ntypedef int alone;\n" "$header" |
-                ${CC:-cc} -std=c11 -D_POSIX_C_SOURCE=200809L -Wall -Wextra \
+                ${CC:-cc} -std=c23 -D_POSIX_C_SOURCE=200809L -Wall -Wextra \
                     -Wpedantic -Werror -fsyntax-only -I. -Itests/support \
                     -DSTORE_INTERNALS $flags -x c - 2>&1) ||
                 echo "$header:1: does not compile alone: $(

@@ -92,7 +92,7 @@ static enum cli_exit restore_records(struct cli_context *context,
         return CLI_ENVIRONMENT;
     }
     cli_watch_begin(&watch, "bytes copied");
-    err = store_restore_erased(path, folder, erasures, &watch.store, &fault);
+    err = store_restore(path, folder, erasures, &watch.store, &fault);
     cli_watch_end(&watch);
     if (err == ASSAY_E_EXISTS) {
         cli_report("there is already a ledger at %s. Nothing was changed. To "

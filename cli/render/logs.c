@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "formats/text/display.h"
 #include "json.h"
+#include "protocol/id_prefix.h"
 #include "store/log.h"
 #include "web/json/record.h"
 

@@ -4,6 +4,7 @@
 #include "../capture/messages.h"
 #include "../report.h"
 #include "formats/warc/content_coding.h"
+#include "protocol/id_prefix.h"
 #include "workflow/capture/fetch.h"
 
 #include <jansson.h>

@@ -317,8 +317,8 @@ static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
     struct assay_joint joint;
     size_t count = 0;
     json_t *object = fmt_doc_object(doc);
-    enum assay_err err =
-        assay_proof_verdicts(proof, &verdicts, &count, &standing);
+    enum assay_err err = assay_proof_verdicts_on(
+        proof, &assay_proof_claim(proof)->id, &verdicts, &count, &standing);
 
     system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
     if (err == ASSAY_OK) {

@@ -5,7 +5,7 @@
 #ifndef ASSAY_CLI_WRITE_HINTS_H
 #define ASSAY_CLI_WRITE_HINTS_H
 
-#include "store/acts/acts.h"
+#include "store/acts/begin.h"
 
 void cli_hints_report(const struct store_outcome *outcome);
 

@@ -7,7 +7,7 @@
 #define ASSAY_CLI_WRITE_REFUSALS_H
 
 #include "../command.h"
-#include "store/acts/acts.h"
+#include "store/acts/begin.h"
 
 /* Prints the sentence for a command's name, or with NULL the general one, and
  * returns the exit code. */

@@ -7,7 +7,7 @@
 #define ASSAY_CLI_WRITE_RELEASED_FILES_H
 
 #include "../context.h"
-#include "store/acts/acts.h"
+#include "store/acts/begin.h"
 
 /* Looks at what the act has released so far. CLI_REFUSED for such a file. */
 enum cli_exit cli_released_files_check(struct cli_context *context,

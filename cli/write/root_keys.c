@@ -12,6 +12,7 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "input.h"
+#include "protocol/id_prefix.h"
 #include "store/log.h"
 #include "store/view_rules.h"
 

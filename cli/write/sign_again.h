@@ -7,7 +7,7 @@
 #define ASSAY_CLI_WRITE_SIGN_AGAIN_H
 
 #include "../context.h"
-#include "store/acts/acts.h"
+#include "store/acts/begin.h"
 
 /* Whether the command's argument is the id of a record that has fallen. It says
  * nothing. The ledger must be open, without a view. */

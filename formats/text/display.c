@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "display.h"
 
+#include "protocol/id_prefix.h"
+
 #include <inttypes.h>
 #include <stdio.h>
 #include <time.h>

@@ -26,10 +26,6 @@
 #include "../messages/message.h"
 #include "noise.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* What both sides must say before they speak: protocol and version. */
 #define ASSAY_CHANNEL_PROLOGUE "assay/1"
 
@@ -167,9 +163,5 @@ const struct assay_key *assay_channel_peer(const struct assay_channel *channel);
 /* The handshake's hash, ASSAY_HASH_SIZE bytes, the same on both sides and on
  * no other channel (Noise, section 11.2); NULL until OPENED was told. */
 const uint8_t *assay_channel_hash(const struct assay_channel *channel);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -18,10 +18,6 @@
 #include "../err.h"
 #include "../id.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* A key of X25519, secret or public, and one of ChaCha20. */
 #define ASSAY_NOISE_KEY_SIZE 32
 
@@ -166,9 +162,5 @@ enum assay_err assay_noise_decrypt(struct assay_noise_cipher *cipher,
 /* Noise, sections 4.2 and 11.3: replaces the key by one that it makes; the
  * numbers go on. Who learns the new key cannot read what came before. */
 void assay_noise_rekey(struct assay_noise_cipher *cipher);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -19,10 +19,6 @@
 #include "../messages/gossip.h"
 #include "../random.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_broadcast;
 
 struct assay_broadcast_config {
@@ -117,9 +113,5 @@ uint64_t assay_broadcast_deadline_ms(const struct assay_broadcast *broadcast);
 
 void assay_broadcast_count(const struct assay_broadcast *broadcast,
                            struct assay_broadcast_counts *counts_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

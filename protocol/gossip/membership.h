@@ -26,10 +26,6 @@
 #include "../messages/peers.h"
 #include "../random.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_membership;
 
 struct assay_membership_config {
@@ -174,9 +170,5 @@ bool assay_membership_kept_ally_at(const struct assay_membership *membership,
 /* The same for the passive view, for instance to keep it over a restart. */
 bool assay_membership_passive_at(const struct assay_membership *membership,
                                  size_t index, struct assay_peer *address_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

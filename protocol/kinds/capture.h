@@ -13,10 +13,6 @@
 
 #include "body.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* How a copy was made from its original, if not by editing (RECORDS 12.6). */
 enum assay_derived {
     ASSAY_DERIVED_NONE = 0,
@@ -74,9 +70,5 @@ bool assay_capture_is_text(struct assay_bytes media_type);
 /* Whether the type is of video or sound, which may have ASSAY_MEDIA_MAX bytes.
  */
 bool assay_capture_is_media(struct assay_bytes media_type);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -10,20 +10,6 @@
 
 #include "body.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
-struct assay_claim {
-    struct assay_bytes text; /* One sentence. */
-    struct assay_bytes lang;
-    struct assay_bytes speaker;
-    struct assay_bytes said; /* A date as text.h has it. */
-    struct assay_text_list topics;
-    struct assay_place places[ASSAY_LIST_MAX]; /* Appearances. */
-    size_t place_count;
-};
-
 /* As assay_claim_read, but faster: the unused topics and places, some 17 KB,
  * stay as they were, and a failure leaves the claim half filled. */
 ASSAY_MUST_CHECK
@@ -38,9 +24,5 @@ enum assay_err assay_claim_read(struct assay_bytes body,
 void assay_claim_write(const struct assay_claim *claim,
                        const uint8_t salt[ASSAY_SALT_SIZE],
                        struct assay_cbor_writer *writer);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -14,36 +14,6 @@
 #include "body.h"
 #include "verdict.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
-enum assay_stance {
-    ASSAY_STANCE_SUPPORTS = 1,
-    ASSAY_STANCE_REFUTES = 2,
-    ASSAY_STANCE_CONTEXT = 3
-};
-
-/*
- * What another desk found, where the source is its check of the claim:
- *
- *   desk-check = { 1: desk, 2: word, ? 3: date, ? 4: rating }
- */
-struct assay_desk_check {
-    struct assay_bytes desk;  /* Its name; none where there is no check. */
-    struct assay_bytes word;  /* Its own word for what it found. */
-    struct assay_bytes date;  /* When it published that, as text.h has it. */
-    enum assay_rating rating; /* What the word comes to; 0 if nobody said. */
-};
-
-struct assay_source {
-    struct assay_place place;
-    enum assay_stance stance;
-    struct assay_bytes note;
-    struct assay_desk_check check;
-    struct assay_bytes title; /* What its author calls it; may be none. */
-};
-
 /* "supports", "refutes", "context"; "unknown" for others. */
 const char *assay_stance_name(enum assay_stance stance);
 
@@ -57,9 +27,5 @@ enum assay_err assay_source_read(struct assay_bytes body,
 void assay_source_write(const struct assay_source *source,
                         const uint8_t salt[ASSAY_SALT_SIZE],
                         struct assay_cbor_writer *writer);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -8,10 +8,6 @@
 #include "body.h"
 #include "verdict.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /*
  * How a team's own reading room looks. A later site replaces all of it.
  *
@@ -79,9 +75,5 @@ enum assay_err assay_note_read(uint64_t kind, struct assay_bytes body,
 void assay_note_write(const struct assay_note *note,
                       const uint8_t salt[ASSAY_SALT_SIZE],
                       struct assay_cbor_writer *writer);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -11,10 +11,6 @@
 
 #include "body.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 enum assay_team_text {
     ASSAY_TEAM_ABOUT,
     ASSAY_TEAM_METHOD,
@@ -39,9 +35,5 @@ struct assay_team_texts assay_team_texts_read(struct assay_bytes body);
 void assay_team_text_write(enum assay_team_text which, struct assay_bytes text,
                            const uint8_t salt[ASSAY_SALT_SIZE],
                            struct assay_cbor_writer *writer);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -246,16 +246,3 @@ void assay_verdict_write(const struct assay_verdict *verdict,
         assay_cbor_write_uint(writer, FORMAT_COMMONMARK);
     }
 }
-
-uint64_t assay_verdict_dated_s(const struct assay_record *record)
-{
-    struct assay_verdict verdict;
-
-    if (record->payload.kind == ASSAY_KIND_VERDICT &&
-        record->body.data != NULL &&
-        assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK &&
-        verdict.published.data != NULL) {
-        return assay_date_seconds(verdict.published);
-    }
-    return record->payload.time_s;
-}

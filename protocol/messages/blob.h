@@ -15,10 +15,6 @@
 #include "../sync_limits.h"
 #include "message.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_blob_want {
     uint8_t sha256[ASSAY_HASH_SIZE]; /* Of the whole bytes. */
     uint64_t offset;
@@ -53,9 +49,5 @@ enum assay_err assay_blob_lack_read(struct assay_message *message,
                                     struct assay_fault *fault_out);
 void assay_blob_lack_write(struct assay_cbor_writer *writer,
                            const uint8_t sha256[ASSAY_HASH_SIZE]);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -34,10 +34,6 @@
 #include "../cbor.h"
 #include "../id.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* The length before every message, and the longest one: an answer about one
  * peer or the whole status is far shorter. */
 #define ASSAY_CONTROL_HEAD_SIZE 4
@@ -226,9 +222,5 @@ enum assay_err assay_control_read(struct assay_bytes bytes,
 ASSAY_MUST_CHECK
 enum assay_err assay_control_write(const struct assay_control *control,
                                    uint8_t *out, struct assay_bytes *bytes_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

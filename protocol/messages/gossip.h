@@ -13,10 +13,6 @@
 #include "../id.h"
 #include "message.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_have_message {
     size_t count;           /* 1 to ASSAY_HAVE_MAX. */
     struct assay_bytes ids; /* count times 32 bytes; borrows. */
@@ -54,9 +50,5 @@ void assay_have_write(struct assay_cbor_writer *writer,
                       const struct assay_id *ids, size_t count);
 void assay_graft_write(struct assay_cbor_writer *writer,
                        const struct assay_id *id);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

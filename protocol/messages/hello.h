@@ -18,10 +18,6 @@
 #include "../sync_limits.h"
 #include "message.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Why a session ends; the wire has the numbers. Code, number, name. */
 #define ASSAY_CLOSE_MAP(X)                                                     \
     X(ASSAY_CLOSE_DONE, 0, "done")           /* Nothing is wrong. */           \
@@ -101,9 +97,5 @@ enum assay_err assay_close_read(struct assay_message *message,
                                 struct assay_fault *fault_out);
 void assay_close_write(struct assay_cbor_writer *writer,
                        const struct assay_close *close);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -12,10 +12,6 @@
 
 #include "../cbor.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* The longest message: what a Noise frame of 65535 bytes holds.
  * PROTOCOL 8: "a message | 65,519 bytes" */
 #define ASSAY_MESSAGE_MAX 65519
@@ -92,9 +88,5 @@ void assay_message_need(struct assay_message *message, size_t count);
 /* Begins a message in the caller's buffer: field_count fields follow. */
 void assay_message_begin(struct assay_cbor_writer *writer,
                          enum assay_message_type type, size_t field_count);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -20,10 +20,6 @@
 #include "../id.h"
 #include "message.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* A node and where it can be dialled. */
 struct assay_peer {
     struct assay_key key;
@@ -83,9 +79,5 @@ enum assay_err assay_peers_read(struct assay_message *message,
 /* Writes a message whole. */
 void assay_peers_write(struct assay_cbor_writer *writer,
                        const struct assay_peers_message *message);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

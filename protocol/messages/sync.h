@@ -19,10 +19,6 @@
 #include "../record/record.h"
 #include "message.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Keyed hashes: of a root, shown whole; of a team or log, shown short. */
 #define ASSAY_SYNC_HASH_SIZE 16
 #define ASSAY_SYNC_SHORT_SIZE 8
@@ -214,9 +210,5 @@ enum assay_err assay_sync_entries_next(struct assay_sync_entries *entries,
 size_t assay_sync_count_write(size_t count, uint8_t *out);
 size_t assay_sync_entry_write(const struct assay_sync_entry *entry,
                               uint8_t *out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

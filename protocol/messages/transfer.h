@@ -18,10 +18,6 @@
 #include "../sync_limits.h"
 #include "message.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* The number of records that nobody asked for by a request of their own. */
 #define ASSAY_REQUEST_NONE 0
 
@@ -96,9 +92,5 @@ bool assay_records_add(struct assay_records_writer *writer,
 
 /* The message, somewhere in the buffer. At least one record was added. */
 struct assay_bytes assay_records_end(struct assay_records_writer *writer);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -94,7 +94,7 @@ static enum assay_err describe(const struct assay_log_view *view,
     struct assay_profile_now now;
     struct assay_alliance alliance;
     enum assay_err err =
-        assay_profile_find(view, validity, &contact->team, &now);
+        assay_profile_find_at(view, validity, &contact->team, UINT64_MAX, &now);
 
     if (err != ASSAY_OK) {
         return err;

@@ -321,15 +321,6 @@ static enum assay_err weigh(struct assay_proof_verdict *verdicts, size_t count,
     return err;
 }
 
-enum assay_err assay_proof_verdicts(const struct assay_proof *proof,
-                                    struct assay_proof_verdict **verdicts_out,
-                                    size_t *count_out,
-                                    struct assay_standing_result *standing_out)
-{
-    return assay_proof_verdicts_on(proof, &proof->claim->id, verdicts_out,
-                                   count_out, standing_out);
-}
-
 enum assay_err assay_proof_verdicts_on(
     const struct assay_proof *proof, const struct assay_id *claim,
     struct assay_proof_verdict **verdicts_out, size_t *count_out,

@@ -15,10 +15,6 @@
 #include "../rules/review.h"
 #include "../rules/standing.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_proof; /* Opaque: its records and what the rules say of them. */
 
 /* What a proof shows of one of its records. */
@@ -96,17 +92,10 @@ enum assay_err assay_proof_judge(const struct assay_proof *proof,
                                  struct assay_proof_item *item_out);
 
 /*
- * The verdicts on the claim, in the order of the file, and what they amount to
+ * The verdicts on a claim, in the order of the file, and what they amount to
  * if every team counts. The caller frees the list; what it points to lives as
  * long as the proof. ASSAY_E_NOMEM is the only error.
  */
-ASSAY_MUST_CHECK
-enum assay_err assay_proof_verdicts(const struct assay_proof *proof,
-                                    struct assay_proof_verdict **verdicts_out,
-                                    size_t *count_out,
-                                    struct assay_standing_result *standing_out);
-
-/* The same for another claim in the proof. */
 ASSAY_MUST_CHECK
 enum assay_err assay_proof_verdicts_on(
     const struct assay_proof *proof, const struct assay_id *claim,
@@ -130,9 +119,5 @@ ASSAY_MUST_CHECK
 enum assay_err assay_proof_joint_up_to_date(const struct assay_proof *proof,
                                             const struct assay_joined *joined,
                                             struct assay_joint *joint_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

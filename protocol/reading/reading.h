@@ -12,10 +12,6 @@
 #include "../buffer.h"
 #include "../limits.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 #define ASSAY_READING_RULE 1
 
 /* Whether captures of a media type have a text. */
@@ -34,9 +30,5 @@ enum assay_err assay_reading_text(struct assay_bytes media_type,
 /* The root of the Merkle tree over the lines of a text. */
 void assay_reading_root(struct assay_bytes text,
                         uint8_t root_out[ASSAY_HASH_SIZE]);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

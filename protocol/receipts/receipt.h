@@ -10,10 +10,6 @@
 #include "../cbor.h"
 #include "../key.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* With its token, the longest receipt fits into one message. */
 #define ASSAY_RECEIPT_IDS_MAX 1024
 #define ASSAY_TOKEN_MAX 24576
@@ -86,9 +82,5 @@ void assay_receipt_sign(struct assay_receipt *receipt,
 ASSAY_MUST_CHECK
 enum assay_err assay_receipt_check(const struct assay_receipt *receipt,
                                    struct assay_key *node_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -10,10 +10,6 @@
 #include "../rules/validity.h"
 #include "receipt.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* The first three vouch for a time. */
 enum assay_witness_state {
     ASSAY_WITNESS_SOUND,
@@ -83,9 +79,5 @@ static inline bool assay_time_is_far_before(uint64_t stated_s, uint64_t seen_s)
 {
     return stated_s + UINT64_C(86400) < seen_s;
 }
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

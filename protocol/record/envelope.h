@@ -84,8 +84,10 @@ void assay_envelope_payload_id(const struct assay_key *key,
 void assay_envelope_read_payload(struct assay_cbor_reader *reader,
                                  struct assay_payload *payload);
 
-/* As assay_record_seal, but unchecked: the caller has to pass the record to
- * assay_record_open before anybody gets it. */
+/* Encodes payload and signs it with secret (libsodium's 64 bytes). Its
+ * body_hash is overwritten with the hash of body, and prev and about are sorted
+ * and lose their duplicates. out has room for ASSAY_RECORD_MAX. The caller has
+ * to pass the record to assay_record_open before anybody gets it. */
 ASSAY_MUST_CHECK
 enum assay_err assay_envelope_sign(struct assay_payload *payload,
                                    struct assay_bytes body,

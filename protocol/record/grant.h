@@ -14,20 +14,11 @@
 #ifndef ASSAY_PROTOCOL_RECORD_GRANT_H
 #define ASSAY_PROTOCOL_RECORD_GRANT_H
 
+#include "../authority.h"
 #include "../cbor.h"
 #include "../id.h"
 #include "../kind.h"
 #include "../limits.h"
-
-#ifdef __cplusplus
-extern "C" {
-#endif
-
-enum assay_role {
-    ASSAY_ROLE_CHECKER = 1,
-    ASSAY_ROLE_EDITOR = 2,
-    ASSAY_ROLE_ARCHIVIST = 3
-};
 
 /* Which fields count depends on the kind; the others are zero. */
 struct assay_grant {
@@ -64,9 +55,5 @@ const char *assay_role_name(enum assay_role role);
 
 /* The role with that name; 0 if there is none. */
 enum assay_role assay_role_by_name(struct assay_bytes name);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -13,18 +13,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 #define ASSAY_LINKS_MAX 2
 
 /* Writes the numbers (seq) that record seq of a log links back to, the larger
  * first, and returns how many there are. */
 size_t assay_links_of(uint64_t seq, uint64_t seqs_out[ASSAY_LINKS_MAX]);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

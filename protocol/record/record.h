@@ -23,16 +23,6 @@
 #include "../limits.h"
 #include "grant.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
-/* One thing that a record speaks about. */
-struct assay_about {
-    uint64_t relation; /* enum assay_relation, or one not known; never 0. */
-    struct assay_id id;
-};
-
 /* What is signed. Writers fill it; assay_record_parse fills it too. */
 struct assay_payload {
     uint64_t kind;        /* enum assay_kind, or one not known here. */
@@ -128,22 +118,6 @@ enum assay_err assay_record_join(struct assay_bytes envelope,
                                  struct assay_bytes body, uint8_t *out,
                                  size_t out_cap, struct assay_bytes *item_out);
 
-/*
- * Seals: encodes payload and signs it with secret (libsodium's 64 bytes).
- * There is a body, which is one in form where assay_body_check says so.
- * payload->body_hash is overwritten with the hash of body, prev and about
- * are sorted and duplicates dropped in place; seq, auth and the rest are the
- * caller's. The envelope is written to out (room for ASSAY_RECORD_MAX).
- * Writes the id too. What assay_record_open would refuse is refused here
- * with the same code.
- */
-ASSAY_MUST_CHECK
-enum assay_err assay_record_seal(struct assay_payload *payload,
-                                 struct assay_bytes body,
-                                 const uint8_t secret[ASSAY_SECRET_SIZE],
-                                 uint8_t *out, struct assay_bytes *envelope_out,
-                                 struct assay_id *id_out);
-
 /* The name of the log that a record is in: its own id for found and rotate,
  * else the id of the grant in auth. */
 const struct assay_id *assay_record_log(const struct assay_record *record);
@@ -159,9 +133,5 @@ bool assay_record_names(const struct assay_record *record, uint64_t relation,
 /* Whether a record is on the one with this id. */
 bool assay_record_is_on(const struct assay_record *record,
                         const struct assay_id *id);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -17,10 +17,6 @@
 
 #include "logview.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /*
  * Sets *is_behind_out to whether record is the record tip_id or an ancestor
  * of it in the same log. A tip that is not held, or of another log, has
@@ -31,9 +27,5 @@ enum assay_err assay_ancestry_is_behind(const struct assay_log_view *view,
                                         const struct assay_record *record,
                                         const struct assay_id *tip_id,
                                         bool *is_behind_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -8,10 +8,6 @@
 
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Steps from a verdict to its origin: more desks than pass on a real check.
  * RECORDS 9.7: "for 8 steps at most" */
 #define ASSAY_BASIS_STEPS_MAX 8
@@ -50,9 +46,5 @@ bool assay_basis_has_changed(const struct assay_basis *basis);
 
 /* "unknown", "holds", "superseded", "withdrawn"; NULL for none. */
 const char *assay_basis_name(enum assay_basis_state state);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -7,10 +7,6 @@
 
 #include "standing.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /*
  * Says who endorses, whether that stands and whether it was retracted; the rest
  * is assay_standing_signoffs's. author speaks in the verdict, or is NULL where
@@ -30,9 +26,5 @@ enum assay_err assay_endorsement_count(const struct assay_log_view *view,
                                        const struct assay_id *verdict,
                                        const struct assay_authority *author,
                                        size_t *count_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

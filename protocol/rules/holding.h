@@ -9,10 +9,6 @@
 
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Whether a record was written to wait, be it published by now or not. */
 bool assay_holding_is_marked(const struct assay_record *record);
 
@@ -109,9 +105,5 @@ bool assay_desk_names(const struct assay_record *record,
 
 /* Reads a whole node1...; false for any other text. */
 bool assay_desk_parse_node(struct assay_bytes text, struct assay_key *key_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

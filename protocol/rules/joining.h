@@ -9,10 +9,6 @@
 #include "../buffer.h"
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* More desks than check one claim; a larger group is a mistake or an attack.
  * RECORDS 9.6: "more than 64 claims" */
 #define ASSAY_JOINED_MAX 64
@@ -92,9 +88,5 @@ size_t assay_joining_current(const struct assay_joined *joined, size_t index);
 uint64_t assay_joining_relation(const struct assay_record *link,
                                 const struct assay_id *claim,
                                 struct assay_id *other_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -10,10 +10,6 @@
 #include "joining.h"
 #include "standing.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* What a verdict is in the joint standing. */
 enum assay_part {
     ASSAY_PART_NONE, /* Not current, or its team has judged a better wording. */
@@ -69,9 +65,5 @@ struct assay_summary assay_joint_summary(const struct assay_joint *joint);
 
 /* "check", "repeat", "stale", "withheld"; NULL for none. */
 const char *assay_part_name(enum assay_part part);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -12,10 +12,6 @@
 
 #include "../record/record.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_log_view {
     void *context;
 
@@ -62,9 +58,5 @@ struct assay_log_view {
                                   const struct assay_id *id, uint64_t *cursor,
                                   struct assay_record *record_out);
 };
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

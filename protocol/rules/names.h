@@ -9,10 +9,6 @@
 
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Finds the byline of a member; ASSAY_E_NOT_FOUND if there is none, or if it
  * was retracted. */
 ASSAY_MUST_CHECK
@@ -34,9 +30,5 @@ enum assay_err assay_names_of(const struct assay_log_view *view,
 bool assay_may_erase(const struct assay_authority *by,
                      const struct assay_record *target,
                      const struct assay_authority *of);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -171,14 +171,6 @@ static enum assay_err lay_team(struct search *search,
     return err == ASSAY_OK ? lay_roots(search, grant) : err;
 }
 
-enum assay_err assay_profile_find(const struct assay_log_view *view,
-                                  struct assay_validity *validity,
-                                  const struct assay_id *team,
-                                  struct assay_profile_now *now_out)
-{
-    return assay_profile_find_at(view, validity, team, UINT64_MAX, now_out);
-}
-
 enum assay_err assay_profile_find_at(const struct assay_log_view *view,
                                      struct assay_validity *validity,
                                      const struct assay_id *team,

@@ -9,10 +9,6 @@
 #include "../kinds/team_texts.h"
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_profile_now {
     struct assay_profile profile;
     /* The record that gives each of the profile's words. */
@@ -22,18 +18,11 @@ struct assay_profile_now {
 };
 
 /*
- * The founding record with every standing profile laid over it. The view lends
- * the texts; fields are empty where bodies are not held. Errors are those of
- * assay_validity_root.
+ * The founding record with the standing profiles laid over it that state a time
+ * up to time_s; UINT64_MAX for all. It gives the word for a verdict of that
+ * time that has no label. The view lends the texts; fields are empty where
+ * bodies are not held. Errors are those of assay_validity_root.
  */
-ASSAY_MUST_CHECK
-enum assay_err assay_profile_find(const struct assay_log_view *view,
-                                  struct assay_validity *validity,
-                                  const struct assay_id *team,
-                                  struct assay_profile_now *now_out);
-
-/* The same from the founding record and the profiles that state a time up to
- * time_s. It gives the word for a verdict of that time that has no label. */
 ASSAY_MUST_CHECK
 enum assay_err assay_profile_find_at(const struct assay_log_view *view,
                                      struct assay_validity *validity,
@@ -47,7 +36,7 @@ struct assay_team_texts_now {
     struct assay_id from[ASSAY_TEAM_TEXT_COUNT];
 };
 
-/* Like assay_profile_find, for the team's texts. One that was removed is
+/* The same for all profiles, for the team's texts. One that was removed is
  * empty, and one that was never given has no data. */
 ASSAY_MUST_CHECK
 enum assay_err assay_profile_find_texts(const struct assay_log_view *view,
@@ -63,9 +52,5 @@ enum assay_err assay_profile_missing_hold(const struct assay_log_view *view,
                                           const struct assay_id *team,
                                           uint64_t time_s,
                                           struct assay_id *id_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -16,10 +16,6 @@
 
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* More black-outs than one check gets. RECORDS 12.8: "64 originals at most" */
 #define ASSAY_ORIGINALS_MAX 64
 
@@ -75,9 +71,5 @@ ASSAY_MUST_CHECK
 enum assay_err assay_publication_follow(const struct assay_log_view *view,
                                         struct assay_validity *validity,
                                         struct assay_record *record);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -10,10 +10,6 @@
 
 #include "../kinds/body.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 enum assay_quote_state {
     ASSAY_QUOTE_FOUND,    /* In one place. */
     ASSAY_QUOTE_ABSENT,   /* Nowhere; nearest tells what comes closest. */
@@ -38,9 +34,5 @@ struct assay_quote_result {
 struct assay_quote_result assay_quote_find(struct assay_bytes text,
                                            const struct assay_place *place,
                                            bool want_nearest);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

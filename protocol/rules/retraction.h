@@ -7,10 +7,6 @@
 
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Whether a retraction is a black-out's: it only removes words. */
 bool assay_retraction_blacks_out(const struct assay_record *retraction);
 
@@ -39,9 +35,5 @@ enum assay_err assay_retraction_reaches(const struct assay_log_view *view,
                                         const struct assay_record *retraction,
                                         const struct assay_record *record,
                                         bool *reaches_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -8,10 +8,6 @@
 #include "../kinds/verdict.h"
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_review {
     bool is_open;
     size_t mark_count;
@@ -59,9 +55,5 @@ enum assay_err assay_review_follow_rating(const struct assay_log_view *view,
                                           const struct assay_authority *of,
                                           enum assay_rating rating,
                                           struct assay_record *verdict);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -8,10 +8,6 @@
 
 #include "quote.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* A capture with its text and root, as reading/reading.h makes them. */
 struct assay_page {
     struct assay_bytes media_type;
@@ -71,9 +67,5 @@ struct assay_edge {
 };
 
 struct assay_edge assay_sighting_edge(struct assay_bytes text, size_t pos);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -9,10 +9,6 @@
 #include "../kinds/verdict.h"
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 enum assay_standing {
     ASSAY_STANDING_NONE,     /* No current verdict. */
     ASSAY_STANDING_SINGLE,   /* One team's one current verdict. */
@@ -80,9 +76,5 @@ size_t assay_standing_signoffs(const struct assay_authority *author,
 
 /* "none", "single", "agreed", "close", "contested"; static, stable. */
 const char *assay_standing_name(enum assay_standing standing);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

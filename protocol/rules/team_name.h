@@ -7,10 +7,6 @@
 
 #include "validity.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /*
  * The name in the last standing profile that has one, else in the founding
  * record; the view lends it. *from_out, which may be NULL, is the record that
@@ -23,9 +19,5 @@ enum assay_err assay_team_name(const struct assay_log_view *view,
                                const struct assay_id *team,
                                struct assay_bytes *name_out,
                                struct assay_id *from_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

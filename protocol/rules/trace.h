@@ -9,10 +9,6 @@
 #include "../kinds/source.h"
 #include "../record/record.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Parts of one claim, at all depths: more than a long speech has. */
 #define ASSAY_PARTS_MAX 64
 
@@ -34,9 +30,5 @@ bool assay_trace_is_same_evidence(const struct assay_source *old,
 /* The same, but of a record without words only the saved page is compared. */
 bool assay_trace_may_be_same_evidence(const struct assay_source *old,
                                       const struct assay_record *record);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

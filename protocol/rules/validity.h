@@ -21,40 +21,6 @@
 
 #include "logview.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
-enum assay_validity_state {
-    ASSAY_STANDS,
-    ASSAY_CUT_BY_REVOKE,     /* Beyond a standing revocation's last good. */
-    ASSAY_CUT_BY_ROTATE,     /* In a root's log, beyond the rotation's cut. */
-    ASSAY_GRANT_FELL,        /* The member record it speaks under fell. */
-    ASSAY_ROOT_NOT_IN_FORCE, /* Under the losing side of a root fork. */
-    ASSAY_OUT_OF_PLACE,      /* A kind of authority outside a root's log. */
-    ASSAY_AUTHORITY_MISSING  /* Part of the path is not held, or the path does
-                                not lead to the author's key. */
-};
-
-/* Who speaks under a grant. */
-struct assay_authority {
-    struct assay_id grant;
-    struct assay_id team; /* The founding record. */
-    struct assay_id root; /* The root grant it was made under, or itself. */
-    struct assay_key key;
-    enum assay_role role; /* A root speaks as an editor. */
-    uint32_t signoffs;    /* That its verdicts need. Roots: 0. */
-    bool is_root;
-    bool is_root_chair; /* A root, or a member with the key of a root in the
-                           team's chain: one person. */
-    bool is_in_force;   /* The grant record itself stands. */
-    bool is_ended;      /* A standing revocation or rotation names it. */
-    bool has_root_fork; /* The team's chain of roots has a fork. */
-    enum assay_validity_state state; /* Of the grant record itself. */
-    struct assay_id cut_by; /* What made it fall, where something did. */
-    bool is_supervised; /* All that it says for the team waits as a draft. */
-};
-
 struct assay_validity; /* Opaque: a view and a memory of grants. */
 
 struct assay_validity_result {
@@ -140,9 +106,5 @@ const char *assay_validity_phrase(enum assay_validity_state state);
 /* "stands", "revoked", "rotated", "grant-fell", "root-not-in-force",
  * "out-of-place", "authority-missing": for programs; static, stable. */
 const char *assay_validity_name(enum assay_validity_state state);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

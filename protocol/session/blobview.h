@@ -12,10 +12,6 @@
 #include "../err.h"
 #include "../limits.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct assay_blob_view {
     void *context;
 
@@ -29,9 +25,5 @@ struct assay_blob_view {
     enum assay_err (*read)(void *context, const uint8_t sha256[ASSAY_HASH_SIZE],
                            uint64_t offset, uint8_t *out, size_t len);
 };
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

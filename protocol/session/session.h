@@ -34,10 +34,6 @@
 #include "../sync/syncview.h"
 #include "blobview.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* What a session takes, reconcile.h's part left out: what the peer asked 69
  * KiB, messages to pass on 64 KiB, fetches 64 KiB, records to tell 40 KiB, what
  * we asked 17 KiB, and the rest. It is the same whatever the peer does. */
@@ -318,9 +314,5 @@ void assay_session_blame(struct assay_session *session, uint64_t now_ms,
 
 void assay_session_stats(const struct assay_session *session,
                          struct assay_session_stats *stats_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -22,10 +22,6 @@
 #include "../messages/sync.h"
 #include "syncview.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 #define ASSAY_SYNC_KEY_SIZE 32
 
 /* Logs that are held in memory for one slice: 4 MB; a larger ledger is
@@ -168,9 +164,5 @@ void assay_frontier_buckets(const struct assay_frontier *frontier,
 /* The first log whose place is not below. count if there is none. */
 size_t assay_frontier_find(const struct assay_frontier *frontier,
                            unsigned bucket_bits, uint64_t place);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

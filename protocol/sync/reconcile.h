@@ -39,10 +39,6 @@
 
 #include "frontier.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Rounds of one exchange, each with its own key: the first brings all but
  * what forks and short hashes hid; each more brings 64 forked logs.
  * PROTOCOL 8: "rounds of an exchange; in a row that bring nothing | 16; 2" */
@@ -212,9 +208,5 @@ assay_reconcile_state(const struct assay_reconcile *reconcile);
 
 void assay_reconcile_stats(const struct assay_reconcile *reconcile,
                            struct assay_reconcile_stats *stats_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

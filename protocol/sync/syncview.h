@@ -13,10 +13,6 @@
 
 #include "../record/record.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* One head of a log. */
 struct assay_sync_head {
     struct assay_id id;
@@ -77,9 +73,5 @@ struct assay_sync_view {
     enum assay_err (*find)(void *context, const struct assay_id *id,
                            struct assay_sync_item *item_out);
 };
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -11,7 +11,7 @@
 #ifndef ASSAY_SEARCH_SIMILAR_CHANGED_SENSE_H
 #define ASSAY_SEARCH_SIMILAR_CHANGED_SENSE_H
 
-#include "store/acts/acts.h"
+#include "store/acts/begin.h"
 
 /* For struct store_edit. True also if memory ran out. */
 bool search_sense_has_changed(const struct store_edited_text *text);

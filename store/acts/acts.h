@@ -27,11 +27,11 @@
 #ifndef ASSAY_STORE_ACTS_ACTS_H
 #define ASSAY_STORE_ACTS_ACTS_H
 
-#include "../keys/keyring.h"
+#include "../keys/secret.h"
 #include "../refusal.h"
-#include "../write/author.h"
-#include "protocol/kinds/claim.h"
-#include "protocol/kinds/source.h"
+#include "../write/draft.h"
+#include "protocol/authority.h"
+#include "protocol/kinds/check_fields.h"
 
 #ifdef __cplusplus
 extern "C" {
@@ -99,7 +99,7 @@ struct store_outcome {
 
 /* What one member does in one batch. */
 struct store_act {
-    /* The caller may set these after store_act_begin. */
+    /* The caller may set these once the act has begun. */
     bool publishes;    /* A verdict, wording or edit goes out at once, */
     uint64_t at_s;     /* or at this Unix time. */
     bool makes_drafts; /* At first, whether the team keeps drafts. */
@@ -123,15 +123,9 @@ struct store_act {
     uint64_t begin_lsn; /* The act's records come after it. */
 };
 
-/* Begins an act under a grant, and takes the batch. secret is borrowed; NULL
- * only plans. */
-void store_act_begin(struct store_act *act, struct store_batch *batch,
-                     const struct assay_id *grant, const uint8_t *secret,
-                     uint64_t now_s);
-
-/* The same with a batch of its own, under the grant that a key has in a team.
- * The key is borrowed. ASSAY_E_AUTH if it may not sign for the team; the errors
- * of store_batch_begin. After a failure there is no act to end. */
+/* Begins an act in a batch of its own, under the grant that a key has in a
+ * team. The key is borrowed. ASSAY_E_AUTH if it may not sign for the team; the
+ * errors of store_batch_begin. After a failure there is no act to end. */
 ASSAY_MUST_CHECK
 enum assay_err store_act_begin_as(struct store_act *act,
                                   struct store_ledger *ledger,

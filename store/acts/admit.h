@@ -6,7 +6,7 @@
 #ifndef ASSAY_STORE_ACTS_ADMIT_H
 #define ASSAY_STORE_ACTS_ADMIT_H
 
-#include "acts.h"
+#include "begin.h"
 #include "protocol/rules/holding.h"
 
 struct store_admission {

@@ -10,7 +10,7 @@
 #ifndef ASSAY_STORE_ACTS_EDIT_IMPORT_H
 #define ASSAY_STORE_ACTS_EDIT_IMPORT_H
 
-#include "acts.h"
+#include "begin.h"
 
 enum store_import_obstacle {
     STORE_IMPORT_MAY_EDIT,

@@ -7,7 +7,7 @@
 #define ASSAY_STORE_ACTS_PLANNER_H
 
 #include "../chain/chain.h"
-#include "acts.h"
+#include "begin.h"
 #include "protocol/buffer.h"
 
 /* What erasing needs from code that the library lacks, so that imports know the

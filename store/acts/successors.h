@@ -10,7 +10,7 @@
 #define ASSAY_STORE_ACTS_SUCCESSORS_H
 
 #include "../log.h"
-#include "acts.h"
+#include "begin.h"
 
 /* Signs the note. The act must be the root's. */
 void store_successor_put(struct store_act *act, const struct assay_id *old,

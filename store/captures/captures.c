@@ -80,11 +80,11 @@ static enum assay_err get_once(struct store_ledger *ledger,
     return ASSAY_OK;
 }
 
-static enum assay_err get_up_to(struct store_ledger *ledger,
-                                const uint8_t sha256[ASSAY_HASH_SIZE],
-                                uint64_t size_max,
-                                struct assay_bytes *bytes_out)
+enum assay_err store_captures_read(struct store_ledger *ledger,
+                                   const uint8_t sha256[ASSAY_HASH_SIZE],
+                                   struct assay_bytes *bytes_out)
 {
+    const uint64_t size_max = ASSAY_CAPTURE_MAX + ASSAY_CAPTURE_MAX / 4;
     uint64_t size = 0;
 
     if (store_marks_size(ledger, sha256, &size) == ASSAY_OK &&
@@ -96,21 +96,6 @@ static enum assay_err get_up_to(struct store_ledger *ledger,
     return err == ASSAY_E_CORRUPT && store_remote_uncache(ledger, sha256)
                ? get_once(ledger, sha256, size_max, bytes_out)
                : err;
-}
-
-enum assay_err store_captures_get(struct store_ledger *ledger,
-                                  const uint8_t sha256[ASSAY_HASH_SIZE],
-                                  struct assay_bytes *bytes_out)
-{
-    return get_up_to(ledger, sha256, STORE_CAPTURE_READ_MAX, bytes_out);
-}
-
-enum assay_err store_captures_read(struct store_ledger *ledger,
-                                   const uint8_t sha256[ASSAY_HASH_SIZE],
-                                   struct assay_bytes *bytes_out)
-{
-    return get_up_to(ledger, sha256, ASSAY_CAPTURE_MAX + ASSAY_CAPTURE_MAX / 4,
-                     bytes_out);
 }
 
 void store_captures_release(struct assay_bytes bytes)

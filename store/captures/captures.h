@@ -8,10 +8,6 @@
 
 #include "../ledger.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct store_capture_info {
     uint8_t sha256[ASSAY_HASH_SIZE];
     uint64_t size;
@@ -31,15 +27,9 @@ enum assay_err store_captures_put(struct store_ledger *ledger, int fd,
 /* Reads a held capture into memory; free it with store_captures_release. The
  * bytes are hashed again: ASSAY_E_CORRUPT when they are not what their name
  * says, or the disk cannot read them. ASSAY_E_NOT_FOUND, ASSAY_E_NOMEM,
- * ASSAY_E_LIMIT above 1 GiB. ASSAY_E_REMOTE if the file is in a bucket and not
- * in the cache; only the programs can fetch it. */
-ASSAY_MUST_CHECK
-enum assay_err store_captures_get(struct store_ledger *ledger,
-                                  const uint8_t sha256[ASSAY_HASH_SIZE],
-                                  struct assay_bytes *bytes_out);
-
-/* The same for pages and pictures: ASSAY_E_LIMIT above 80 MiB, the most that a
- * page can have with its headers. Any record can call a video a page. */
+ * ASSAY_E_LIMIT above 80 MiB, the most that a page can have with its headers;
+ * any record can call a video a page. ASSAY_E_REMOTE if the file is in a bucket
+ * and not in the cache; only the programs can fetch it. */
 ASSAY_MUST_CHECK
 enum assay_err store_captures_read(struct store_ledger *ledger,
                                    const uint8_t sha256[ASSAY_HASH_SIZE],
@@ -65,19 +55,5 @@ enum assay_err store_captures_verify(struct store_ledger *ledger,
                                                    const char *path,
                                                    enum assay_err state),
                                      void *context);
-
-/* Calls visit for every file under captures/; is_sound says whether the bytes
- * hash to its name (left-over partial files count as not sound, and path
- * names them). Stops when visit returns false. */
-ASSAY_MUST_CHECK
-enum assay_err store_captures_walk(struct store_ledger *ledger,
-                                   bool (*visit)(void *context,
-                                                 const char *path,
-                                                 bool is_sound),
-                                   void *context);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

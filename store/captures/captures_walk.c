@@ -129,27 +129,3 @@ enum assay_err store_captures_verify(struct store_ledger *ledger,
     }
     return assay_allow_not_found(system_listing_close(&list));
 }
-
-/* A caller who only asks whether a file is sound. */
-struct plain_walk {
-    bool (*visit)(void *context, const char *path, bool is_sound);
-    void *context;
-};
-
-static bool visit_plain(void *context, const char *path, enum assay_err state)
-{
-    const struct plain_walk *walk = context;
-
-    return walk->visit(walk->context, path, state == ASSAY_OK);
-}
-
-enum assay_err store_captures_walk(struct store_ledger *ledger,
-                                   bool (*visit_file)(void *context,
-                                                      const char *path,
-                                                      bool is_sound),
-                                   void *context)
-{
-    struct plain_walk walk = {visit_file, context};
-
-    return store_captures_verify(ledger, visit_plain, &walk);
-}

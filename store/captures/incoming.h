@@ -16,10 +16,6 @@
 
 #include "../ledger.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct store_incoming; /* Opaque. */
 
 /* Opens the file of a hash, and makes it where there is none; *len_out bytes
@@ -63,9 +59,5 @@ enum assay_err store_incoming_prune(struct store_ledger *ledger);
 ASSAY_MUST_CHECK
 enum assay_err store_captures_usage(struct store_ledger *ledger,
                                     uint64_t *size_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

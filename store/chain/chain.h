@@ -11,6 +11,7 @@
 
 #include "../captures/captures.h"
 #include "../view.h"
+#include "check_state.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
@@ -21,10 +22,6 @@
 #include "protocol/rules/review.h"
 #include "protocol/rules/sighting.h"
 #include "protocol/rules/standing.h"
-
-#ifdef __cplusplus
-extern "C" {
-#endif
 
 enum store_body_state {
     STORE_BODY_HELD,
@@ -306,21 +303,6 @@ struct store_chain_link {
     struct assay_bytes note;
 };
 
-/* The state of a check. The first that fits holds. */
-enum store_state {
-    STORE_STATE_REPLACED,  /* Another wording than the one that is shown. */
-    STORE_STATE_WITHDRAWN, /* The claim was retracted. */
-    STORE_STATE_RATED,
-    STORE_STATE_REWORDED,      /* Only an earlier text was rated. */
-    STORE_STATE_BASIS_CHANGED, /* The desk's borrowed verdict is stale. */
-    STORE_STATE_RETRACTED,
-    STORE_STATE_TAKEN_DOWN, /* The verdict is hidden or taken down. */
-    STORE_STATE_ERASED,     /* The verdict or the claim. */
-    STORE_STATE_IN_PARTS,   /* Only its parts were rated. */
-    STORE_STATE_ELSEWHERE,  /* Checked by a desk that has not signed it. */
-    STORE_STATE_NONE
-};
-
 /* What every page, list, export and command says of a check (RECORDS 9.10). */
 struct store_summary {
     struct assay_joint joint; /* Of the verdicts on the words that are shown. */
@@ -535,9 +517,5 @@ enum assay_err store_item_find(struct store_view *view,
  * record's. None where it is not held. */
 struct assay_bytes store_team_name(struct store_view *view,
                                    const struct assay_id *team);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -5,11 +5,7 @@
 #ifndef ASSAY_STORE_CHECK_CHECK_H
 #define ASSAY_STORE_CHECK_CHECK_H
 
-#include "../ledger.h"
-
-#ifdef __cplusplus
-extern "C" {
-#endif
+#include "../watch.h"
 
 struct store_check_report {
     uint64_t records;       /* Re-opened, re-verified, hash and id. */
@@ -76,30 +72,11 @@ enum assay_err store_repair_times(const char *dir, uint64_t latest_s,
                                   struct store_repaired *repaired_out,
                                   struct assay_fault *fault_out);
 
-/* Repairs an open ledger without views and batches, which then has the new
- * database. Where that cannot be opened, the ledger can only be closed. */
-ASSAY_MUST_CHECK
-enum assay_err store_repair(struct store_ledger *ledger,
-                            const struct store_check_hooks *hooks,
-                            struct store_check_report *report_out);
-
 /* Writes a consistent, compacted copy of the database to a new file (mode
  * 0600, never overwriting: ASSAY_E_EXISTS), while others write. Synced
  * before it is put in place, and removed where the ledger's watch stops it
  * (ASSAY_E_STOPPED). Keys and captures are not in it. */
 ASSAY_MUST_CHECK
 enum assay_err store_backup(struct store_ledger *ledger, const char *path);
-
-/* Makes a ledger in dir from a backup: ASSAY_E_EXISTS if there is one.
- * The copy is opened and its version checked before it is put in place.
- * watch may be NULL; where it stops the work, nothing of it is left. */
-ASSAY_MUST_CHECK
-enum assay_err store_restore(const char *path, const char *dir,
-                             const struct store_watch *watch,
-                             struct assay_fault *fault_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -9,10 +9,6 @@
 
 #include "../view.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* Who gets the words. Zeros stand for anybody. */
 struct store_audience {
     bool is_inside; /* The user has asked for what is not published, too. */
@@ -40,9 +36,5 @@ enum assay_err store_gate_row(struct store_view *view,
 bool store_gate_shows_page(struct store_ledger *ledger,
                            const struct store_audience *audience,
                            const uint8_t sha256[ASSAY_HASH_SIZE]);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -7,15 +7,7 @@
 
 #include "../chain/event_kind.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* "entered", "published", "reworded" and so on; NULL for none. */
 const char *store_event_name(enum store_event_kind kind);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -13,11 +13,7 @@
 #ifndef ASSAY_STORE_KEYS_KEYRING_H
 #define ASSAY_STORE_KEYS_KEYRING_H
 
-#include "../ledger.h"
-
-#ifdef __cplusplus
-extern "C" {
-#endif
+#include "secret.h"
 
 #define STORE_KEY_NAME_MAX 64
 
@@ -29,14 +25,6 @@ struct store_key_info {
     uint64_t made_s;
     bool is_encrypted;
 };
-
-/* A secret in locked memory: free with store_secret_free. */
-struct store_secret {
-    uint8_t bytes[ASSAY_SECRET_SIZE]; /* libsodium's: seed, public key. */
-};
-
-/* The locked object itself is allocated by sodium_malloc. */
-void store_secret_free(struct store_secret *secret);
 
 /* Makes a new key. passphrase may be none. ASSAY_E_EXISTS (name taken),
  * ASSAY_E_MALFORMED (name), ASSAY_E_UNSAFE (the folder's permissions). */
@@ -57,13 +45,6 @@ enum assay_err store_keyring_list(struct store_ledger *ledger,
 ASSAY_MUST_CHECK
 enum assay_err store_keyring_find(struct store_ledger *ledger, const char *name,
                                   struct store_key_info *info_out);
-
-/* Unlocks a key. ASSAY_E_PASSPHRASE when one is needed and wrong or none. */
-ASSAY_MUST_CHECK
-enum assay_err store_keyring_unlock(struct store_ledger *ledger,
-                                    const char *name,
-                                    struct assay_bytes passphrase,
-                                    struct store_secret **secret_out);
 
 /* Replaces the passphrase of a key (none: stored plain), atomically. */
 ASSAY_MUST_CHECK
@@ -88,9 +69,5 @@ ASSAY_MUST_CHECK
 enum assay_err store_keyring_import(struct store_ledger *ledger,
                                     const char *path, const char *name,
                                     struct store_key_info *info_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

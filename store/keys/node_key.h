@@ -13,10 +13,6 @@
 #include "keyring.h"
 #include "protocol/channel/noise.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* In locked memory: free with store_node_key_free. */
 struct store_node_key {
     struct assay_noise_keypair pair;
@@ -41,9 +37,5 @@ void store_node_key_free(struct store_node_key *key);
 ASSAY_MUST_CHECK
 enum assay_err store_node_key_find(struct store_ledger *ledger,
                                    struct store_key_info *info_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

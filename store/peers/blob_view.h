@@ -12,10 +12,6 @@
 #include "../ledger.h"
 #include "protocol/session/blobview.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* The pages of a ledger that one peer may have. */
 struct store_shown_pages {
     struct store_ledger *ledger;
@@ -28,9 +24,5 @@ struct assay_blob_view store_blob_view_shown(struct store_shown_pages *pages);
 /* All pages, also those that are not published. It lends the ledger, and is of
  * any thread. */
 struct assay_blob_view store_blob_view(struct store_ledger *ledger);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -15,10 +15,6 @@
 #include "../ledger.h"
 #include "protocol/sync/syncview.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct store_sync_view;
 
 /* Begins a view of all that is held now. End it soon: an old one keeps pages
@@ -46,9 +42,5 @@ uint64_t store_sync_view_last_lsn(const struct store_sync_view *view);
 
 /* Ends it; accepts NULL. */
 void store_sync_view_end(struct store_sync_view *view);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

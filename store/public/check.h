@@ -2,15 +2,14 @@
 /*
  * check.h - the summary of a check, as the readers of a desk's room get it.
  * docs/engineers/library.md has an example.
- *
- * Use this for whatever a program shows to the public. Views and chains also
- * give drafts, and the words of checks that are taken down.
  */
 #ifndef ASSAY_STORE_PUBLIC_CHECK_H
 #define ASSAY_STORE_PUBLIC_CHECK_H
 
-#include "../chain/chain.h"
-#include "../fact_check/event_kind.h"
+#include "../chain/check_state.h"
+#include "../chain/event_kind.h"
+#include "../ledger.h"
+#include "protocol/kinds/check_fields.h"
 
 #ifdef __cplusplus
 extern "C" {

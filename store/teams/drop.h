@@ -13,10 +13,6 @@
 
 #include "../write/batch.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* A team with more records than this is not dropped: in so large a gap a
  * repair would see damage. */
 #define STORE_DROP_MAX (UINT64_C(1) << 20)
@@ -35,9 +31,5 @@ ASSAY_MUST_CHECK
 enum assay_err store_batch_drop_team(struct store_batch *batch,
                                      const struct assay_id *team,
                                      size_t *count_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

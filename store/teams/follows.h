@@ -9,10 +9,6 @@
 #include "../view.h"
 #include "protocol/sync/frontier.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* More teams than a peer can be told of are not followed. */
 #define STORE_TEAMS_MAX ASSAY_FOLLOWS_MAX
 
@@ -51,9 +47,5 @@ bool store_teams_have(const struct store_teams *teams,
 
 /* Frees the ids; accepts a zeroed one. */
 void store_teams_clear(struct store_teams *teams);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -72,7 +72,8 @@ enum assay_err store_team_profile(struct store_view *view,
     enum assay_err err = store_view_validity(view, &validity);
 
     if (err == ASSAY_OK) {
-        err = assay_profile_find(store_view_logs(view), validity, team, &now);
+        err = assay_profile_find_at(store_view_logs(view), validity, team,
+                                    UINT64_MAX, &now);
     }
     if (err == ASSAY_OK) {
         *profile_out = now.profile;

@@ -106,8 +106,8 @@ enum assay_err store_team_site(struct store_view *view,
     enum assay_err err = store_view_validity(view, &search.validity);
 
     if (err == ASSAY_OK) {
-        err = assay_profile_find(store_view_logs(view), search.validity, team,
-                                 &search.root);
+        err = assay_profile_find_at(store_view_logs(view), search.validity,
+                                    team, UINT64_MAX, &search.root);
     }
     if (err != ASSAY_OK) {
         return err;

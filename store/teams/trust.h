@@ -7,10 +7,6 @@
 
 #include "../write/batch.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* ASSAY_E_EXISTS, ASSAY_E_NOT_FOUND. The team need not be held. */
 ASSAY_MUST_CHECK
 enum assay_err store_trust_add(struct store_batch *batch,
@@ -27,9 +23,5 @@ enum assay_err store_trust_next(struct store_view *view,
 
 /* Whether the team is in the list. */
 bool store_trust_has(struct store_view *view, const struct assay_id *team);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -244,10 +244,10 @@ enum assay_err store_restore_finish(struct store_new_database *database,
     return err == ASSAY_OK ? store_new_database_place(database) : err;
 }
 
-enum assay_err store_restore_erased(const char *path, const char *dir,
-                                    const struct store_erasures *erasures,
-                                    const struct store_watch *watch,
-                                    struct assay_fault *fault_out)
+enum assay_err store_restore(const char *path, const char *dir,
+                             const struct store_erasures *erasures,
+                             const struct store_watch *watch,
+                             struct assay_fault *fault_out)
 {
     struct store_new_database database;
     struct stat status;
@@ -266,13 +266,4 @@ enum assay_err store_restore_erased(const char *path, const char *dir,
     }
     store_new_database_end(&database);
     return err;
-}
-
-enum assay_err store_restore(const char *path, const char *dir,
-                             const struct store_watch *watch,
-                             struct assay_fault *fault_out)
-{
-    const struct store_erasures none = {NULL, 0, 0};
-
-    return store_restore_erased(path, dir, &none, watch, fault_out);
 }

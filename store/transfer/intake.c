@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "intake.h"
 
+#include "../watch.h"
 #include "../workers.h"
 #include "protocol/check.h"
 #include "protocol/kinds/capture.h"

@@ -322,7 +322,8 @@ static enum assay_err add_contact(struct maker *maker,
     const struct assay_id *team = assay_record_about(&row.record, ASSAY_REL_ON);
 
     err = team == NULL ? ASSAY_E_AUTH
-                       : assay_profile_find(logs, maker->validity, team, &now);
+                       : assay_profile_find_at(logs, maker->validity, team,
+                                               UINT64_MAX, &now);
     if (err == ASSAY_OK && now.profile.url.data != NULL) {
         err = add_id(maker, &now.url_from);
     }

@@ -8,13 +8,15 @@
 
 #include "../erasure/list.h"
 
-/* As store_restore, and obeys a list, and those in DIR/erasures, before anybody
- * can read the new ledger. Tidy it afterwards (erasure/tidy.h). */
+/* Makes a ledger in dir from a backup: ASSAY_E_EXISTS if there is one. The copy
+ * obeys a list, and those in DIR/erasures, before anybody can read it. Tidy it
+ * afterwards (erasure/tidy.h). watch may be NULL; where it stops the work,
+ * nothing of it is left. */
 ASSAY_MUST_CHECK
-enum assay_err store_restore_erased(const char *path, const char *dir,
-                                    const struct store_erasures *erasures,
-                                    const struct store_watch *watch,
-                                    struct assay_fault *fault_out);
+enum assay_err store_restore(const char *path, const char *dir,
+                             const struct store_erasures *erasures,
+                             const struct store_watch *watch,
+                             struct assay_fault *fault_out);
 
 struct store_new_database;
 

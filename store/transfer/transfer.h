@@ -19,10 +19,6 @@
 #include "../view.h"
 #include "protocol/record/record.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 struct store_import_report {
     uint64_t records; /* Read from the file. */
     uint64_t added;
@@ -94,9 +90,5 @@ enum assay_err store_export_record(struct store_view *view,
                                    const struct assay_id *id, int fd,
                                    struct store_ledger *captures_of,
                                    uint64_t *count_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -7,41 +7,9 @@
 #define ASSAY_STORE_WRITE_AUTHOR_H
 
 #include "batch.h"
-
-#ifdef __cplusplus
-extern "C" {
-#endif
-
-struct store_draft {
-    enum assay_kind kind;
-    struct assay_id grant_id; /* Whose log; zero for found. rotate: the grant
-                                 that ends. */
-    uint64_t time_s;
-    struct assay_grant *grant; /* found, member, revoke, rotate; else NULL. */
-    struct assay_about about[ASSAY_LIST_MAX];
-    size_t about_count;
-    struct assay_bytes body; /* As a kind's _write gave it. */
-};
+#include "draft.h"
 
 bool store_draft_names(const struct store_draft *draft, uint64_t relation,
                        const struct assay_id *id);
-
-/*
- * Seals the draft at the log's heads (all of them, up to ASSAY_PREV_MAX: a
- * fork heals), with the links back of links.h, and puts it. Refuses a body or
- * about that break the kind's rules (ASSAY_E_MALFORMED, with the fault), a
- * grant that has ended or is not this secret's (ASSAY_E_AUTH), and what
- * store_batch_put refuses.
- */
-ASSAY_MUST_CHECK
-enum assay_err store_author_write(struct store_batch *batch,
-                                  const struct store_draft *draft,
-                                  const uint8_t secret[ASSAY_SECRET_SIZE],
-                                  struct assay_id *id_out,
-                                  struct assay_fault *fault_out);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

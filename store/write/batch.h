@@ -12,10 +12,6 @@
 #include "../view.h"
 #include "protocol/record/record.h"
 
-#ifdef __cplusplus
-extern "C" {
-#endif
-
 /* As many records as keep a batch's pages well inside the headroom that
  * beginning one makes sure of in the map. */
 #define STORE_BATCH_RECORDS_MAX 20000
@@ -98,9 +94,5 @@ enum assay_err store_batch_commit(struct store_batch *batch);
 
 /* Forgets it; accepts NULL. */
 void store_batch_abort(struct store_batch *batch);
-
-#ifdef __cplusplus
-}
-#endif
 
 #endif

@@ -261,7 +261,8 @@ static uint64_t check(const struct store_proof *file)
     check_ok(assay_proof_open((struct assay_bytes){file->bytes, file->len},
                               &proof, NULL),
              "check");
-    check_ok(assay_proof_verdicts(proof, &verdicts, &count, &standing),
+    check_ok(assay_proof_verdicts_on(proof, &assay_proof_claim(proof)->id,
+                                     &verdicts, &count, &standing),
              "verdicts");
     ASSAY_CHECK(standing.current_count == TEAMS + 1);
     free(verdicts);

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "../support/seal.h"
 #include "protocol/cbor.h"
 #include "protocol/check.h"
 #include "protocol/key.h"
@@ -149,8 +150,8 @@ static struct assay_id emit(struct maker *maker, struct seat *seat,
     payload->prev[0] = seat->head;
     link_back(seat, payload);
     payload->time_s = maker->time_s++;
-    ASSAY_CHECK(assay_record_seal(payload, body, seat->secret, maker->envelope,
-                                  &envelope, &id) == ASSAY_OK);
+    ASSAY_CHECK(test_record_seal(payload, body, seat->secret, maker->envelope,
+                                 &envelope, &id) == ASSAY_OK);
     ASSAY_CHECK(assay_record_join(envelope, body, maker->item,
                                   sizeof(maker->item), &item) == ASSAY_OK);
     write_item(maker, item);

@@ -5,6 +5,7 @@
  */
 #include "protocol/check.h"
 #include "protocol/id.h"
+#include "protocol/id_prefix.h"
 
 #include <string.h>
 

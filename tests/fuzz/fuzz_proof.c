@@ -33,8 +33,9 @@ static void judge_all(const struct assay_proof *proof)
         ASSAY_CHECK((item.validity.authority == NULL) ==
                     (item.validity.state == ASSAY_AUTHORITY_MISSING));
     }
-    ASSAY_CHECK(assay_proof_verdicts(proof, &verdicts, &count, &standing) ==
-                ASSAY_OK);
+    ASSAY_CHECK(assay_proof_verdicts_on(proof, &assay_proof_claim(proof)->id,
+                                        &verdicts, &count,
+                                        &standing) == ASSAY_OK);
     for (size_t i = 0; i < count; i++) {
         current += verdicts[i].finding.is_current ? 1 : 0;
     }

@@ -6,7 +6,7 @@
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/roster.h"
 #include "scratch_ledger.h"
-#include "store/acts/acts.h"
+#include "store/acts/begin.h"
 #include "store/captures/capture_stage.h"
 #include "store/teams/choices.h"
 #include "store/teams/hosted.h"

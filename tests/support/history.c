@@ -8,6 +8,7 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "protocol/record/links.h"
+#include "seal.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -354,8 +355,8 @@ static size_t finish_by(struct history *history, struct draft *draft,
     }
     err = assay_cbor_writer_finish(&draft->writer, &body);
     ASSAY_CHECK(err == ASSAY_OK);
-    err = assay_record_seal(&draft->payload, body, secret, out, &envelope,
-                            &item.id);
+    err = test_record_seal(&draft->payload, body, secret, out, &envelope,
+                           &item.id);
     ASSAY_CHECK(err == ASSAY_OK);
     history->bytes[history->count].envelope = copy(envelope);
     history->bytes[history->count].body = copy(body);

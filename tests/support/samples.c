@@ -2,6 +2,7 @@
 #include "samples.h"
 
 #include "protocol/check.h"
+#include "seal.h"
 
 #include <string.h>
 
@@ -422,10 +423,10 @@ void sample_make(uint64_t kind, enum sample_form form, uint64_t number,
     fill_log(&drawer, &sample_out->payload);
     fill_grant(&drawer, sample_out);
     fill_body(&drawer, sample_out);
-    ASSAY_CHECK(
-        assay_record_seal(&sample_out->payload, sample_out->body,
-                          sample_out->secret, sample_out->envelope_space,
-                          &sample_out->envelope, &sample_out->id) == ASSAY_OK);
+    ASSAY_CHECK(test_record_seal(&sample_out->payload, sample_out->body,
+                                 sample_out->secret, sample_out->envelope_space,
+                                 &sample_out->envelope,
+                                 &sample_out->id) == ASSAY_OK);
     ASSAY_CHECK(assay_record_open(sample_out->envelope, sample_out->body,
                                   &sample_out->record, NULL) == ASSAY_OK);
     ASSAY_CHECK(assay_body_check(&sample_out->record, NULL) == ASSAY_OK);

@@ -36,6 +36,20 @@ void test_ledger_reopen(struct test_ledger *test, enum store_mode mode)
                      ASSAY_OK);
 }
 
+uint64_t test_ledger_repair(struct test_ledger *test)
+{
+    const struct store_check_hooks hooks = {};
+    struct store_repaired repaired;
+
+    store_ledger_close(test->ledger);
+    test->ledger = NULL;
+    assert_int_equal(store_repair_folder(test->dir, &hooks, &repaired, NULL),
+                     ASSAY_OK);
+    free(repaired.losses);
+    test_ledger_reopen(test, STORE_WRITE);
+    return repaired.report.problems;
+}
+
 void test_ledger_spoil(struct test_ledger *test, const uint8_t *bytes,
                        size_t len)
 {

@@ -24,6 +24,9 @@ void test_ledger_remove(struct test_ledger *test);
 /* Closes and opens it again. */
 void test_ledger_reopen(struct test_ledger *test, enum store_mode mode);
 
+/* Closes it, repairs it, and opens it again; returns the problems that stay. */
+uint64_t test_ledger_repair(struct test_ledger *test);
+
 /* Closes the ledger, inverts these bytes wherever they are in its database, and
  * opens it again: LMDB leaves old copies of pages, from which a repair takes
  * what it can. */

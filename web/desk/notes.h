@@ -7,7 +7,7 @@
 #define ASSAY_WEB_DESK_NOTES_H
 
 #include "formats/text/json_writer.h"
-#include "store/acts/acts.h"
+#include "store/acts/begin.h"
 #include "store/fact_check/wordings.h"
 
 /* The value of a note of this type that the team has signed and not withdrawn.

@@ -2,6 +2,7 @@
 #include "parts.h"
 
 #include "formats/quote/phrases.h"
+#include "protocol/id_prefix.h"
 #include "protocol/id_table.h"
 #include "protocol/reading/ascii.h"
 #include "system/array.h"

@@ -13,6 +13,7 @@
 #include "record_file.h"
 #include "samples.h"
 
+#include "kind_names.h"
 #include "protocol/check.h"
 
 #include <stdio.h>
@@ -104,7 +105,7 @@ static void say_bodies(struct scene *scene, const json_t *cases)
     {
         const char *name = json_string_value(json_object_get(entry, "kind"));
         const char *body = json_string_value(json_object_get(entry, "body"));
-        uint64_t kind = assay_kind_by_name(assay_bytes_of(name));
+        uint64_t kind = test_kind_by_name(assay_bytes_of(name));
         bool is_on = kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_SOURCE;
 
         (void)say(scene, kind, is_on ? scene->claim : HISTORY_NONE, none,

@@ -229,8 +229,9 @@ static json_t *judge(const struct assay_proof *proof)
             json_string(assay_validity_name(item.validity.state)));
         put(objects, name_of(&item.record->id, name), object);
     }
-    ASSAY_CHECK(assay_proof_verdicts(proof, &verdicts, &count, &standing) ==
-                ASSAY_OK);
+    ASSAY_CHECK(assay_proof_verdicts_on(proof, &assay_proof_claim(proof)->id,
+                                        &verdicts, &count,
+                                        &standing) == ASSAY_OK);
     for (size_t i = 0; i < count; i++) {
         put_verdict(
             json_object_get(objects, name_of(&verdicts[i].finding.id, name)),

@@ -91,8 +91,8 @@ static json_t *say(const struct assay_proof *proof)
     for (size_t i = 0; i < assay_proof_record_count(proof); i++) {
         ASSAY_CHECK(json_array_append_new(records, say_record(proof, i)) == 0);
     }
-    ASSAY_CHECK(assay_proof_verdicts(proof, &list, &count, &standing) ==
-                ASSAY_OK);
+    ASSAY_CHECK(assay_proof_verdicts_on(proof, &assay_proof_claim(proof)->id,
+                                        &list, &count, &standing) == ASSAY_OK);
     for (size_t i = 0; i < count; i++) {
         ASSAY_CHECK(
             json_array_append_new(verdicts, say_verdict(proof, &list[i])) == 0);

@@ -8,7 +8,7 @@ import pathlib
 import re
 import sys
 
-from driver import main
+from driver import SOURCE, main
 from driver.programs import execute
 
 PROGRAM = """%s
@@ -17,8 +17,7 @@ Function functions[] = {%s};
 
 int main()
 {
-    ASSAY_CHECK(assay_bytes_equal(assay_bytes_of(""), ASSAY_BYTES_NONE));
-    return assay_bytes_of(assay_err_phrase(ASSAY_E_IO)).len == 0;
+    return assay_bytes_equal(assay_bytes_of(assay_err_phrase(ASSAY_E_IO)), ASSAY_BYTES_NONE);
 }
 """
 
@@ -34,7 +33,9 @@ def every_function_links(folder, _start):
     includes = "".join(f'#include "{path}"\n' for path in sorted(prefix.rglob("*.h")))
     text = execute(["gcc", "-E", "-P", "-", *flags], 0, stdin=includes).stdout
     names = set(re.findall(r"\b((?:assay|store)_\w+)\(", text))
-    assert len(names) > 400, names
+    manual = (SOURCE / "docs/engineers/library.md").read_text(encoding="utf-8")
+    listed = set(re.findall(r"`((?:assay|store)_\w+)`", manual))
+    assert names == listed, f"library.md and the headers differ in {names ^ listed}"
     pathlib.Path("program.cpp").write_text(PROGRAM % (includes, ",\n".join(
         f"reinterpret_cast<Function>({name})" for name in names)))
     for standard in "c++11", "c++20":

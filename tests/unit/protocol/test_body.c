@@ -2,6 +2,7 @@
 #include "protocol/kinds/body.h"
 
 #include "samples.h"
+#include "seal.h"
 #include "testing.h"
 
 #include <sodium.h>
@@ -43,9 +44,9 @@ static void a_malformed_body_opens_and_is_found_here(void **state)
          kind = assay_kind_next(kind)) {
         sample_make(kind, SAMPLE_MINIMAL, 0, &sample);
         for (size_t index = 0; index < 3; index++) {
-            assert_int_equal(assay_record_seal(&sample.payload, bodies[index],
-                                               sample.secret, out, &envelope,
-                                               &id),
+            assert_int_equal(test_record_seal(&sample.payload, bodies[index],
+                                              sample.secret, out, &envelope,
+                                              &id),
                              ASSAY_OK);
             assert_int_equal(
                 assay_record_open(envelope, bodies[index], &record, NULL),

@@ -75,7 +75,12 @@ static void what_is_written_is_read_again(void **state)
     assay_cbor_write_tag(&writer, 18);
     assay_cbor_write_array(&writer, COUNT(numbers));
     for (size_t index = 0; index < COUNT(numbers); index++) {
-        assay_cbor_write_int(&writer, numbers[index]);
+        const int64_t number = numbers[index];
+        const size_t at = writer.len;
+
+        assay_cbor_write_uint(&writer,
+                              (uint64_t)(number < 0 ? -1 - number : number));
+        buffer[at] |= number < 0 ? 0x20 : 0; /* The major type 1. */
     }
     assay_cbor_write_text(&writer, assay_bytes_of("a text"));
     assay_cbor_write_bytes(&writer, assay_bytes_of("bytes"));

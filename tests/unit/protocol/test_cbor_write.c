@@ -14,7 +14,7 @@ static void write_everything(struct assay_cbor_writer *writer)
     assay_cbor_write_tag(writer, 18);
     assay_cbor_write_array(writer, 8);
     assay_cbor_write_uint(writer, 1000);
-    assay_cbor_write_int(writer, -1);
+    assay_cbor_write_raw(writer, assay_bytes_of("\x20"));
     assay_cbor_write_bool(writer, true);
     assay_cbor_write_null(writer);
     assay_cbor_write_bytes(writer, assay_bytes_of("bytes"));

@@ -4,6 +4,7 @@
 #include "testing.h"
 
 #include "protocol/bech32m.h"
+#include "protocol/id_prefix.h"
 #include "protocol/kind.h"
 
 #include <ctype.h>

@@ -5,6 +5,7 @@
 #include "protocol/kinds/body.h"
 #include "protocol/record/envelope.h"
 #include "samples.h"
+#include "seal.h"
 #include "testing.h"
 
 #include <stdlib.h>
@@ -99,9 +100,8 @@ static void sealing_what_was_read_gives_the_same_bytes(void **state)
     for (uint64_t kind = assay_kind_next(0); kind != 0;
          kind = assay_kind_next(kind)) {
         sample_make(kind, SAMPLE_FULL, 2, &sample);
-        assert_int_equal(assay_record_seal(&sample.record.payload, sample.body,
-                                           sample.secret, again, &envelope,
-                                           &id),
+        assert_int_equal(test_record_seal(&sample.record.payload, sample.body,
+                                          sample.secret, again, &envelope, &id),
                          ASSAY_OK);
         assert_true(assay_bytes_equal(envelope, sample.envelope));
         assert_true(assay_id_equal(&id, &sample.id));
@@ -364,8 +364,8 @@ static void a_member_key_outside_the_subgroup_is_refused(void **state)
         assay_grant_write(ASSAY_KIND_MEMBER, &grant, &writer);
         assert_int_equal(
             assay_cbor_writer_finish(&writer, &sample.payload.grant), ASSAY_OK);
-        assert_int_equal(assay_record_seal(&sample.payload, sample.body,
-                                           sample.secret, out, &envelope, &id),
+        assert_int_equal(test_record_seal(&sample.payload, sample.body,
+                                          sample.secret, out, &envelope, &id),
                          ASSAY_E_KEY);
         assert_null(envelope.data);
     }
@@ -463,8 +463,8 @@ static void sealing_sorts_and_drops_duplicates(void **state)
     payload->about[1] = (struct assay_about){ASSAY_REL_ON, sample_id(9)};
     payload->about[2] = (struct assay_about){ASSAY_REL_CITES, sample_id(0)};
     payload->about[3] = (struct assay_about){ASSAY_REL_CITES, sample_id(1)};
-    assert_int_equal(assay_record_seal(payload, sample.body, sample.secret, out,
-                                       &envelope, &id),
+    assert_int_equal(test_record_seal(payload, sample.body, sample.secret, out,
+                                      &envelope, &id),
                      ASSAY_OK);
     assert_int_equal(assay_record_open(envelope, sample.body, &record, NULL),
                      ASSAY_OK);
@@ -510,8 +510,8 @@ static void sealing_refuses_what_opening_refuses(void **state)
     cases[7].payload.time_s = ASSAY_NUMBER_MAX + 1;
     cases[7].err = ASSAY_E_LIMIT;
     for (size_t index = 0; index < 8; index++) {
-        assert_int_equal(assay_record_seal(&cases[index].payload, sample.body,
-                                           sample.secret, out, &envelope, &id),
+        assert_int_equal(test_record_seal(&cases[index].payload, sample.body,
+                                          sample.secret, out, &envelope, &id),
                          cases[index].err);
         assert_null(envelope.data);
         assert_int_equal(id.hash[0], 1);
@@ -531,17 +531,17 @@ static void a_record_over_its_size_is_refused(void **state)
 
     sample_make(ASSAY_KIND_CLAIM, SAMPLE_MINIMAL, 0, &sample);
     size_t most = ASSAY_RECORD_MAX - sample.envelope.len;
-    assert_int_equal(assay_record_seal(&sample.payload,
-                                       (struct assay_bytes){body, most},
-                                       sample.secret, out, &envelope, &id),
+    assert_int_equal(test_record_seal(&sample.payload,
+                                      (struct assay_bytes){body, most},
+                                      sample.secret, out, &envelope, &id),
                      ASSAY_OK);
     assert_int_equal(assay_record_open(envelope,
                                        (struct assay_bytes){body, most},
                                        &record, NULL),
                      ASSAY_OK);
-    assert_int_equal(assay_record_seal(&sample.payload,
-                                       (struct assay_bytes){body, most + 1},
-                                       sample.secret, out, &envelope, &id),
+    assert_int_equal(test_record_seal(&sample.payload,
+                                      (struct assay_bytes){body, most + 1},
+                                      sample.secret, out, &envelope, &id),
                      ASSAY_E_LIMIT);
     assert_int_equal(assay_record_parse(envelope,
                                         (struct assay_bytes){body, most + 1},
@@ -591,8 +591,8 @@ static void envelopes_of_every_size_are_verified(void **state)
             grant[1] = (uint8_t)(len >> 8);
             grant[2] = (uint8_t)len;
             payload->grant = (struct assay_bytes){grant, len + 3};
-            assert_int_equal(assay_record_seal(payload, body, sample.secret,
-                                               out, &envelope, &id),
+            assert_int_equal(test_record_seal(payload, body, sample.secret, out,
+                                              &envelope, &id),
                              ASSAY_OK);
             len += sizes[index] - envelope.len;
         } while (envelope.len != sizes[index]);
@@ -632,17 +632,17 @@ static void what_is_unknown_survives_byte_for_byte(void **state)
         payload->grant = grant_bytes;
         payload->about_count = 1;
         payload->about[0].relation = UINT64_MAX;
-        assert_int_equal(assay_record_seal(payload, body_bytes, sample.secret,
-                                           out, &envelope, &id),
+        assert_int_equal(test_record_seal(payload, body_bytes, sample.secret,
+                                          out, &envelope, &id),
                          ASSAY_OK);
         assert_int_equal(assay_record_open(envelope, body_bytes, &record, NULL),
                          ASSAY_OK);
         assert_true(assay_bytes_equal(record.payload.grant, grant_bytes));
         assert_int_equal(record.payload.about[0].relation, UINT64_MAX);
         assert_int_equal(assay_body_check(&record, NULL), ASSAY_OK);
-        assert_int_equal(assay_record_seal(&record.payload, record.body,
-                                           sample.secret, again,
-                                           &envelope_again, &id_again),
+        assert_int_equal(test_record_seal(&record.payload, record.body,
+                                          sample.secret, again, &envelope_again,
+                                          &id_again),
                          ASSAY_OK);
         assert_true(assay_bytes_equal(envelope, envelope_again));
     }

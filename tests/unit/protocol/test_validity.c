@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "desk.h"
+#include "seal.h"
 
 #include <string.h>
 
@@ -150,9 +151,9 @@ static struct assay_id forge(struct desk *desk, uint64_t kind, size_t auth,
         assert_int_equal(assay_cbor_writer_finish(&writer, &payload.grant),
                          ASSAY_OK);
     }
-    assert_int_equal(assay_record_seal(&payload,
-                                       (struct assay_bytes){body, sizeof(body)},
-                                       secret, out, &envelope, &id),
+    assert_int_equal(test_record_seal(&payload,
+                                      (struct assay_bytes){body, sizeof(body)},
+                                      secret, out, &envelope, &id),
                      ASSAY_OK);
     assert_int_equal(memview_add(desk->memview, envelope, ASSAY_BYTES_NONE),
                      ASSAY_OK);

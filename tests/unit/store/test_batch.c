@@ -6,6 +6,7 @@
 #include "store/write/batch.h"
 
 #include "protocol/key.h"
+#include "seal.h"
 #include "store/lists.h"
 #include "store/log.h"
 #include "test_ledger.h"
@@ -88,9 +89,9 @@ static enum assay_err put_sealed(struct store_batch *batch,
     struct assay_bytes envelope;
     struct assay_id id;
 
-    assert_int_equal(assay_record_seal(&payload, body,
-                                       history_secret(history, grant), out,
-                                       &envelope, &id),
+    assert_int_equal(test_record_seal(&payload, body,
+                                      history_secret(history, grant), out,
+                                      &envelope, &id),
                      ASSAY_OK);
     return test_ledger_put(batch, envelope, body);
 }
@@ -562,10 +563,10 @@ static void a_full_batch_takes_no_more(void **state)
     payload.prev_count = 0;
     for (;;) {
         payload.seq = payload.prev_count == 0 ? 1 : payload.seq + 1;
-        assert_int_equal(assay_record_seal(&payload,
-                                           history_item(history, first)->body,
-                                           history_secret(history, editor), out,
-                                           &envelope, &id),
+        assert_int_equal(test_record_seal(&payload,
+                                          history_item(history, first)->body,
+                                          history_secret(history, editor), out,
+                                          &envelope, &id),
                          ASSAY_OK);
         /* Its signature was made a line above: no need to check it. */
         assert_int_equal(

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "store/captures/captures.h"
+#include "store/watch.h"
 
 #include "folder.h"
 #include "system/aside.h"
@@ -70,11 +71,11 @@ struct seen {
     char last_unsound[TEST_PATH_MAX];
 };
 
-static bool count_file(void *context, const char *path, bool is_sound)
+static bool count_file(void *context, const char *path, enum assay_err state)
 {
     struct seen *seen = context;
 
-    if (is_sound) {
+    if (state == ASSAY_OK) {
         seen->sound++;
     } else {
         seen->unsound++;
@@ -88,7 +89,8 @@ static struct seen walk(void)
 {
     struct seen seen = {0, 0, ""};
 
-    assert_int_equal(store_captures_walk(ledger, count_file, &seen), ASSAY_OK);
+    assert_int_equal(store_captures_verify(ledger, count_file, &seen),
+                     ASSAY_OK);
     return seen;
 }
 
@@ -141,7 +143,7 @@ static void what_was_put_is_got(void **state)
     for (size_t index = 0; index < sizeof(lens) / sizeof(lens[0]); index++) {
         assert_int_equal(put(data, lens[index], 200000, &info), ASSAY_OK);
         assert_true(store_captures_has(ledger, info.sha256));
-        assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
+        assert_int_equal(store_captures_read(ledger, info.sha256, &bytes),
                          ASSAY_OK);
         assert_int_equal(bytes.len, lens[index]);
         assert_non_null(bytes.data);
@@ -177,13 +179,13 @@ static void a_changed_byte_is_noticed(void **state)
 
         bad[index] ^= 1;
         test_file_write(path, bad, 3, 0600);
-        assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
+        assert_int_equal(store_captures_read(ledger, info.sha256, &bytes),
                          ASSAY_E_CORRUPT);
         assert_int_equal(walk().unsound, 1);
         assert_string_equal(walk().last_unsound, text_path);
     }
     test_file_write(path, text, 2, 0600);
-    assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
+    assert_int_equal(store_captures_read(ledger, info.sha256, &bytes),
                      ASSAY_E_CORRUPT);
 }
 
@@ -215,7 +217,7 @@ static void a_bad_sector_is_damage(void **state)
 
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
     is_disk_bad = true;
-    enum assay_err err = store_captures_get(ledger, info.sha256, &bytes);
+    enum assay_err err = store_captures_read(ledger, info.sha256, &bytes);
     is_disk_bad = false;
     assert_int_equal(err, ASSAY_E_CORRUPT);
 }
@@ -250,13 +252,13 @@ static void links_and_pipes_are_not_read(void **state)
     test_path(other, dir, "other");
     assert_int_equal(rename(path, other), 0);
     assert_int_equal(symlink(other, path), 0);
-    assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
+    assert_int_equal(store_captures_read(ledger, info.sha256, &bytes),
                      ASSAY_E_UNSAFE);
     assert_false(store_captures_has(ledger, info.sha256));
     assert_int_equal(walk().unsound, 1);
     assert_int_equal(unlink(path), 0);
     assert_int_equal(mkfifo(path, 0600), 0);
-    assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
+    assert_int_equal(store_captures_read(ledger, info.sha256, &bytes),
                      ASSAY_E_UNSAFE);
     assert_int_equal(walk().unsound, 1);
 }
@@ -284,18 +286,18 @@ static void dropped_bytes_are_gone(void **state)
     assert_int_equal(put(text, 3, 3, &info), ASSAY_OK);
     assert_int_equal(store_captures_drop(ledger, info.sha256), ASSAY_OK);
     assert_false(store_captures_has(ledger, info.sha256));
-    assert_int_equal(store_captures_get(ledger, info.sha256, &bytes),
+    assert_int_equal(store_captures_read(ledger, info.sha256, &bytes),
                      ASSAY_E_NOT_FOUND);
     assert_int_equal(store_captures_drop(ledger, info.sha256),
                      ASSAY_E_NOT_FOUND);
 }
 
-static bool stop_at_once(void *context, const char *path, bool is_sound)
+static bool stop_at_once(void *context, const char *path, enum assay_err state)
 {
     size_t *count = context;
 
     (void)path;
-    (void)is_sound;
+    (void)state;
     (*count)++;
     return false;
 }
@@ -370,16 +372,16 @@ static void the_walk_names_what_does_not_belong(void **state)
     test_file_write(path, text, 3, 0600);
     assert_int_equal(walk().unsound, 2);
     assert_int_equal(walk().sound, 1);
-    assert_int_equal(store_captures_walk(ledger, stop_at_once, &count),
+    assert_int_equal(store_captures_verify(ledger, stop_at_once, &count),
                      ASSAY_OK);
     assert_int_equal(count, 1);
 }
 
-static bool erase_all(void *count, const char *visited, bool is_sound)
+static bool erase_all(void *count, const char *visited, enum assay_err state)
 {
     char path[TEST_PATH_MAX];
     (void)visited;
-    (void)is_sound;
+    (void)state;
 
     ++*(size_t *)count;
     test_path(path, dir, "captures/ba");
@@ -408,7 +410,8 @@ static void the_walk_passes_over_what_is_erased_meanwhile(void **state)
             test_file_write(path, text, 3, 0600);
         }
     }
-    assert_int_equal(store_captures_walk(ledger, erase_all, &count), ASSAY_OK);
+    assert_int_equal(store_captures_verify(ledger, erase_all, &count),
+                     ASSAY_OK);
     assert_int_equal(count, 1);
 }
 

@@ -2,6 +2,7 @@
 #include "store/chain/chain.h"
 
 #include "protocol/kinds/team.h"
+#include "seal.h"
 #include "store/teams/trust.h"
 #include "test_ledger.h"
 #include "testing.h"
@@ -236,9 +237,9 @@ static void put_malformed(struct desk *desk, struct assay_payload *payload)
     payload->auth = *id_of(desk, desk->editor);
     payload->seq = 1;
     assert_int_equal(
-        assay_record_seal(payload, body,
-                          history_secret(desk->history, desk->editor), out,
-                          &envelope, &id),
+        test_record_seal(payload, body,
+                         history_secret(desk->history, desk->editor), out,
+                         &envelope, &id),
         ASSAY_OK);
     batch = test_ledger_begin(&desk->ledger, TEST_NOW_S);
     assert_int_equal(test_ledger_put(batch, envelope, body), ASSAY_OK);

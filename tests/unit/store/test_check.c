@@ -60,9 +60,7 @@ static uint64_t problems_in_slices(const struct store_check_hooks *own_hooks)
 
 static void repair(void)
 {
-    struct store_check_report report;
-
-    assert_int_equal(store_repair(test.ledger, &hooks, &report), ASSAY_OK);
+    (void)test_ledger_repair(&test);
 }
 
 /* Two teams with forks, endings and every kind; some of what is named is not
@@ -543,28 +541,10 @@ static void what_is_wrong_with_an_index_is_named(void **state)
  * that is large enough for any batch. */
 static void a_repair_finds_room_in_the_map(void **state)
 {
-    const uint64_t headroom = 4096;
-    struct store_ledger *ledger = NULL;
-    struct store_check_report report;
-    struct stat status;
-    char path[TEST_PATH_MAX];
     (void)state;
 
     fill(43, 1500);
-    store_ledger_close(test.ledger);
-    test.ledger = NULL;
-    test_path(path, test.dir, "db/data.mdb");
-    assert_int_equal(stat(path, &status), 0);
-    assert_int_equal(
-        store_ledger_open_sized(test.dir, STORE_WRITE,
-                                (uint64_t)status.st_size + 16 * headroom,
-                                headroom, &ledger, NULL),
-        ASSAY_OK);
-    assert_int_equal(store_repair(ledger, &hooks, &report), ASSAY_OK);
-    assert_int_equal(report.problems, 0);
-    store_ledger_close(ledger);
-    assert_int_equal(
-        store_ledger_open(test.dir, STORE_WRITE, &test.ledger, NULL), ASSAY_OK);
+    assert_int_equal(test_ledger_repair(&test), 0);
     assert_int_equal(check().problems, 0);
 }
 

@@ -6,6 +6,7 @@
 #include "child.h"
 #include "store/check/check.h"
 #include "store/internal.h"
+#include "store/transfer/restore.h"
 #include "test_ledger.h"
 #include "testing.h"
 
@@ -341,7 +342,9 @@ static void a_backup_follows_a_map_that_grows(void **state)
     assert_int_equal(store_backup(test.ledger, path), ASSAY_OK);
     test_folder_make(restored.folder);
     test_path(restored.dir, restored.folder, "ledger");
-    assert_int_equal(store_restore(path, restored.dir, NULL, NULL), ASSAY_OK);
+    assert_int_equal(store_restore(path, restored.dir,
+                                   &(struct store_erasures){}, NULL, NULL),
+                     ASSAY_OK);
     test_ledger_reopen(&restored, STORE_READ);
     assert_int_equal(test_ledger_count(&restored), 2 + 2 * FILLS_MAP);
     test_ledger_check(&restored);
@@ -352,8 +355,6 @@ static void a_backup_follows_a_map_that_grows(void **state)
  * needs the indexes' size again, which no batch does. */
 static void a_repair_finds_the_room_that_it_needs(void **state)
 {
-    const struct store_check_hooks hooks = {.context = NULL};
-    struct store_check_report report;
     const size_t rounds = 40;
     const size_t count = 50;
     (void)state;
@@ -367,10 +368,7 @@ static void a_repair_finds_the_room_that_it_needs(void **state)
         }
         test_ledger_commit(batch);
     }
-    store_ledger_close(test.ledger);
-    test.ledger = open_sized(STORE_WRITE, MAP_SIZE, 0);
-    assert_int_equal(store_repair(test.ledger, &hooks, &report), ASSAY_OK);
-    assert_int_equal(report.problems, 0);
+    assert_int_equal(test_ledger_repair(&test), 0);
     expect_sound(2 + rounds * count);
 }
 

@@ -4,6 +4,7 @@
 #include "protocol/key.h"
 #include "protocol/kinds/capture.h"
 #include "record_file.h"
+#include "seal.h"
 #include "store/arrivals/writer.h"
 #include "store/captures/captures.h"
 #include "test_ledger.h"
@@ -421,9 +422,9 @@ static struct assay_bytes seal_second(const struct history *history,
     struct assay_bytes envelope = ASSAY_BYTES_NONE;
     struct assay_id id;
 
-    assert_int_equal(assay_record_seal(&payload, body,
-                                       history_secret(history, 0), out,
-                                       &envelope, &id),
+    assert_int_equal(test_record_seal(&payload, body,
+                                      history_secret(history, 0), out,
+                                      &envelope, &id),
                      ASSAY_OK);
     return envelope;
 }

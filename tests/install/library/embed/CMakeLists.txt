@@ -3,7 +3,7 @@
 # installed, or from a git repository, at a commit.
 #
 #   cmake -S tests/install/library/embed -B FOLDER [-D ASSAY_GIT=URL -D ASSAY_COMMIT=ID]
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(embed LANGUAGES C)
 
 if(ASSAY_GIT)
@@ -12,8 +12,8 @@ if(ASSAY_GIT)
     GIT_REPOSITORY "${ASSAY_GIT}" GIT_TAG "${ASSAY_COMMIT}")
   FetchContent_MakeAvailable(assay)
 else()
-  # Programs that were written for 0.1 must find later versions.
-  find_package(assay 0.1 REQUIRED)
+  # Programs that were written for 0.6 must find later versions.
+  find_package(assay 0.6 REQUIRED)
 endif()
 
 add_executable(embed embed.c)

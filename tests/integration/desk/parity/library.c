@@ -9,7 +9,7 @@
  * ledgers copies of the node's, and act=command runs a program with each
  * `word`, and lists what it has added.
  */
-#include "store/acts/acts.h"
+#include "store/acts/begin.h"
 
 #include <sodium.h>
 #include <spawn.h>

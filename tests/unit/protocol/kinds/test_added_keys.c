@@ -4,6 +4,7 @@
  * them, by tests/conformance/interop/added_keys.py: a wrong value of a key
  * marked + changes nothing else.
  */
+#include "kind_names.h"
 #include "record_json.h"
 #include "testing.h"
 
@@ -45,7 +46,7 @@ static void each_body_says_what_stands_beside_it(void **state)
         struct assay_bytes kind = assay_bytes_of(text_of(entry, "kind"));
         json_t *says = NULL;
         const char *why = read_as(
-            assay_kind_by_name(kind),
+            test_kind_by_name(kind),
             sample_hex(text_of(entry, "body"), space, sizeof(space)), &says);
 
         if (json_equal(says, json_object_get(entry, "says")) != 1) {
