@@ -33,7 +33,7 @@ enum {
     AS_ALLIANCE = 1 << 6
 };
 
-/* The first row that fits a key counts. Released mirrors refuse a sort that
+/* The first row that fits a key counts. Mirrors of 0.6.0 refuse a sort that
  * they don't know, so no further row may get MIRROR. */
 static const struct store_sort sorts[] = {
     {"trusted team", STORE_LOCAL_TRUST, ROOM | LEAVING, .key_len = ID,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * order_terms.h - what an operator's order to hide or erase a claim covers. The
- * terms are a last line of its reason, so that they go wherever the order goes,
- * also through older nodes (docs/engineers/store.md). Not installed.
+ * terms are a last line of its reason, so that they go wherever the order goes
+ * (docs/engineers/store.md). Not installed.
  */
 #ifndef ASSAY_STORE_ORDER_TERMS_H
 #define ASSAY_STORE_ORDER_TERMS_H
@@ -34,8 +34,7 @@ bool store_order_terms_kept(const struct store_order_terms *terms, size_t index,
                             struct assay_id *id_out);
 
 /* In the list of an order with STORE_ORDER_RECORDS, this id says that it also
- * erases the minor edits that arrive later. Older programs take it for a record
- * that they don't hold. */
+ * erases the minor edits that arrive later. */
 #define STORE_ORDER_ERASES_EDITS (&(const struct assay_id){{0}})
 
 bool store_order_terms_erase_edits(const struct store_order_terms *terms);

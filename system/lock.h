@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * lock.h - advisory locks on open files and folders. They are those of flock,
- * which released programs in the same ledger use, too.
+ * lock.h - advisory locks on open files and folders. They are those of flock.
  *
  * A lock ends when the last copy of its descriptor is closed. Any error that is
  * not named below means that the file can't be locked at all, as on some

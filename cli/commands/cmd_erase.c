@@ -168,8 +168,8 @@ static void tell_of_nodes(struct cli_context *context,
                         &item.validity.authority->team, &node) == ASSAY_OK) {
         cli_note("If this ledger's node is a desk node, the other desk nodes "
                  "erase the text when they next connect, and keep a hidden "
-                 "copy for seven days. For other ledgers, and nodes with "
-                 "0.1.0, see: assay help erasures export");
+                 "copy for seven days. For other ledgers, see: assay help "
+                 "erasures export");
     }
     store_view_end(view);
 }

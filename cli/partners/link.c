@@ -38,7 +38,7 @@ static const struct {
     [PARTNERS_UNREACHABLE] = {"unreachable", CLI_ENVIRONMENT, NULL},
     [PARTNERS_NO_DESK] = {"no-desk", CLI_REFUSED,
                           "leads to no desk. The link may be cut or out of "
-                          "date, or its server runs an older Assay. Ask the "
+                          "date. Ask the "
                           "other desk for its link."},
     [PARTNERS_SEVERAL] = {"several", CLI_REFUSED,
                           "is the room of several desks. Open it, and use the "

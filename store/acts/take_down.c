@@ -151,8 +151,8 @@ static void put_takedowns(struct store_act *act, const struct assay_id *on,
 }
 
 /* Whether a takedown was signed along with one of a record, for a version that
- * this has mended. Releases before 0.5.0 show that only by the order in the
- * log. */
+ * this has mended. One from before 0.5.0 shows that only by the order in
+ * the log. */
 static bool went_along(struct store_act *act,
                        const struct store_takedown *takedown,
                        const struct assay_id *id)

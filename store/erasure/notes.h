@@ -2,7 +2,7 @@
 /*
  * notes.h - what a list of erasures carries besides: the import marks of erased
  * checks, what is hidden or omitted, and what is no longer released. A note is
- * an entry that orders nothing, so older programs pass over it. Not installed.
+ * an entry that orders nothing. Not installed.
  */
 #ifndef ASSAY_STORE_ERASURE_NOTES_H
 #define ASSAY_STORE_ERASURE_NOTES_H

@@ -15,7 +15,7 @@ struct store_cover {
     bool is_taken_down;             /* Or its own team's change is awaited. */
     struct store_takedown takedown; /* Of several, the oldest. */
     /* Nothing covers it but the takedown of a version of which it is an edit.
-       Releases before 0.5.0 show it. */
+     */
     bool is_down_only_as_edit;
     bool is_hidden;         /* By an operator, without a signature. */
     struct assay_id hidden; /* The record or team that was named. */

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * stand_ins.h - the hidings that have the effect of a ledger's takedowns. They
- * are for copies that can't carry a signed record: an older mirror, and a list
- * of erasures. Not installed.
+ * are for a list of erasures, which can't carry a signed record. Not installed.
  */
 #ifndef ASSAY_STORE_PUBLIC_STAND_INS_H
 #define ASSAY_STORE_PUBLIC_STAND_INS_H

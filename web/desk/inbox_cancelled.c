@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The checks that a node has published without knowing of their cancellation.
- * Older nodes show them, whatever this one does. */
+ * Readers may have seen them before this node withheld them. */
 #include "inbox_sources.h"
 
 #include "entries.h"
