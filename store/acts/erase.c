@@ -145,9 +145,6 @@ enum assay_err store_order_erase(struct store_batch *batch,
         store_order_list_erased(store_batch_view(batch), request, ids);
     const struct assay_id *list = system_array_items(ids);
 
-    if (err == ASSAY_OK && !request->is_undo && !request->takes_all) {
-        err = store_order_spare_successors(batch, &request->id);
-    }
     for (size_t i = 0; err == ASSAY_OK && i < ids->len / sizeof(*list); i++) {
         err = request->is_undo
                   ? store_erase_list_lift(batch, &list[i], request->reason)

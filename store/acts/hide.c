@@ -113,7 +113,7 @@ static enum assay_err keep_later_hidden(struct store_batch *batch,
         }
     }
     store_lineage_clear(&later);
-    return err == ASSAY_OK ? store_order_spare_successors(batch, claim) : err;
+    return err;
 }
 
 /* Those that a retraction has cut off, and today's with their drafts. */

@@ -105,21 +105,6 @@ static void move_clock_past(struct store_batch *batch, uint64_t at_s,
     }
 }
 
-enum assay_err store_order_spare_successors(struct store_batch *batch,
-                                            const struct assay_id *id)
-{
-    const uint64_t until_s = batch->now_s + AHEAD_MAX_S;
-    struct store_lineage later;
-    const enum assay_err err = store_wordings_list(store_batch_view(batch), id,
-                                                   STORE_EVER_LATER, &later);
-
-    for (size_t i = 1; i < later.count; i++) {
-        move_clock_past(batch, later.entries[i].linked_s, until_s);
-    }
-    store_lineage_clear(&later);
-    return err;
-}
-
 /* The last decision about a claim or one of its originals. */
 static uint64_t last_decided_at(struct store_visibility *room,
                                 struct assay_id claim)

@@ -54,12 +54,6 @@ enum assay_err store_order_reason(struct store_view *view,
                                   struct assay_bytes reason,
                                   struct assay_buffer *out);
 
-/* On older nodes, an order covers the wordings published from its time on. This
- * moves the batch's clock past those that have just replaced a claim. */
-ASSAY_MUST_CHECK
-enum assay_err store_order_spare_successors(struct store_batch *batch,
-                                            const struct assay_id *id);
-
 /* The later of two decisions about a claim's wordings counts. This moves the
  * batch's clock past those that have just been made. */
 ASSAY_MUST_CHECK
