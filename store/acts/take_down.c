@@ -63,6 +63,27 @@ static struct assay_id put_takedown(struct store_act *act,
     return store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
 }
 
+/* Each gets its own, since a schedule heeds only the takedowns of the very
+ * versions that it builds on. */
+static void find_edits(struct store_walk *walk, const struct assay_record *from)
+{
+    struct store_lineage edits;
+    struct store_item item;
+    struct store_row row;
+
+    store_walk_ok(
+        walk, store_takedown_list_edits(walk->view, &from->id, NULL, &edits));
+    for (size_t i = 1; i < edits.count; i++) {
+        if (store_walk_ok(walk,
+                          store_item_find(walk->view, &edits.entries[i].id,
+                                          &row, &item)) &&
+            !item.is_waiting && !item.is_blacked_out) {
+            store_walk_take(walk, &row);
+        }
+    }
+    store_lineage_clear(&edits);
+}
+
 /* The context is the query. A draft can't be taken down. */
 static void find_parts(struct store_walk *walk, const struct assay_record *from)
 {
@@ -92,26 +113,27 @@ static void take_further(struct store_walk *walk, struct store_row *row)
 }
 
 static const struct store_walk_rules rules = {
-    .find = {[STORE_BOND_EARLIER_EDITS] = store_parts_find_mended}};
+    .find = {[STORE_BOND_EARLIER_EDITS] = store_parts_find_mended,
+             [STORE_BOND_LATER_EDITS] = find_edits}};
 
 static const struct store_walk_rules further_rules = {
     .take = take_further,
     .find = {[STORE_BOND_SUPERSEDED] = store_parts_find_same_reasons,
              [STORE_BOND_PARTS] = find_parts}};
 
-static void step_from_first(struct store_walk *walk, uint32_t bonds)
+static void step_from(struct store_walk *walk, size_t index, uint32_t bonds)
 {
     const struct store_lsn_set *found = walk->found;
     struct store_row row;
 
-    if (found->count > 0 &&
-        store_walk_ok(walk,
-                      store_view_by_lsn(walk->view, found->list[0], &row))) {
+    if (index < found->count &&
+        store_walk_ok(
+            walk, store_view_by_lsn(walk->view, found->list[index], &row))) {
         store_walk_step(walk, &row.record, bonds);
     }
 }
 
-/* Signs for a record, and then for its earlier versions or its parts. */
+/* Signs for a record, and then for its other versions or its parts. */
 static void put_takedowns(struct store_act *act, const struct assay_id *on,
                           struct store_ids keep)
 {
@@ -130,9 +152,10 @@ static void put_takedowns(struct store_act *act, const struct assay_id *on,
 
     walk.err = store_lsn_set_init(&versions, store_view_last_lsn(walk.view));
     store_walk_take_id(&walk, on);
-    step_from_first(&walk, STORE_BOND(EARLIER_EDITS));
+    step_from(&walk, 0, STORE_BOND(EARLIER_EDITS));
+    step_from(&walk, versions.count - 1, STORE_BOND(LATER_EDITS));
     walk.rules = &further_rules;
-    step_from_first(&walk, STORE_BOND(SUPERSEDED) | STORE_BOND(PARTS));
+    step_from(&walk, 0, STORE_BOND(SUPERSEDED) | STORE_BOND(PARTS));
     if (store_act_ok(act, walk.err) && are_taken_down(act, &versions)) {
         act->outcome.hints |= STORE_HINT_DOWN_ALREADY;
     }

@@ -183,6 +183,18 @@ def planned_records_that_arrive_anyway_release_nothing(folder, start):
     check(not waits(desk, cancelled.claim), "it can't be published on purpose")
 
 
+def a_takedown_of_a_source_cancels_a_schedule_that_cites_its_edit(folder, _):
+    desk = staffed_desk(folder)
+    first = Check(desk, "a")
+    desk.by("cyd", "endorse", first.verdict, "--publish")
+    edit = desk.by("cyd", "edit", first.source, "--note", "Page 3.", "--minor", "--publish")
+    update = write_verdict(desk, first.claim, "true", "It has changed.", "--cite", edit)
+    schedule(desk, update)
+    same(waiting_in(desk)[update]["waits_for"], "hour")
+    desk.by("cyd", "takedown", first.source, "--reason", "A minor.")
+    same(waiting_in(desk)[update]["waits_for"], "publish")
+
+
 if __name__ == "__main__":
     main([
         a_laptop_that_was_off_asks_the_server_first,
@@ -190,4 +202,5 @@ if __name__ == "__main__":
         two_nodes_that_list_each_other_publish_when_they_meet,
         the_only_node_publishes_on_time,
         planned_records_that_arrive_anyway_release_nothing,
+        a_takedown_of_a_source_cancels_a_schedule_that_cites_its_edit,
     ])
