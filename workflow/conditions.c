@@ -164,7 +164,7 @@ static const struct {
          0},
     [WORKFLOW_PEER_OUTDATED] =
         {{"peer-outdated",
-          "Another node runs Assay 0.4.0 or earlier, and must upgrade. Until "
+          "Another node runs Assay 0.5.0 or earlier, and must upgrade. Until "
           "then it gets no checks and no corrections.",
           "Tell its operator. See: assay peers"},
          0},

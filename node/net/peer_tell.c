@@ -69,7 +69,7 @@ static void write_why(const struct node_peer *peer,
     if (is_outdated(event)) {
         (void)snprintf(
             why, NODE_PEER_WHY_MAX,
-            "the peer runs Assay 0.4.0 or earlier, and must upgrade");
+            "the peer runs Assay 0.5.0 or earlier, and must upgrade");
         return;
     }
     (void)snprintf(

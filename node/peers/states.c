@@ -120,6 +120,33 @@ static void forget_displaced(struct node_states *states)
     }
 }
 
+static bool is_named(const struct node_states *states,
+                     const struct assay_key *node)
+{
+    const struct assay_key *named = NULL;
+    size_t index = 0;
+
+    do {
+        named = node_neighbours_named_at(states->neighbours, index++);
+    } while (named != NULL && !assay_key_equal(named, node));
+    return named != NULL;
+}
+
+/* Nobody needs to hear that a node must upgrade once it has been removed. */
+static void forget_outdated(struct node_states *states)
+{
+    for (size_t i = 0; i < states->all.count; i++) {
+        struct store_peer_state *entry = &states->list[i];
+
+        if (entry->reason == STORE_PEER_OUTDATED &&
+            !is_named(states, &entry->node)) {
+            *entry = (struct store_peer_state){.node = entry->node,
+                                               .heard_s = entry->heard_s};
+            states->has_changed = true;
+        }
+    }
+}
+
 static void note_over(struct node_states *states, const struct node_link *link,
                       enum node_link_state before)
 {
@@ -190,6 +217,7 @@ uint64_t node_states_work(struct node_states *states)
     const uint64_t now_ms = node_clock_ms();
     const struct node_link *link = NULL;
 
+    forget_outdated(states);
     if (now_ms >= states->look_ms) {
         states->look_ms = now_ms + LOOK_MS;
         forget_displaced(states);

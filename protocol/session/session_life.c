@@ -114,7 +114,8 @@ static bool has_common_version(const struct assay_hello *hello)
 static bool is_outdated(struct assay_bytes agent)
 {
     static const char *const releases[] = {"assayd", "assayd 0.2.0",
-                                           "assayd 0.3.0", "assayd 0.4.0"};
+                                           "assayd 0.3.0", "assayd 0.4.0",
+                                           "assayd 0.5.0"};
     bool is_found = false;
 
     for (size_t i = 0; i < sizeof(releases) / sizeof(releases[0]); i++) {
@@ -137,7 +138,7 @@ static bool check_peer(struct session_call *call,
         return false;
     }
     /* PROTOCOL 3.1: "A side MUST also close with version if feature 1 names a
-     * release of assayd before 0.5.0" */
+     * release of assayd before 0.6.0" */
     if (is_outdated(hello->agent)) {
         assay_session_end(call, ASSAY_CLOSE_VERSION, ASSAY_SESSION_OUTDATED);
         return false;

@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""A node refuses a release before 0.5.0, and says that it must upgrade."""
+"""A node refuses a release before 0.6.0, and says that it must upgrade."""
 import os
 import socket
 import sys
 
 from channel_client import public
-from driver import TIMEOUT_S, check, main, new_desk, same
+from driver import TIMEOUT_S, check, main, new_desk, same, until
 from integration.node.node_foreign import connect
 from sync_client import Ledger, Session
 from verify_records import bech32m
@@ -17,7 +17,7 @@ PEER = bech32m("node", public(SECRET))
 
 
 class Outdated(Session):
-    agent = "assayd 0.4.0"
+    agent = "assayd 0.5.0"
 
 
 class Upgraded(Session):
@@ -53,6 +53,17 @@ def one_that_dials_until_it_upgrades(folder, start):
     session.end()
 
 
+def one_that_is_removed_is_no_longer_named(folder, start):
+    desk = new_desk(folder)
+    node = start(desk)
+    desk.run("desk", "add", PEER)
+    until(lambda: connect(node, [], Ledger(), Outdated, SECRET).closed() == CLOSE_VERSION, "hello")
+    check_told(desk)
+    desk.run("desk", "remove", PEER)
+    node.wait_for_condition("peer-outdated", False)
+    until(lambda: "upgrade" not in desk.attempt("peers").stderr, "the end of the note")
+
+
 def a_stranger_raises_no_alarm(folder, start):
     desk = new_desk(folder)
     node = start(desk, "--allow=open")
@@ -63,4 +74,4 @@ def a_stranger_raises_no_alarm(folder, start):
 
 if __name__ == "__main__":
     sys.exit(main([one_that_is_dialled, one_that_dials_until_it_upgrades,
-                   a_stranger_raises_no_alarm]))
+                   one_that_is_removed_is_no_longer_named, a_stranger_raises_no_alarm]))

@@ -252,7 +252,7 @@ static void an_outdated_release_is_told_to_upgrade(void **state)
     greet_as(pair, &pair->sides[0], "assayd");
     assert_closed(pair, &pair->sides[0], ASSAY_CLOSE_VERSION,
                   ASSAY_SESSION_OUTDATED);
-    greet_as(pair, &pair->sides[1], "assayd 0.4.0");
+    greet_as(pair, &pair->sides[1], "assayd 0.5.0");
     assert_closed(pair, &pair->sides[1], ASSAY_CLOSE_VERSION,
                   ASSAY_SESSION_OUTDATED);
 }
