@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 #define DATABASE "state.db"
-#define VERSION 2
+#define VERSION 1
 
 /* The saved bytes of all pending articles: a thousand heavy pages. */
 #define PENDING_SIZE_MAX (UINT64_C(1) << 30)
@@ -50,7 +50,7 @@ static const char schema[] =
     "CREATE TABLE litter (id INTEGER PRIMARY KEY, hash, until_s);"
     "PRAGMA user_version = 1; COMMIT";
 
-/* Releases up to 0.6.0 made some of these under version 1. */
+/* An earlier release may have made some of these. */
 static const char additions[] =
     "CREATE TABLE IF NOT EXISTS backlog (article INTEGER PRIMARY KEY);"
     "CREATE TABLE IF NOT EXISTS sought (article INTEGER PRIMARY KEY);"
@@ -116,7 +116,8 @@ static void upgrade(struct website *site)
                        WEBSITE_LATELY_S,
                        website_fact(site, WEBSITE_FACT_FIRST_S));
     }
-    search_sql_script(sql, "PRAGMA user_version = 2");
+    website_fact_set(site, WEBSITE_FACT_HAS_BACKLOG, 1);
+    website_fact_set(site, WEBSITE_FACT_IS_UPGRADED, 1);
 }
 
 static void open_database(struct website *site, const char *path)
@@ -142,11 +143,11 @@ static void open_database(struct website *site, const char *path)
         search_sql_value(search_sql_begin(sql, "PRAGMA user_version", NULL, 0));
     if (version == 0) {
         search_sql_script(sql, schema);
-    }
-    if (version < VERSION) {
-        upgrade(site);
-    } else if (version > VERSION) {
+    } else if (version != VERSION) {
         search_sql_damaged(sql);
+    }
+    if (website_fact(site, WEBSITE_FACT_IS_UPGRADED) == 0) {
+        upgrade(site);
     }
 }
 

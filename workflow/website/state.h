@@ -71,14 +71,15 @@ enum website_fact {
     WEBSITE_FACT_FILE_SETTLED,
     WEBSITE_FACT_ERASURES,
     WEBSITE_FACT_REFUSAL, /* The problem for which no article can be read. */
-    WEBSITE_FACT_HAS_BACKLOG,   /* Only version 1 sets it. */
+    WEBSITE_FACT_HAS_BACKLOG,
     WEBSITE_FACT_SIGNED_LSN,    /* The last verdict that was indexed, */
     WEBSITE_FACT_SIGNED_ID,     /* and the print of its id. */
     WEBSITE_FACT_ABSENCES,      /* Counts those that have become pending. */
     WEBSITE_FACT_RETRACTED_LSN, /* The last retraction that was followed. */
     WEBSITE_FACT_WATCHED_S,     /* These two are catch_up.c's. */
     WEBSITE_FACT_SOUGHT_ID,
-    WEBSITE_FACT_HAS_REOPENED /* See signed_checks.c. */
+    WEBSITE_FACT_HAS_REOPENED, /* See signed_checks.c. */
+    WEBSITE_FACT_IS_UPGRADED
 };
 
 struct website {

@@ -10,6 +10,7 @@ from driver import ASSAY, main, same, terminal, web
 from integration.website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
 
 ONE, TWO, THREE = (f"https://port.example/{number}" for number in (1, 2, 3))
+FACT_IS_UPGRADED = 28  # See workflow/website/state.h.
 
 
 def the_links_of_an_article_lose_their_senders(desk):
@@ -132,7 +133,8 @@ def an_upgrade_finds_only_the_headlines_that_were_missed(desk):
     desk.visit(changed=1)
     desk.settle()
     with contextlib.closing(sqlite3.connect(next(desk.path.glob("websites/*/state.db")))) as state:
-        state.executescript("ALTER TABLE articles DROP texts")
+        state.executescript("ALTER TABLE articles DROP texts;"
+                            f"DELETE FROM facts WHERE id = {FACT_IS_UPGRADED}")
     desk.visit(changed=0, pending=1)
     desk.signs("corrected")
     desk.rests()
