@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay erasures: the list of erasures, shown and moved between ledgers. */
 #include "../erasing.h"
-#include "../optional_ledger.h"
 #include "../output_file.h"
 #include "../render/json.h"
 #include "../report.h"
@@ -10,6 +9,7 @@
 #include "formats/text/display.h"
 #include "store/erasure/notes.h"
 #include "store/order_terms.h"
+#include "store/transfer/upgrade.h"
 #include "store/write/erase_aside.h"
 
 #include <inttypes.h>
@@ -28,12 +28,13 @@ static enum cli_exit read_own(struct cli_context *context,
                               struct store_view **view_out,
                               struct store_erasures *list)
 {
-    /* The first release's erasures enter the list with the upgrade. */
-    store_ledger_close(cli_optional_ledger_write(context));
     enum cli_exit code = cli_context_view(context, STORE_NOW, view_out);
     enum assay_err err =
         code == CLI_DONE ? store_erasures_of_view(list, *view_out) : ASSAY_OK;
 
+    if (code == CLI_DONE && err == ASSAY_OK) {
+        err = store_upgrade_find_erasures(list, *view_out);
+    }
     return err == ASSAY_OK ? code
                            : cli_report_err("reading the erasures", err, NULL);
 }

@@ -20,6 +20,7 @@
 #include "store/transfer/desk_file.h"
 #include "store/transfer/fresh.h"
 #include "store/transfer/transfer.h"
+#include "store/transfer/upgrade.h"
 
 /* How often Ctrl-C is looked for while a pipe is silent. */
 #define LOOK_MS 100
@@ -142,8 +143,12 @@ static enum cli_exit add_to_ledger(struct cli_context *context, struct job *job)
 static enum cli_exit fill_ledger(const char *folder, struct store_fresh *fresh,
                                  struct job *job)
 {
-    enum assay_err err = read_file(store_fresh_ledger(fresh), job);
+    struct store_ledger *ledger = store_fresh_ledger(fresh);
+    enum assay_err err = store_upgrade(ledger, job->now_s);
 
+    if (err == ASSAY_OK) {
+        err = read_file(ledger, job);
+    }
     if (err == ASSAY_OK && job->report.is_cut) {
         cli_report("%s is incomplete, so no ledger was created. Get the file "
                    "again. To import the part that is there, first run: assay "

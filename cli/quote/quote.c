@@ -143,8 +143,9 @@ static enum cli_exit refuse(const struct cli_quotable *page,
         return cli_advice_not_in_text(quoter, page->text, typed);
     }
     cli_report(
-        "%s: these words are only in the page's source, such as a comment or a "
-        "script, where readers don't see them. Quote what the page shows, or "
+        "%s: these words are only in the page's source, such as a comment, a "
+        "script or an &amp;, where readers don't see them. Quote what the page "
+        "shows, or "
         "add %s to sign them as a quote from the source code.",
         quoter->where, option);
     cli_note("If a script shows them, save the page with: assay capture "

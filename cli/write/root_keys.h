@@ -10,7 +10,7 @@
  *   NAME.after-1    is on its way to be NAME.next-TEAM
  *
  * Names are for people: a spare key is found by the hash that its team has
- * committed to. NAME.next, as older ledgers call it, is as good.
+ * committed to.
  */
 #ifndef ASSAY_CLI_WRITE_ROOT_KEYS_H
 #define ASSAY_CLI_WRITE_ROOT_KEYS_H

@@ -140,8 +140,8 @@ static bool is_media_type(struct assay_bytes text)
     return true;
 }
 
-/* A media type as it is written: older programs take "text/html;", which
- * servers send, for malformed. */
+/* A media type as it is written: without the last semicolon of "text/html;",
+ * which servers send. */
 static struct assay_bytes trim_media_type(struct assay_bytes type)
 {
     size_t len = type.len;

@@ -38,8 +38,8 @@ static enum assay_err add_unlisted(struct store_erasures *list,
     return assay_allow_not_found(err); /* The record was lost. */
 }
 
-static enum assay_err find_unlisted(struct store_erasures *list,
-                                    struct store_view *view)
+enum assay_err store_upgrade_find_erasures(struct store_erasures *list,
+                                           struct store_view *view)
 {
     uint8_t from[sizeof(uint64_t)];
     struct assay_bytes key;
@@ -73,7 +73,7 @@ static enum assay_err list_erasures(struct store_ledger *ledger, uint64_t now_s)
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
     if (err == ASSAY_OK) {
-        err = find_unlisted(&list, view);
+        err = store_upgrade_find_erasures(&list, view);
     }
     store_view_end(view);
     if (err == ASSAY_OK) {
@@ -148,14 +148,17 @@ enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s)
         store_mirror_role(ledger) != STORE_NO_MIRROR) {
         return assay_allow_not_found(err);
     }
+    /* Damage must not stop a takedown, so this step waits for the repair. */
     err = list_erasures(ledger, now_s);
-    if (err == ASSAY_OK) {
+    const bool is_damaged = err == ASSAY_E_CORRUPT;
+
+    if (err == ASSAY_OK || is_damaged) {
         err = store_batch_begin(ledger, now_s, &batch);
     }
     if (err == ASSAY_OK) {
         err = spare_former_partners(ledger, batch);
     }
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && !is_damaged) {
         err = put_mark(ledger, batch);
     }
     return store_batch_end(batch, err);

@@ -13,12 +13,19 @@
 #ifndef ASSAY_STORE_TRANSFER_UPGRADE_H
 #define ASSAY_STORE_TRANSFER_UPGRADE_H
 
+#include "../erasure/list.h"
 #include "../ledger.h"
 
 /* Does nothing to a mirror, or once the mark is there. The thread must have no
  * view. Errors are the view's and the batch's. */
 ASSAY_MUST_CHECK
 enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s);
+
+/* For those that only read: adds the erasures that the upgrade has yet to put
+ * in the ledger's list. */
+ASSAY_MUST_CHECK
+enum assay_err store_upgrade_find_erasures(struct store_erasures *list,
+                                           struct store_view *view);
 
 /* The step that only a node can take: invitations before 0.6.0 noted no
  * address, so colleagues are taken to dial the first HOST:PORT that is served.

@@ -118,6 +118,18 @@ def a_restored_ledger_asks_about_everything_again(folder, start):
     until(lambda: AWAITED in inland.page(claim), "the takedown")
 
 
+def a_repaired_ledger_goes_on_asking(folder, start):
+    """The upgrade's steps run again after a repair."""
+    harbor, inland = scene(folder, start)
+    claim, _ = lend(harbor, inland)
+    inland.part_from(harbor)
+    inland.node.end()
+    inland.run("check", "--repair")
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    inland.start()
+    until(lambda: not inland.shows(claim, NAME), "the takedown")
+
+
 def a_desks_file_has_the_proofs(folder, start):
     harbor, inland = scene(folder, start)
     checks = lend_one_for_each_way(harbor, inland)
@@ -483,6 +495,6 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       a_sources_minor_edit_is_no_change, the_side_that_was_left_tells_of_a_second_verdicts_change,
       the_side_that_was_left_says_when_the_author_is_gone,
       a_restored_ledger_asks_about_everything_again, a_desks_file_has_the_proofs,
-      one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
+      a_repaired_ledger_goes_on_asking, one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
       the_author_sees_a_former_partner_as_unknown, partners_again_get_the_correction_itself,
       the_proof_of_changes_has_no_words_and_no_draft])

@@ -612,8 +612,8 @@ static void what_is_unknown_survives_byte_for_byte(void **state)
     static uint8_t again[ASSAY_RECORD_MAX];
     uint8_t grant[64];
     uint8_t body[64];
-    struct assay_bytes envelope;
-    struct assay_bytes envelope_again;
+    struct assay_bytes envelope = {};
+    struct assay_bytes envelope_again = {};
     struct assay_record record;
     struct assay_id id;
     struct assay_id id_again;
