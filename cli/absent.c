@@ -26,6 +26,7 @@ struct roll {
     bool with_dialled;
     struct assay_buffer settled; /* Keys: connected, or named by the node. */
     struct assay_buffer dialled; /* Keys that the node lists as away. */
+    struct assay_buffer told;    /* Keys that a note has stood for. */
     bool is_hosted;              /* The desk whose ties are being walked. */
     size_t count;
 };
@@ -57,10 +58,12 @@ static void note_peer(void *context, const struct assay_control_peer *peer)
 }
 
 static void tell(struct roll *roll, const char *what, struct assay_bytes name,
-                 uint64_t heard_s)
+                 const struct store_peer_state *state)
 {
+    const uint64_t heard_s = state->heard_s;
     char when[FMT_TIME_MAX] = "";
 
+    SYSTEM_ARRAY_ADD(&roll->told, state->node);
     if (roll->count++ >= NAMED_MAX) {
         return;
     }
@@ -68,9 +71,12 @@ static void tell(struct roll *roll, const char *what, struct assay_bytes name,
         fmt_time_words(heard_s, when);
     }
     (void)fflush(stdout);
-    cli_note("Not connected: %s%.*s%s%s.", what, (int)name.len,
+    cli_note("Not connected: %s%.*s%s%s.%s", what, (int)name.len,
              name.len > 0 ? (const char *)name.data : "",
-             heard_s > 0 ? ", last heard on " : "", when);
+             heard_s > 0 ? ", last heard on " : "", when,
+             state->reason == STORE_PEER_OUTDATED
+                 ? " It runs Assay 0.5.0 or earlier, and must upgrade."
+                 : "");
 }
 
 static bool is_known(const struct roll *roll, const struct assay_key *node)
@@ -93,12 +99,12 @@ static void tell_of_colleagues(struct roll *roll, const struct assay_id *desk)
 
     for (size_t i = 0; i < list.len / sizeof(*nodes); i++) {
         const struct assay_key *key = &nodes[i].key;
-        const uint64_t heard_s =
-            store_peer_states_get(&roll->states, key).heard_s;
+        const struct store_peer_state state =
+            store_peer_states_get(&roll->states, key);
 
         if (!nodes[i].is_here && !has_key(&roll->settled, key) &&
-            (heard_s > 0 || is_known(roll, key))) {
-            tell(roll, "", assay_bytes_of(nodes[i].label), heard_s);
+            (state.heard_s > 0 || is_known(roll, key))) {
+            tell(roll, "", assay_bytes_of(nodes[i].label), &state);
             SYSTEM_ARRAY_ADD(&roll->settled, *key);
         }
     }
@@ -116,7 +122,7 @@ static enum assay_err tell_of_tie(void *context, const struct store_tie *tie)
     bool is_expected = is_partner && (roll->is_hosted || tie->address.len > 0);
     bool is_settled = tie->sort == STORE_TIE_KEEPER || tie->has_left ||
                       store_hosted_has(roll->view, &tie->team);
-    uint64_t heard_s = 0;
+    struct store_peer_state last = {};
 
     for (size_t i = 0; i < nodes.count; i++) {
         const struct store_peer_state state =
@@ -124,19 +130,24 @@ static enum assay_err tell_of_tie(void *context, const struct store_tie *tie)
 
         is_settled |= has_key(&roll->settled, &nodes.list[i].key);
         is_expected |= state.reason == STORE_PEER_UNREACHABLE ||
+                       state.reason == STORE_PEER_OUTDATED ||
                        (is_partner && state.heard_s > 0);
-        heard_s = state.heard_s > heard_s ? state.heard_s : heard_s;
+        if (state.reason == STORE_PEER_OUTDATED ||
+            (last.reason != STORE_PEER_OUTDATED &&
+             state.heard_s >= last.heard_s)) {
+            last = state;
+        }
     }
     if (is_expected && !is_settled) {
         tell(roll, is_partner ? "your partner " : "your ally ",
-             name.len > 0 ? name : tie->name, heard_s);
+             name.len > 0 ? name : tie->name, &last);
     }
     free(nodes.list);
     return err;
 }
 
-/* One that dials this node is in no other list. */
-static void tell_of_outdated(const struct roll *roll)
+/* One that the operator allows to dial this node is in no other list. */
+static void tell_of_outdated(struct roll *roll)
 {
     char node[ASSAY_ID_TEXT_MAX];
 
@@ -144,9 +155,10 @@ static void tell_of_outdated(const struct roll *roll)
         const struct store_peer_state *state = &roll->states.list[i];
 
         if (state->reason == STORE_PEER_OUTDATED &&
-            !has_key(&roll->settled, &state->node)) {
+            !has_key(&roll->settled, &state->node) &&
+            !has_key(&roll->told, &state->node)) {
             assay_id_format(ASSAY_ID_NODE, state->node.bytes, node);
-            cli_note("Not connected: %s: %s.", node, state->text);
+            tell(roll, "", assay_bytes_of(node), state);
         }
     }
 }
@@ -156,7 +168,6 @@ static void call_roll(struct roll *roll)
     struct store_teams desks = {NULL, 0};
     enum assay_err err = store_peer_states_read(roll->ledger, &roll->states);
 
-    tell_of_outdated(roll);
     if (err == ASSAY_OK) {
         err = store_known_nodes_find(roll->ledger, roll->view, &roll->known);
     }
@@ -168,6 +179,7 @@ static void call_roll(struct roll *roll)
         tell_of_colleagues(roll, &desks.ids[i]);
         err = store_ties_walk(roll->view, &desks.ids[i], tell_of_tie, roll);
     }
+    tell_of_outdated(roll);
     if (roll->count > NAMED_MAX) {
         cli_note("Not connected: %zu more.", roll->count - NAMED_MAX);
     }
@@ -212,6 +224,7 @@ void cli_absent_tell(const struct cli_context *context,
     }
     assay_buffer_clear(&roll.settled);
     assay_buffer_clear(&roll.dialled);
+    assay_buffer_clear(&roll.told);
     if (roll.count > 0) {
         tell_of_address(context, client);
     }

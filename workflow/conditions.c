@@ -166,7 +166,7 @@ static const struct {
         {{"peer-outdated",
           "Another node runs Assay 0.5.0 or earlier, and must upgrade. Until "
           "then it gets no checks and no corrections.",
-          "Tell its operator. See: assay peers"},
+          "Tell its operator. To see whose it is: assay peers"},
          0},
     [WORKFLOW_PEER_AWAY] = {{"peer-away", "A configured peer is not connected.",
                              "Check its address and firewalls, or ask its "

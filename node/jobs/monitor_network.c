@@ -71,7 +71,7 @@ static struct workflow_condition away(const struct survey *survey,
         .since_s = state->heard_s != 0 ? state->heard_s : survey->now_s};
 
     (void)snprintf(condition.detail, sizeof(condition.detail), "%s",
-                   words_of(state));
+                   state->reason == STORE_PEER_OUTDATED ? "" : words_of(state));
     return condition;
 }
 

@@ -47,7 +47,7 @@
 #define ASSAY_SESSION_EVENTS_MAX 8
 
 /* The text of the close for a release that this one can't work with. */
-#define ASSAY_SESSION_OUTDATED "Assay 0.5.0 or earlier must upgrade"
+#define ASSAY_SESSION_OUTDATED "your node must upgrade its Assay"
 
 struct assay_session;
 
