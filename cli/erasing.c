@@ -2,11 +2,11 @@
 #include "erasing.h"
 
 #include "bucket.h"
-#include "optional_ledger.h"
 #include "report.h"
 #include "search/index/maintenance.h"
 #include "store/contents.h"
 #include "store/handle.h"
+#include "store/transfer/upgrade.h"
 #include "store/transfer/whole.h"
 #include "system/library.h"
 #include "system/listing.h"
@@ -72,11 +72,9 @@ static void close_ledger(struct cli_context *context)
 
 void cli_erasing_enforce(struct cli_context *context)
 {
-    /* The first release's erasures enter the list with the upgrade. */
-    close_ledger(context);
-    store_ledger_close(cli_optional_ledger_write(context));
     if (cli_context_open(context, STORE_READ) == CLI_DONE &&
-        store_tidy_is_due(context->ledger, STORE_TIDY_ALL, context->now_s)) {
+        (store_upgrade_is_due(context->ledger) ||
+         store_tidy_is_due(context->ledger, STORE_TIDY_ALL, context->now_s))) {
         char *folder = cli_context_folder(context);
 
         close_ledger(context);
@@ -84,6 +82,9 @@ void cli_erasing_enforce(struct cli_context *context)
         if (folder != NULL &&
             store_ledger_open(folder, STORE_WRITE, &context->ledger, NULL) ==
                 ASSAY_OK) {
+            /* The first release's erasures enter the list with it. */
+            (void)cli_context_err(
+                context, store_upgrade(context->ledger, context->now_s));
             tidy(context, STORE_TIDY_ALL);
             cli_bucket_delete(context->ledger);
         }

@@ -114,7 +114,7 @@ static enum assay_err spare_former_partners(struct store_ledger *ledger,
     return err == ASSAY_OK ? store_room_note_put(batch, &asking) : err;
 }
 
-static enum assay_err find_mark(struct store_ledger *ledger)
+bool store_upgrade_is_due(struct store_ledger *ledger)
 {
     MDB_val key = store_val(MARK, strlen(MARK));
     MDB_val value;
@@ -126,7 +126,7 @@ static enum assay_err find_mark(struct store_ledger *ledger)
             mdb_get(view->txn, ledger->tables[STORE_META], &key, &value));
     }
     store_view_end(view);
-    return err;
+    return err != ASSAY_OK && store_mirror_role(ledger) == STORE_NO_MIRROR;
 }
 
 static enum assay_err put_mark(struct store_ledger *ledger,
@@ -142,14 +142,12 @@ static enum assay_err put_mark(struct store_ledger *ledger,
 enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s)
 {
     struct store_batch *batch = NULL;
-    enum assay_err err = find_mark(ledger);
 
-    if (err != ASSAY_E_NOT_FOUND ||
-        store_mirror_role(ledger) != STORE_NO_MIRROR) {
-        return assay_allow_not_found(err);
+    if (!store_upgrade_is_due(ledger)) {
+        return ASSAY_OK;
     }
     /* Damage must not stop a takedown, so this step waits for the repair. */
-    err = list_erasures(ledger, now_s);
+    enum assay_err err = list_erasures(ledger, now_s);
     const bool is_damaged = err == ASSAY_E_CORRUPT;
 
     if (err == ASSAY_OK || is_damaged) {

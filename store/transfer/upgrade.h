@@ -16,8 +16,11 @@
 #include "../erasure/list.h"
 #include "../ledger.h"
 
-/* Does nothing to a mirror, or once the mark is there. The thread must have no
- * view. Errors are the view's and the batch's. */
+/* False for a mirror, and once the mark is there. The thread must have no
+ * view. */
+bool store_upgrade_is_due(struct store_ledger *ledger);
+
+/* Does nothing unless it is due. Errors are the view's and the batch's. */
 ASSAY_MUST_CHECK
 enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s);
 
