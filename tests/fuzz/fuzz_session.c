@@ -151,6 +151,8 @@ static void receive(struct play *play, struct assay_bytes bytes)
 static void produce(struct play *play)
 {
     struct assay_message message;
+
+    assay_session_give_turn(play->session);
     struct assay_bytes bytes = assay_session_produce(
         play->session, play->view, play->now_ms, play->buffer, &play->events);
     enum assay_err err;

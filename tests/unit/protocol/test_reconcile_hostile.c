@@ -163,6 +163,8 @@ static void begin_at(struct desk *desk, enum stage stage)
     (void)desk_say(desk, DESK_DIALLER);
     (void)desk_give(desk, DESK_LISTENER, history_found(desk->history));
     exchange_begin(&desk->exchange, 9);
+    assay_reconcile_give_turn(desk->exchange.dialler.machine);
+    assay_reconcile_give_turn(desk->exchange.listener.machine);
     if (stage >= BUCKETS_SAID) {
         say_one(&desk->exchange.dialler, &desk->exchange.listener);
     }

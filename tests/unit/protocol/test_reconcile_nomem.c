@@ -94,6 +94,7 @@ static enum assay_err say(struct exchange_side *from, struct exchange_side *to,
     enum assay_err err;
 
     for (;;) {
+        assay_reconcile_give_turn(from->machine);
         err =
             assay_reconcile_produce(from->machine, from->view, buffer, &bytes);
         if (err == ASSAY_OK) {

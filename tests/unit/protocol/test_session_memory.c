@@ -160,6 +160,7 @@ static void feed(struct scene *scene, const struct assay_cbor_writer *writer)
 
 static struct assay_bytes produce(struct scene *scene)
 {
+    assay_session_give_turn(scene->session);
     return assay_session_produce(scene->session, memledger_view(scene->ledger),
                                  1000, scene->buffer, &scene->events);
 }
