@@ -137,7 +137,7 @@ def a_reader_holds_up_an_erasure(folder, start):
     claims = [desk.add_claim(f"{number} {'word ' * 300}") for number in range(60)]
     node = start(desk)
     reader = desk.spawn("export", "--all", "-o", "/dev/stdout")
-    check(reader.stdout.buffer.read(1), "the export gives nothing")
+    check(os.read(reader.stdout.fileno(), 1), "the export gives nothing")
     desk.attempt("erase", claims[0], "--reason", "Court order")
     node.wait_for_condition("erasure-unfinished")
     reader.stdout.buffer.read()
