@@ -186,13 +186,16 @@ def planned_records_that_arrive_anyway_release_nothing(folder, start):
 def a_takedown_of_a_source_cancels_a_schedule_that_cites_its_edit(folder, _):
     desk = staffed_desk(folder)
     first = Check(desk, "a")
-    desk.by("cyd", "endorse", first.verdict, "--publish")
-    edit = desk.by("cyd", "edit", first.source, "--note", "Page 3.", "--minor", "--publish")
+    desk.by("cyd", "endorse", first.verdict)
+    desk.by("cyd", "endorse", desk.by("ben", "edit", first.claim, "--source", first.source,
+                                      "--note", "Page 3.", "--minor"))
+    edit = desk.json("list", "sources")["records"][0]["id"]
+    check(edit != first.source, "The source has no edit.")
     update = write_verdict(desk, first.claim, "true", "It has changed.", "--cite", edit)
     schedule(desk, update)
     same(waiting_in(desk)[update]["waits_for"], "hour")
     desk.by("cyd", "takedown", first.source, "--reason", "A minor.")
-    same(waiting_in(desk)[update]["waits_for"], "publish")
+    same(waiting_in(desk)[update]["waits_for"], "signoff")
 
 
 if __name__ == "__main__":
