@@ -368,8 +368,8 @@ const struct cli_command cli_cmd_list = {
         "wait, and since when. \"assay list stale\" shows your verdicts that "
         "rest on a check which was replaced or withdrawn, on a source that was "
         "withdrawn, or on a quote that a newer copy of its page lacks. "
-        "It also shows edits that missed another change, and checks that an "
-        "upgrade has changed, each with the command that deals with it.",
+        "It also shows edits that missed another change, each with the "
+        "command that deals with it.",
     .example = "assay list verdicts --rating false --since 2025-10-01",
     .run = run,
 };

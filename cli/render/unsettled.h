@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * unsettled.h - lists the edits that have crossed, and the checks that an
- * upgrade has changed (store/public/unsettled.h).
+ * unsettled.h - lists the edits that have crossed (store/public/unsettled.h).
  */
 #ifndef ASSAY_CLI_RENDER_UNSETTLED_H
 #define ASSAY_CLI_RENDER_UNSETTLED_H

@@ -5,7 +5,7 @@
  * Texts borrow from the body that was read, or from the caller's memory when it
  * writes. An optional one that is absent has data NULL; an empty one is
  * refused. Begin with a struct of zeros, since later versions add fields at the
- * end.
+ * end. A date is YYYY, YYYY-MM, YYYY-MM-DD or YYYY-MM-DDThh:mm:ssZ.
  */
 #ifndef ASSAY_PROTOCOL_KINDS_CHECK_FIELDS_H
 #define ASSAY_PROTOCOL_KINDS_CHECK_FIELDS_H
@@ -58,7 +58,7 @@ enum assay_interview_how {
 struct assay_interview {
     enum assay_interview_how how;
     struct assay_bytes who;
-    struct assay_bytes date; /* As text.h has it. */
+    struct assay_bytes date; /* A date. */
 };
 
 /*
@@ -93,7 +93,7 @@ struct assay_claim {
     struct assay_bytes text; /* One sentence. */
     struct assay_bytes lang;
     struct assay_bytes speaker;
-    struct assay_bytes said; /* A date as text.h has it. */
+    struct assay_bytes said; /* A date. */
     struct assay_text_list topics;
     struct assay_place places[ASSAY_LIST_MAX]; /* Appearances. */
     size_t place_count;
@@ -130,7 +130,7 @@ struct assay_verdict {
     struct assay_bytes lang;  /* Of the rationale; BCP 47. */
     struct assay_bytes rationale;
     struct assay_bytes review_url; /* The published article. */
-    struct assay_bytes published;  /* When it was; a date as text.h has it. */
+    struct assay_bytes published;  /* When it was; a date. */
     struct assay_change change;
     struct assay_bytes headline;
     bool is_commonmark; /* The rationale; else it is plain text. */
@@ -150,7 +150,7 @@ enum assay_stance {
 struct assay_desk_check {
     struct assay_bytes desk;  /* Its name; none where there is no check. */
     struct assay_bytes word;  /* Its own word for what it found. */
-    struct assay_bytes date;  /* When it published that, as text.h has it. */
+    struct assay_bytes date;  /* When it published that; a date. */
     enum assay_rating rating; /* What the word comes to; 0 if nobody said. */
 };
 

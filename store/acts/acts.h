@@ -124,8 +124,8 @@ struct store_act {
 };
 
 /* Begins an act in a batch of its own, under the grant that a key has in a
- * team. The key is borrowed. ASSAY_E_AUTH if it may not sign for the team; the
- * errors of store_batch_begin. After a failure there is no act to end. */
+ * team. The key is borrowed. ASSAY_E_AUTH if it may not sign for the team, and
+ * the errors of beginning a write. After a failure there is no act to end. */
 ASSAY_MUST_CHECK
 enum assay_err store_act_begin_as(struct store_act *act,
                                   struct store_ledger *ledger,

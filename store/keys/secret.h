@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * secret.h - unlocks one of a ledger's keys (keyring.h), to sign with it.
+ * secret.h - unlocks one of a ledger's keys, to sign with it.
  */
 #ifndef ASSAY_STORE_KEYS_SECRET_H
 #define ASSAY_STORE_KEYS_SECRET_H

@@ -53,8 +53,8 @@ struct store_public_check {
 };
 
 /* Reads a check by the id of any of its published wordings or verdicts.
- * ASSAY_E_NOT_FOUND if the ledger has no such claim; the errors of
- * store_view_begin. The result borrows nothing, and does not follow later
+ * ASSAY_E_NOT_FOUND if the ledger has no such claim, and the errors of reading
+ * the ledger. The result borrows nothing, and does not follow later
  * changes. */
 ASSAY_MUST_CHECK
 enum assay_err store_public_check_read(struct store_ledger *ledger,

@@ -27,10 +27,10 @@ struct store_draft {
 
 /*
  * Seals the draft at the log's heads (all of them, up to ASSAY_PREV_MAX: a
- * fork heals), with the links back of links.h, and puts it. Refuses a body or
+ * fork heals), with its links back, and puts it. Refuses a body or
  * about that break the kind's rules (ASSAY_E_MALFORMED, with the fault), a
  * grant that has ended or is not this secret's (ASSAY_E_AUTH), and what
- * store_batch_put refuses.
+ * the ledger refuses of any record.
  */
 ASSAY_MUST_CHECK
 enum assay_err store_author_write(struct store_batch *batch,
