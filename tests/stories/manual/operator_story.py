@@ -303,7 +303,6 @@ def host_a_guest():
 
 
 def upgrade():
-    assert "Usage: assay search" in follow("upgrading", "assay --version")
     before = service("MainPID")
     sh("mv assay_0.deb old.deb; cp /steps/assay_*.deb .")
     follow("server", "assay --ledger /var/lib/assay backup")

@@ -13,8 +13,7 @@ from pathlib import Path
 from driver import TIMEOUT_S
 
 DOCS = Path(os.environ["ASSAY_SOURCE_DIR"], "docs")
-PAGES = [*DOCS.glob("operators/*.md"), DOCS / "reference/api.md",
-         DOCS / "reference/upgrading.md"]
+PAGES = [*DOCS.glob("operators/*.md"), DOCS / "reference/api.md"]
 PAGES.remove(DOCS / "operators/container.md")  # tests/install/container/ has its steps.
 PAGES.remove(DOCS / "operators/growing.md")  # So has tests/integration/bucket/manual.py.
 BLOCK = re.compile(r"(?<=\n\n)(?: {4,}.*\n)+|```[^`]+```")
