@@ -9,7 +9,6 @@ import contextlib
 import fcntl
 import os
 import re
-import select
 import shutil
 import signal
 import stat
@@ -18,6 +17,8 @@ import sys
 import tempfile
 import termios
 import urllib.request
+
+from driver import until
 
 ASSAY = os.environ["ASSAY_BIN"]
 ASSAYD = os.environ["ASSAYD_BIN"]
@@ -229,13 +230,7 @@ def on_a_terminal_the_room_stays_open(folder, start):
 
 def wait_for_end(pid):
     """It has said its last word, and may take a moment to go."""
-    try:
-        handle = os.pidfd_open(pid)
-    except ProcessLookupError:
-        return
-    ended, _, _ = select.select([handle], [], [], PATIENCE_S)
-    os.close(handle)
-    check(ended, f"process {pid} does not end")
+    until(lambda: not os.path.exists(f"/proc/{pid}/cwd"), f"process {pid} ends")
 
 
 def wrong_options_are_refused(folder, start):
@@ -253,7 +248,7 @@ def source_with(folder, cmake, install=""):
     shutil.copy(os.path.join(SOURCE, "run"), folder)
     os.mkdir(os.path.join(folder, "tools"))
     shutil.copy(os.path.join(SOURCE, "tools/progress.sh"), f"{folder}/tools")
-    for name, text in (("cmake", cmake), ("install_deps.sh", install)):
+    for name, text in (("cmake", cmake), ("check_tools.sh", ""), ("install_deps.sh", install)):
         path = os.path.join(folder, "tools", name)
         with open(path, "w", encoding="utf-8") as file:
             file.write("#!/bin/sh\n" + text)
