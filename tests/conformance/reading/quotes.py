@@ -72,8 +72,7 @@ def the_pages_own_words_are_signed(folder, _start):
         desk.expect(claim, text_quote=signed, quote=None, state="found", found_in="text")
     tree = desk.run("chain", claim)
     check("“Few cases are open.”" in tree and "✓ quote found" in tree, tree)
-    desk.expect(desk.quote("§"), quote="§", text_quote="§", found_in="text",
-                quote_offset=PAGE.encode().index("§".encode()))
+    desk.expect(desk.quote("§"), quote=None, text_quote="§", found_in="text")
     longest = " ".join(map(str, range(4000)))[:16383] + "."
     desk.save(longest.replace(" ", " <i></i>").encode())
     desk.expect(desk.quote(longest), text_quote=longest, state="found")
@@ -100,6 +99,7 @@ def a_difference_is_refused_and_marked(folder, _start):
 def words_of_the_source_get_no_tick(folder, _start):
     desk = QuotedPage(folder)
     desk.quote("The mayor has resigned.", code=3, says=["--in-source"])
+    desk.quote("at the caf&eacute;", code=3, says=["Quote what the page shows"])
     claim = desk.quote("The mayor has resigned.", "--in-source")
     desk.expect(claim, state="found", found_in="source", text_quote=None)
     tree = desk.run("chain", claim)
@@ -121,6 +121,9 @@ def one_of_two_places_is_chosen(folder, _start):
     check(place["state"] == "found" and place["text_prefix"].endswith("Bob said "), place)
     check(terminal.run(desk.command(*desk.words("no comment")), b"\n")[0] == 3,
           "no answer")
+    desk.save(b"<p>They sell Apple shares.<p>They sell apple pies.")
+    desk.expect(desk.quote("sell apple"), text_quote="sell apple", state="found")
+    desk.quote("SELL APPLE", code=3, says=["2 times"])
 
 
 def a_manifest_quotes_alike(folder, _start):

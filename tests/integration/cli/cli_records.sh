@@ -66,7 +66,7 @@ cmp page "ledger/captures/$(echo "$hash" | cut -c 1-2)/$(echo "$hash" |
     cut -c 3-)" || fail "the bytes are not where their hash says"
 expect 2 url capture page --url ftp://a.example/ --as ann
 
-# Quotes stand in the bytes, once, or nothing is signed.
+# Quotes stand in the page, once, or nothing is signed.
 before=$(records)
 expect 3 'went bankrupt' claim add --text "It failed." --as ann \
     --capture "$capture" --quote "In 2016 the owner went bankrupt."
@@ -107,13 +107,13 @@ member()
 typed 'ran.
 ' 0 '' claim add --text "It ran." --as ann --capture "$capture" --quote - \
     --prefix "plant "
-member quote ran.
+member text_quote ran.
 typed 'plant ' 0 '' claim add --text "It ran." --as ann --capture "$capture" \
     --quote ran. --prefix -
-member prefix 'plant '
+member text_prefix 'plant '
 typed ' The plant' 0 '' source add "$claim" --stance context --as ann \
     --capture "$capture" --quote ran. --suffix -
-member suffix ' The plant'
+member text_suffix ' The plant'
 echo other >titled
 typed A 0 '' capture titled --title - --as ann
 titled=$(cat out)

@@ -38,7 +38,8 @@ export function rootNotes(overview, type) {
 function successors(overview) {
   const next = Object.assign({}, ...rootNotes(overview, "successors"));
   for (const { grant, succeeds, state } of overview.team.grants) {
-    if (succeeds && ["in-force", "ended"].includes(state)) next[succeeds] = grant;
+    const isValid = state === "in-force" || state === "ended";
+    if (succeeds && isValid) next[succeeds] = grant;
   }
   return next;
 }

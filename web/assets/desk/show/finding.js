@@ -107,7 +107,7 @@ export const statement = (claim) =>
 export const ratedWords = ({ claim }, beside) =>
   claim?.id !== beside?.id && statement(claim ?? {});
 
-/** @param {Json} verdict Only the verdicts of chains and hits have `applies`. */
+/** @param {Json} verdict Only those of chains and hits have `applies`. */
 export const applies = (verdict) => verdict.applies !== false;
 
 /** @param {Json} claim An entry with verdicts. @returns {Json[]} */
