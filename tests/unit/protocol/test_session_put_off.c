@@ -8,8 +8,9 @@
 
 static uint8_t space[ASSAY_MESSAGE_MAX];
 
-/* One side gets a log from the other. So many of its records have come when it
- * follows that team no more, and it has taken the first. */
+/* One side gets a log from the other, and all the rest after the first portion.
+ * So many records of the rest have come when it follows that team no more, and
+ * it has taken the first. */
 static struct scene *leave_in_an_exchange(size_t who, size_t count)
 {
     struct scene *scene = scene_new(9);
@@ -17,16 +18,21 @@ static struct scene *leave_in_an_exchange(size_t who, size_t count)
     struct assay_follows none = {.is_all = false};
     size_t root = history_found(scene->history);
 
-    for (size_t made = 0; made < 4 * ASSAY_SYNC_VAIN_MAX; made++) {
+    for (size_t made = 0;
+         made < ASSAY_RECONCILE_PORTION_FIRST + 4 * ASSAY_SYNC_VAIN_MAX;
+         made++) {
         (void)history_claim(scene->history, root);
     }
     memledger_put_all(scene->pair->sides[1 - who].ledger, scene->history, 0,
                       history_count(scene->history));
-    side->judges_later = true;
     pair_open(scene->pair);
     while (side->record_count < count) {
-        (void)pair_step(scene->pair, 0);
-        (void)pair_step(scene->pair, 1);
+        assay_session_set_portion(side->session, 0);
+        side->judges_later =
+            side->accepted_count >= ASSAY_RECONCILE_PORTION_FIRST;
+        const bool has_sent = pair_step(scene->pair, 0);
+
+        assert_true(pair_step(scene->pair, 1) || has_sent);
     }
     side_judge(side, scene->pair->now_ms, 1);
     side->config.follows = none;
@@ -179,7 +185,7 @@ static void a_root_that_crosses_a_later_is_answered(void **state)
     (void)state;
 
     side_judge(scene->listener, scene->pair->now_ms, ASSAY_SYNC_VAIN_MAX);
-    feed_root(scene, scene->listener, 1, 1);
+    feed_root(scene, scene->listener, 2, 1);
     do {
         assert_int_equal(
             assay_message_open(side_pull(scene->listener, scene->pair->now_ms),
@@ -188,7 +194,7 @@ static void a_root_that_crosses_a_later_is_answered(void **state)
     } while (message.type != ASSAY_MSG_DONE);
     assert_int_equal(assay_msg_done_read(&message, &done, &fault), ASSAY_OK);
     assert_int_equal(done.status, ASSAY_DONE_LATER);
-    assert_int_equal(done.number, 0);
+    assert_int_equal(done.number, 1);
     assert_int_equal(answer_to_root(scene, scene->listener), ASSAY_MSG_ROOT);
     scene_free(scene);
 }
