@@ -539,10 +539,10 @@ static void a_record_over_its_size_is_refused(void **state)
                                        (struct assay_bytes){body, most},
                                        &record, NULL),
                      ASSAY_OK);
-    assert_int_equal(test_record_seal(&sample.payload,
-                                      (struct assay_bytes){body, most + 1},
-                                      sample.secret, out, &envelope, &id),
-                     ASSAY_E_LIMIT);
+    assert_int_equal(
+        test_record_seal(&sample.payload, (struct assay_bytes){body, most + 1},
+                         sample.secret, out, &(struct assay_bytes){}, &id),
+        ASSAY_E_LIMIT);
     assert_int_equal(assay_record_parse(envelope,
                                         (struct assay_bytes){body, most + 1},
                                         &record, NULL),
