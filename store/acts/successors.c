@@ -203,5 +203,6 @@ bool store_successor_is_current(struct store_view *view,
 {
     const struct assay_authority *latest = store_successor_latest(view, grant);
 
-    return latest != NULL && assay_id_equal(&latest->grant, &grant->grant);
+    return grant != NULL && latest != NULL &&
+           assay_id_equal(&latest->grant, &grant->grant);
 }
