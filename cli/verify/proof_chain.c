@@ -286,7 +286,8 @@ static bool find_listed(const struct check *check, const struct assay_id *id,
         const struct store_chain *chain = chain_at(check, at);
 
         for (size_t i = 0; i < chain->source_count; i++) {
-            if (assay_id_equal(&chain->sources[i].item.id, id)) {
+            if (chain->sources != NULL &&
+                assay_id_equal(&chain->sources[i].item.id, id)) {
                 *source_out = &chain->sources[i];
                 return true;
             }

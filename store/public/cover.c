@@ -471,6 +471,7 @@ struct store_cover store_cover_of(struct store_view *view,
         set_hidden(&cover, id, 0);
     }
     store_visibility_clear(&visibility);
+    /* NOLINTNEXTLINE(clang-analyzer-core.StackAddressEscape): only copies. */
     return cover;
 }
 
