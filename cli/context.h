@@ -55,7 +55,10 @@ struct cli_effect {
     const char *lang;                /* Of the headlines; NULL: English. */
     json_t *agreed; /* Owned: what the user has said yes to, or NULL. */
     json_t *found;  /* Owned: of the batch that ended last, or NULL. */
-    /* The user's choices, which outlast a dry run (write/parts.h): */
+    /* The user's choices, which outlast a dry run (write/choices.h): */
+    struct assay_buffer answers; /* Owned, as is the next. */
+    struct assay_buffer choices; /* That the planner has met in its last run. */
+    size_t option_answers_len;   /* Options gave the answers up to here. */
     struct assay_buffer taken_parts; /* Owned ids, as are the next. */
     struct assay_buffer kept_parts;
     bool takes_versions;

@@ -2,6 +2,7 @@
 # The ledger in LMDB.
 set(ASSAY_STORE_HEADERS
   acts/acts.h
+  acts/choosing.h
   chain/check_state.h
   chain/event_kind.h
   keys/secret.h

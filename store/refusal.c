@@ -148,6 +148,7 @@ static const struct {
     [STORE_REFUSAL_BLACKED_OUT] =
         {"edits-removed", "This draft may bring back words that were blacked "
                           "out. Make its changes by hand."},
+    [STORE_REFUSAL_UNDECIDED] = {"undecided", "Choose what stays."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

@@ -94,7 +94,10 @@ enum store_refusal {
     STORE_REFUSAL_CLAIM_REMOVED,
     STORE_REFUSAL_RESERVED_DRAFT,
     STORE_REFUSAL_BLACKED_OUT,
-    STORE_REFUSAL_OTHER_WORDING_WAITS
+    STORE_REFUSAL_OTHER_WORDING_WAITS,
+
+    /* A choice needs an answer. The outcome's field is its sort. */
+    STORE_REFUSAL_UNDECIDED
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

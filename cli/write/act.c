@@ -2,6 +2,7 @@
 #include "act.h"
 
 #include "../report.h"
+#include "choices.h"
 #include "formats/text/display.h"
 #include "input.h"
 #include "refusals.h"
@@ -31,7 +32,7 @@ enum cli_exit cli_act_options(struct cli_context *context,
     return code;
 }
 
-void cli_act_begin(const struct cli_context *context, struct store_batch *batch,
+void cli_act_begin(struct cli_context *context, struct store_batch *batch,
                    const struct cli_signer *signer, struct store_act *act_out)
 {
     store_act_begin(act_out, batch, &signer->grant,
@@ -40,6 +41,7 @@ void cli_act_begin(const struct cli_context *context, struct store_batch *batch,
     act_out->makes_drafts = signer->does_team_hold;
     act_out->publishes = context->publishing.is_asked;
     act_out->at_s = context->publishing.at_s;
+    act_out->choosing = cli_choices_begin(context);
 }
 
 enum cli_exit cli_act_check(struct cli_context *context, struct store_act *act,
@@ -48,6 +50,9 @@ enum cli_exit cli_act_check(struct cli_context *context, struct store_act *act,
     struct cli_publishing *publishing = &context->publishing;
     struct store_outcome *outcome = &act->outcome;
 
+    if (outcome->refusal == STORE_REFUSAL_UNDECIDED) {
+        return cli_choices_check(context, store_act_view(act));
+    }
     if (act->err == ASSAY_E_REFUSED) {
         return cli_refusal_report(outcome, command);
     }
@@ -57,10 +62,11 @@ enum cli_exit cli_act_check(struct cli_context *context, struct store_act *act,
                                     act->err, &outcome->fault)
                    : cli_context_err(context, act->err);
     }
-    const enum cli_exit code = outcome->released_count > 0
-                                   ? cli_released_files_check(context, act)
-                                   : CLI_DONE;
+    enum cli_exit code = cli_choices_check(context, store_act_view(act));
 
+    if (code == CLI_DONE && outcome->released_count > 0) {
+        code = cli_released_files_check(context, act);
+    }
     if (code != CLI_DONE || act->secret == NULL) {
         return code;
     }

@@ -14,7 +14,7 @@ enum cli_exit cli_act_options(struct cli_context *context,
                               const struct cli_args *args);
 
 /* Begins an act in a batch. A signer that is still locked only plans. */
-void cli_act_begin(const struct cli_context *context, struct store_batch *batch,
+void cli_act_begin(struct cli_context *context, struct store_batch *batch,
                    const struct cli_signer *signer, struct store_act *act_out);
 
 /* Reports a failure, in the words for a command's name; or NULL. Else it moves

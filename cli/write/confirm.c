@@ -181,6 +181,8 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
         code = (cli_args_has(args, "dry-run") ? tell_only : run)(context,
                                                                  command, args);
     }
+    assay_buffer_clear(&context->effect.answers);
+    assay_buffer_clear(&context->effect.choices);
     assay_buffer_clear(&context->effect.taken_parts);
     assay_buffer_clear(&context->effect.kept_parts);
     assay_buffer_clear(&context->effect.nodes);

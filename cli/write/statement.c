@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "choices.h"
 #include "confirm.h"
 #include "formats/text/display.h"
 #include "input.h"
@@ -153,6 +154,23 @@ static enum cli_exit plan(struct cli_statement *statement,
     return CLI_DONE;
 }
 
+struct choosing {
+    struct cli_statement *statement;
+    const struct cli_statement_form *form;
+};
+
+static void plan_choices(void *request, struct store_batch *batch)
+{
+    const struct choosing *choosing = request;
+    struct cli_statement *statement = choosing->statement;
+    struct store_act act;
+
+    cli_act_begin(statement->context, batch, &statement->signer, &act);
+    if (act.err == ASSAY_OK) {
+        choosing->form->plan(statement, &act, assay_bytes_of(NOT_WRITTEN));
+    }
+}
+
 /* Finds a refusal before a person is asked for anything. */
 static enum cli_exit try_first(struct cli_statement *statement,
                                struct attempt *attempt, const char *text)
@@ -232,6 +250,10 @@ static enum cli_exit make(struct cli_statement *statement,
     const bool may_try = !context->effect.is_dry_run &&
                          !(publishes && statement->new_post != NULL);
 
+    if (code == CLI_DONE && form->has_choices) {
+        code = cli_choices_settle(context, statement->args, plan_choices,
+                                  &(struct choosing){statement, form});
+    }
     if (code == CLI_DONE && may_try &&
         (will_type || may_offer || statement->signer.key.is_encrypted)) {
         code = try_first(statement, &attempt, will_type ? NOT_WRITTEN : given);

@@ -30,6 +30,7 @@
 #include "../keys/secret.h"
 #include "../refusal.h"
 #include "../write/draft.h"
+#include "choosing.h"
 #include "protocol/authority.h"
 #include "protocol/kinds/check_fields.h"
 
@@ -103,6 +104,7 @@ struct store_act {
     bool publishes;    /* A verdict, wording or edit goes out at once, */
     uint64_t at_s;     /* or at this Unix time. */
     bool makes_drafts; /* At first, whether the team keeps drafts. */
+    struct store_choosing choosing;
 
     struct store_outcome outcome;
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "plan.h"
 
+#include "choices.h"
 #include "entries.h"
 #include "plan_request.h"
 #include "store/acts/cancel.h"
@@ -8,6 +9,7 @@
 #include "store/log.h"
 #include "store/public/removal.h"
 #include "store/view_rules.h"
+#include "system/array.h"
 
 /* One write has no room for more. */
 #define RECORDS_MAX 256
@@ -165,12 +167,14 @@ static uint64_t time_of(const struct web_desk_call *call)
                : call->request->now_s;
 }
 
-static enum assay_err plan(struct web_desk_call *call)
+static enum assay_err plan(struct web_desk_call *call,
+                           struct store_choosing choosing)
 {
     const uint64_t before_lsn = store_view_last_lsn(call->view);
     struct store_act act;
 
     store_act_begin(&act, call->batch, &call->me.grant, NULL, time_of(call));
+    act.choosing = choosing;
     web_plan_run(call->in, &act);
     store_act_cancel_stale(&act);
     if (act.err == ASSAY_OK) {
@@ -189,12 +193,27 @@ static enum assay_err plan(struct web_desk_call *call)
 
 enum assay_err web_desk_plan(struct web_desk_call *call)
 {
-    web_desk_end_view(call);
-    enum assay_err err = web_desk_begin_batch(call);
+    struct assay_buffer answers = {};
+    struct assay_buffer met = {};
+    enum assay_err err = web_choices_read(call->in, &answers);
 
+    web_desk_end_view(call);
     if (err == ASSAY_OK) {
-        err = plan(call);
+        err = web_desk_begin_batch(call);
+    }
+    if (err == ASSAY_OK) {
+        err = plan(call,
+                   (struct store_choosing){
+                       system_array_items(&answers),
+                       answers.len / sizeof(struct store_act_choice), &met});
         web_desk_abort_batch(call);
     }
+    /* A choice shows its record as it is without the plan. */
+    if (met.len > 0 && web_desk_begin_batch(call) == ASSAY_OK) {
+        web_choices_put(call, &met);
+        web_desk_abort_batch(call);
+    }
+    assay_buffer_clear(&answers);
+    assay_buffer_clear(&met);
     return err;
 }

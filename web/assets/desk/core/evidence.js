@@ -197,3 +197,14 @@ export function checkPart({ claim, verdicts }) {
     checkWords(each, recordOf(each.record));
   }
 }
+
+/**
+ * The choices of a plan or a refusal, whose records are checked.
+ * @type {(answer: Json) => import("./rehearsal.js").Choice[]}
+ */
+export function checkChoices({ choices = [] }) {
+  for (const { id, entry } of choices) {
+    expect(!entry || hex(checkEntry(entry).id) === hex(id));
+  }
+  return choices;
+}

@@ -37,7 +37,7 @@ export { devicesOf, latestGrant } from "./regrant.js";
 export { blankSigner } from "./rehearsal.js";
 
 /** @import { Member, Memory } from "./member.js" */
-/** @import { Rehearsal, Trial } from "./rehearsal.js" */
+/** @import { Answer, Rehearsal, Trial } from "./rehearsal.js" */
 /** @import { Ending } from "./team.js" */
 /** @typedef {import("./seal.js").Signer} Signer */
 /** @typedef {ReturnType<typeof acting>} Acts */
@@ -176,17 +176,19 @@ const managing = (member) => ({
 const trying = (member) => ({
   /**
    * @param {(acts: Acts) => Promise<unknown>} act
-   * @param {{lang?: string, page?: boolean}} [options]
+   * @param {{lang?: string, page?: boolean, answers?: Answer[]}} [options]
    */
-  async effect(act, options) {
+  async effect(act, { answers, ...options } = {}) {
     /** @type {Rehearsal} */
-    const rehearsal = { ...options };
-    await act(acting({ ...member, rehearsal }));
+    const rehearsal = options;
+    await act(acting({ ...member, rehearsal, answers }));
     need(rehearsal.trial, "invalid", "There is nothing to try.");
     return rehearsal.trial;
   },
   /** @param {Trial} agreed */
-  agreeing: (agreed) => acting({ ...member, agreed }),
+  agreeing: (agreed) => acting({ ...member, agreed, answers: agreed.answers }),
+  /** @param {Answer[]} answers */
+  answering: (answers) => acting({ ...member, answers }),
 });
 
 /**

@@ -83,6 +83,8 @@ export class Batch {
     this.tried = undefined;
     /** @type {{subject?: string, claim?: string, at?: number}} For a trial. */
     this.trial = {};
+    /** @type {import("./rehearsal.js").Choice[]} Of its plans. */
+    this.choices = [];
   }
 
   /** @type {(seq: number) => Promise<Head[]>} */

@@ -10,7 +10,7 @@ import { hex } from "./input.js";
 import { keyOf } from "./seal.js";
 
 /** @import { Json } from "./evidence.js" */
-/** @import { Rehearsal, Trial } from "./rehearsal.js" */
+/** @import { Answer, Rehearsal, Trial } from "./rehearsal.js" */
 /** @import { Signer } from "./seal.js" */
 /** @import { Call } from "./wire.js" */
 /** @typedef {Pick<Storage, "getItem" | "setItem" | "removeItem">} Memory */
@@ -24,6 +24,7 @@ import { keyOf } from "./seal.js";
  * @property {Set<string>} seen The ids and the words for ratings that a chain
  *   has shown, and the ids that this client wrote.
  * @property {boolean} [holds] Whether the last overview said that drafts wait.
+ * @property {Answer[]} [answers] To the choices of its acts.
  * @property {Rehearsal} [rehearsal] Then a write is only tried.
  * @property {Trial} [agreed] Then a write has this effect, or fails.
  */

@@ -16,6 +16,7 @@ import { parseRecord } from "../../verify/record.js";
 import { unlessRefused } from "../../verify/refusal.js";
 import { fieldsOf, heldFor, mapOf, reply } from "./drafts.js";
 import { expect, need } from "./error.js";
+import { checkChoices } from "./evidence.js";
 import { checkPlan } from "./guard.js";
 import { hex } from "./input.js";
 import { blankBatch } from "./rehearsal.js";
@@ -125,11 +126,11 @@ const outcomeOf = (plan, id) =>
  * @returns {Promise<Outcome>}
  */
 export async function signPlan(batch, request, wish) {
-  const { call, rehearsal, agreed } = batch.member;
+  const { call, rehearsal, agreed, answers } = batch.member;
   const { at } = request;
   const isTried = Boolean(rehearsal ?? agreed);
   const plan = await call("plan", {
-    ...request, now: now(), imagine: isTried,
+    answers, ...request, now: now(), imagine: isTried,
   });
   /** @type {SignedRecord[]} */
   const records = plan.records.map(parsed);
@@ -138,6 +139,7 @@ export async function signPlan(batch, request, wish) {
   /** @type {Ids} */
   const ids = new Map();
 
+  batch.choices.push(...checkChoices(plan));
   if (records.length === 0) return outcomeOf(plan, plan.id);
   await checkPlan(batch, records, { id: request.id, at, ...wish }, plan);
   for (const record of records) await signCopy(batch, record, ids, at);

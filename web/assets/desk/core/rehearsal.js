@@ -10,7 +10,12 @@ import { posted } from "./seal.js";
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
 /**
+ * @typedef {{sort: string, id?: string, is_kept: boolean}} Answer
+ * @typedef {{sort: string, id: string, is_kept: boolean | null, entry: Json}}
+ *   Choice
  * @typedef {object} Trial
+ * @property {Choice[]} choices What the planner leaves to the member.
+ * @property {Answer[]} [answers] Those with which it was tried.
  * @property {Json} effect An assay-effect/1.
  * @property {string | null} page
  * @property {{subject?: string, at?: number, lang?: string}} request
@@ -56,7 +61,8 @@ export async function rehearse(member, rehearsal, build) {
   });
   expect(typeof effect?.digest === "string");
   [...effect.records, ...effect.stays].forEach(checkEntry);
-  rehearsal.trial = { effect, page, request };
+  rehearsal.trial =
+    { effect, page, request, choices: batch.choices, answers: member.answers };
   return result;
 }
 

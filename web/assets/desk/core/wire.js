@@ -2,6 +2,7 @@
 //
 // Calls to a node, and the session that they need.
 import { DeskError, hasCode } from "./error.js";
+import { checkChoices } from "./evidence.js";
 import { statement } from "./seal.js";
 
 /** @import { Signer } from "./seal.js" */
@@ -30,6 +31,7 @@ async function refusalOf(response) {
     error,
     problem?.room && { room: String(problem.room) },
     problem?.sender && { sender: String(problem.sender) },
+    problem?.choices && { choices: checkChoices(problem) },
   );
 }
 

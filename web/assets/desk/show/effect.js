@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a write would change for readers and partners, and what it leaves.
+import { hasCode, ignoring } from "../core/error.js";
 import { byline, fill, h, list, said } from "../page/dom.js";
 import { valuesOf } from "../page/form.js";
 import { showTrouble } from "../page/stage.js";
 import { has, language, t, when } from "../page/words.js";
+import { answersOf, fillChoices } from "./choices.js";
 import { deskOf, excerpt, finding } from "./finding.js";
 import { pageFrame } from "./page.js";
 import { savedButton } from "./saved.js";
@@ -12,7 +14,9 @@ import { savedButton } from "./saved.js";
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
 /** @typedef {import("../core/rehearsal.js").Trial} Trial */
+/** @typedef {import("../core/rehearsal.js").Answer} Answer */
 
+const ifUndecided = ignoring("undecided");
 const NAME_MAX = 90;
 const CHANGES = [
   "words-return", "blacked-out",
@@ -145,38 +149,49 @@ export function effectView(effect, ...more) {
 }
 
 /**
- * A dialog's choices, with their effect below them. Each is tried only once, so
- * `trialOf` gives the trial that the member has seen.
+ * A dialog's controls and its planner's choices, with their effect below them.
+ * Each is tried only once, so `trialOf` gives the trial that the member has
+ * seen. There is no effect while a choice is undecided.
  * @template How
  * @param {{howOf: (values: Json) => How, draw: (effect: Json, how: How) =>
- *   unknown, tryOut: (how: How) => Promise<Trial>}} plan
+ *   unknown, tryOut: (how: How, answers: Answer[]) => Promise<Trial>}} plan
  * @param {Json} first The values with which the dialog opens.
- * @param {unknown[]} choices
+ * @param {unknown[]} controls
  */
-export async function preview({ howOf, tryOut, draw }, first, ...choices) {
+export async function preview({ howOf, tryOut, draw }, first, ...controls) {
   /** @type {Map<string, Trial>} */
   const trials = new Map();
-  const shown = h("div");
-  const view = h("div", { input: redraw }, choices, shown);
+  const [choices, shown] = [h("div"), h("div")];
+  const view = h("div", { input: redraw }, controls, choices, shown);
   let newest = first;
 
+  /** @type {(values: Json, found: Json, drawn?: unknown) => void} */
+  function show(values, found, drawn) {
+    if (newest !== values) return;
+    fillChoices(choices, found.choices, ({ entry }) => recordLine(entry));
+    fill(shown, drawn);
+  }
   /** @param {Json} values */
   async function trialOf(values) {
-    const how = howOf(newest = values);
-    const trial = trials.get(JSON.stringify(how)) ?? await tryOut(how);
+    const [how, answers] = [howOf(newest = values), answersOf(values)];
+    const key = JSON.stringify([how, answers]);
+    const trial = trials.get(key) ?? await tryOut(how, answers).catch((error) => {
+      if (hasCode(error, "undecided")) show(values, error);
+      throw error;
+    });
 
-    trials.set(JSON.stringify(how), trial);
-    if (newest === values) fill(shown, draw(trial.effect, how));
+    trials.set(key, trial);
+    show(values, trial, draw(trial.effect, how));
     return trial;
   }
   function redraw() {
     const form = view.closest("form");
 
-    if (form) trialOf(valuesOf(form)).catch(showTrouble);
+    if (form) trialOf(valuesOf(form)).catch(ifUndecided).catch(showTrouble);
   }
   // A form fills in, one by one, what was chosen before a reload.
   view.addEventListener("filled", () => queueMicrotask(redraw), true);
-  await trialOf(first);
+  await trialOf(first).catch(ifUndecided);
   return { view, trialOf };
 }
 

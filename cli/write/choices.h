@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * choices.h - a planner's choices (store/acts/choosing.h) on the command line.
+ * Options answer them, a terminal asks about the rest, and a script gets the
+ * proposals. The answers are in the context's effect, so a command that runs
+ * twice asks once.
+ */
+#ifndef ASSAY_CLI_WRITE_CHOICES_H
+#define ASSAY_CLI_WRITE_CHOICES_H
+
+#include "../context.h"
+#include "store/acts/choosing.h"
+
+/* Runs a planner in a batch, which it doesn't end, without a key and in
+ * silence. The planner gets cli_choices_begin. */
+typedef void (*cli_choices_plan_fn)(void *request, struct store_batch *batch);
+
+/* Reads the options that answer choices. On a terminal, it then plans and asks
+ * until no choice is new. No view may be open. */
+enum cli_exit cli_choices_settle(struct cli_context *context,
+                                 const struct cli_args *args,
+                                 cli_choices_plan_fn plan, void *request);
+
+/* For one run of a planner. It borrows from the context. */
+struct store_choosing cli_choices_begin(struct cli_context *context);
+
+/* After that run: refuses an undecided choice, and names the options that
+ * decide it. Also refuses an option that names what is no choice. */
+enum cli_exit cli_choices_check(struct cli_context *context,
+                                struct store_view *view);
+
+#endif

@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "choose.h"
+
+#include "system/array.h"
+
+const char *store_keep_name(enum store_keep sort)
+{
+    static const char *const names[STORE_KEEP_COUNT] = {
+        [STORE_KEEP_VERSION] = "version",
+        [STORE_KEEP_PART] = "part",
+        [STORE_KEEP_SPEAKER] = "speaker",
+        [STORE_KEEP_HEADLINE] = "headline"};
+
+    return names[sort];
+}
+
+static const struct store_act_choice *find(const struct store_act_choice *list,
+                                           size_t count, enum store_keep sort,
+                                           const struct assay_id *id)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (list[i].sort == sort && assay_id_equal(&list[i].id, id)) {
+            return &list[i];
+        }
+    }
+    return nullptr;
+}
+
+static void note(struct assay_buffer *met,
+                 const struct store_act_choice *choice)
+{
+    if (met != nullptr &&
+        find(system_array_items(met), met->len / sizeof(*choice), choice->sort,
+             &choice->id) == nullptr) {
+        SYSTEM_ARRAY_ADD(met, *choice);
+    }
+}
+
+enum store_chosen store_choose(const struct store_choosing *choosing,
+                               enum store_keep sort, const struct assay_id *id,
+                               enum store_chosen proposal)
+{
+    const size_t count = choosing->answer_count;
+    const struct store_act_choice *answer =
+        find(choosing->answers, count, sort, id);
+
+    if (answer == nullptr) {
+        answer = find(choosing->answers, count, sort, &(struct assay_id){});
+    }
+    const struct store_act_choice choice = {
+        .sort = sort,
+        .id = *id,
+        .chosen = answer != nullptr ? answer->chosen : proposal,
+        .is_answered = answer != nullptr};
+
+    note(choosing->met, &choice);
+    return choice.chosen;
+}
+
+bool store_act_keeps(struct store_act *act, enum store_keep sort,
+                     const struct assay_id *id, enum store_chosen proposal)
+{
+    const enum store_chosen chosen =
+        store_choose(&act->choosing, sort, id, proposal);
+
+    (void)store_act_need_field(act, chosen != STORE_CHOSEN_NOTHING,
+                               STORE_REFUSAL_UNDECIDED, store_keep_name(sort));
+    return chosen == STORE_CHOSEN_KEEP;
+}
+
+/* An answer may name a part by any wording, and keeps the part's own parts. */
+static enum assay_err list_parts(struct store_view *view,
+                                 const struct store_choosing *choosing,
+                                 const struct store_parts_choice *choice,
+                                 struct store_part_list *parts_out)
+{
+    struct store_part_query query = choice->query;
+    struct assay_buffer kept = {};
+
+    for (size_t i = 0; i < choosing->answer_count; i++) {
+        if (choosing->answers[i].sort == STORE_KEEP_PART &&
+            choosing->answers[i].chosen == STORE_CHOSEN_KEEP) {
+            SYSTEM_ARRAY_ADD(&kept, choosing->answers[i].id);
+        }
+    }
+    query.keep = system_array_items(&kept);
+    query.keep_count = kept.len / ASSAY_ID_SIZE;
+    enum assay_err err =
+        store_whole_list_parts(view, &query, &choice->whole, parts_out);
+
+    if (err == ASSAY_OK) {
+        err = assay_buffer_err(&kept);
+    }
+    assay_buffer_clear(&kept);
+    return err;
+}
+
+static enum store_chosen choose_part(const struct store_choosing *choosing,
+                                     const struct store_parts_choice *choice,
+                                     const struct store_item *item,
+                                     const struct store_part *part)
+{
+    if (part->is_kept) {
+        note(choosing->met,
+             &(struct store_act_choice){STORE_KEEP_PART, part->id,
+                                        STORE_CHOSEN_KEEP, true});
+    }
+    return store_part_goes_along(part) &&
+                   (choice->is_due == nullptr ||
+                    choice->is_due(choice->context, item))
+               ? store_choose(choosing, STORE_KEEP_PART, &part->id,
+                              choice->proposal)
+               : STORE_CHOSEN_KEEP;
+}
+
+enum assay_err store_choose_parts(struct store_view *view,
+                                  const struct store_choosing *choosing,
+                                  const struct store_parts_choice *choice,
+                                  struct assay_buffer *ids)
+{
+    struct store_part_list parts;
+    struct store_item item;
+    struct store_row row;
+    bool is_undecided = false;
+    enum assay_err err = list_parts(view, choosing, choice, &parts);
+
+    for (size_t i = 0; err == ASSAY_OK && i < parts.count; i++) {
+        err = store_item_find(view, &parts.items[i].id, &row, &item);
+        const enum store_chosen chosen =
+            err == ASSAY_OK
+                ? choose_part(choosing, choice, &item, &parts.items[i])
+                : STORE_CHOSEN_KEEP;
+
+        if (chosen == STORE_CHOSEN_TAKE) {
+            SYSTEM_ARRAY_ADD(ids, item.id);
+        }
+        is_undecided |= chosen == STORE_CHOSEN_NOTHING;
+    }
+    free(parts.items);
+    if (err == ASSAY_OK) {
+        err = is_undecided ? ASSAY_E_REFUSED : assay_buffer_err(ids);
+    }
+    return err;
+}
+
+void store_act_choose_parts(struct store_act *act,
+                            const struct store_parts_choice *choice,
+                            struct assay_buffer *ids)
+{
+    const enum assay_err err =
+        store_choose_parts(store_act_view(act), &act->choosing, choice, ids);
+
+    (void)store_act_need_field(act, err != ASSAY_E_REFUSED,
+                               STORE_REFUSAL_UNDECIDED,
+                               store_keep_name(STORE_KEEP_PART));
+    (void)store_act_ok(act, err);
+}

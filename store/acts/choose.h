@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * choose.h - how planners meet a choice (choosing.h). Not installed.
+ */
+#ifndef ASSAY_STORE_ACTS_CHOOSE_H
+#define ASSAY_STORE_ACTS_CHOOSE_H
+
+#include "../fact_check/whole.h"
+#include "planner.h"
+
+/* A sort's word in the desk API, such as "part". Static. */
+const char *store_keep_name(enum store_keep sort);
+
+/* Notes a choice, and gives the member's answer, or else the proposal. */
+enum store_chosen store_choose(const struct store_choosing *choosing,
+                               enum store_keep sort, const struct assay_id *id,
+                               enum store_chosen proposal);
+
+/* The same in an act, which is refused if the choice is undecided. It is noted
+ * after that refusal, too, so that a person is asked about all at once. */
+bool store_act_keeps(struct store_act *act, enum store_keep sort,
+                     const struct assay_id *id, enum store_chosen proposal);
+
+struct store_parts_choice {
+    struct assay_id whole;
+    struct store_part_query query; /* The answers give its keep. */
+    enum store_chosen proposal;
+    /* Whether the act can change a part; NULL if it can change any. */
+    bool (*is_due)(void *context, const struct store_item *part);
+    void *context;
+};
+
+/* Adds the ids of the parts that go with a whole. ASSAY_E_REFUSED if one is
+ * undecided, and the errors of store_whole_list_parts. */
+ASSAY_MUST_CHECK
+enum assay_err store_choose_parts(struct store_view *view,
+                                  const struct store_choosing *choosing,
+                                  const struct store_parts_choice *choice,
+                                  struct assay_buffer *ids);
+
+/* The same in an act. */
+void store_act_choose_parts(struct store_act *act,
+                            const struct store_parts_choice *choice,
+                            struct assay_buffer *ids);
+
+#endif

@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * choosing.h - what a planner leaves to the member.
+ *
+ * Every choice is whether one thing is kept or goes with the act. The planner
+ * proposes what is safe, and follows that unless the member has answered. If
+ * nothing is safe, it proposes nothing, and refuses the act without an answer.
+ *
+ * A front end plans without a key, shows the choices that the planner has met,
+ * and plans again with the answers. An answer may lead to further choices. So a
+ * script, a terminal, the desk app and a program all get the same result.
+ */
+#ifndef ASSAY_STORE_ACTS_CHOOSING_H
+#define ASSAY_STORE_ACTS_CHOOSING_H
+
+#include "protocol/id.h"
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+/* What may be kept. Later versions add sorts at the end. */
+enum store_keep {
+    STORE_KEEP_VERSION,  /* The earlier verdict, which then counts again. */
+    STORE_KEEP_PART,     /* A part of a claim that is removed. */
+    STORE_KEEP_SPEAKER,  /* The old speaker, on a part of a corrected claim. */
+    STORE_KEEP_HEADLINE, /* That of a verdict whose rating changes. */
+    STORE_KEEP_COUNT
+};
+
+enum store_chosen {
+    STORE_CHOSEN_NOTHING,
+    STORE_CHOSEN_TAKE,
+    STORE_CHOSEN_KEEP
+};
+
+struct store_act_choice {
+    enum store_keep sort;
+    /* In an answer, zeros stand for all of the sort that no other one names. */
+    struct assay_id id;
+    enum store_chosen chosen;
+    bool is_answered; /* The planner sets it, unless it took its proposal. */
+};
+
+struct assay_buffer;
+
+/* Zeros take every proposal. */
+struct store_choosing {
+    const struct store_act_choice *answers;
+    size_t answer_count;
+    struct assay_buffer *met; /* For Assay's programs: gets each choice once. */
+};
+
+#ifdef __cplusplus
+}
+#endif
+
+#endif
