@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "desk_nodes.h"
 
+#include "client.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
+#include "run_assayd.h"
 #include "store/acts/admit.h"
 #include "store/keys/node_key.h"
 #include "store/teams/access_entries.h"
@@ -12,6 +14,8 @@
 #include "system/array.h"
 
 #include <stdio.h>
+
+#define ADDRESS_SIZE (ASSAY_ID_TEXT_MAX + 1 + ASSAY_ADDRESS_MAX + 1)
 
 static void set_place(struct cli_desk_node *node, struct assay_bytes place)
 {
@@ -146,4 +150,67 @@ bool cli_desk_nodes_have(const struct assay_buffer *nodes,
         }
     }
     return false;
+}
+
+void cli_desk_nodes_strike(struct assay_buffer *list,
+                           const struct assay_key *key)
+{
+    struct cli_desk_node *nodes = system_array_items(list);
+    size_t kept = 0;
+
+    for (size_t i = 0; i < list->len / sizeof(*nodes); i++) {
+        if (!nodes[i].is_here && !assay_key_equal(&nodes[i].key, key)) {
+            nodes[kept++] = nodes[i];
+        }
+    }
+    list->len = kept * sizeof(*nodes);
+}
+
+/* address is NULL for all of the node's peers. */
+static void sync_through(struct cli_client *client, const char *address,
+                         struct assay_buffer *left)
+{
+    struct assay_control message = {.type = ASSAY_CONTROL_SYNC,
+                                    .as.address = assay_bytes_of(address)};
+    enum cli_exit code = cli_client_ask(client, &message);
+
+    while (cli_client_more(client, &message, &code)) {
+        if (message.type == ASSAY_CONTROL_PROGRESS &&
+            message.as.progress.is_synced) {
+            cli_desk_nodes_strike(left, &message.as.progress.node);
+        }
+    }
+}
+
+enum cli_exit cli_desk_nodes_sync(struct cli_context *context,
+                                  const struct cli_args *args,
+                                  struct assay_buffer *left)
+{
+    struct cli_client *client = NULL;
+    char address[ADDRESS_SIZE];
+    char id[ASSAY_ID_TEXT_MAX];
+
+    store_ledger_close(context->ledger);
+    context->ledger = NULL;
+    if (cli_client_open(context, args, true, &client) == CLI_DONE) {
+        cli_client_be_quiet(client);
+        sync_through(client, NULL, left);
+    }
+    for (size_t i = left->len / sizeof(struct cli_desk_node); i-- > 0;) {
+        const struct cli_desk_node *nodes = system_array_items(left);
+        const struct cli_desk_node node = nodes[i];
+
+        if (node.place[0] == '\0') {
+            continue;
+        }
+        assay_id_format(ASSAY_ID_NODE, node.key.bytes, id);
+        (void)snprintf(address, sizeof(address), "%s@%s", id, node.place);
+        if (client != NULL) {
+            sync_through(client, address, left);
+        } else if (cli_sync_run(context, address) == CLI_DONE) {
+            cli_desk_nodes_strike(left, &node.key);
+        }
+    }
+    cli_client_close(client);
+    return cli_context_open(context, STORE_WRITE);
 }

@@ -5,6 +5,7 @@
 #ifndef ASSAY_CLI_DESK_NODES_H
 #define ASSAY_CLI_DESK_NODES_H
 
+#include "context.h"
 #include "protocol/buffer.h"
 #include "protocol/kinds/roster.h"
 #include "store/view.h"
@@ -35,5 +36,15 @@ void cli_desk_nodes_list(struct store_ledger *ledger, struct store_view *view,
 
 bool cli_desk_nodes_have(const struct assay_buffer *nodes,
                          const struct assay_key *key);
+
+/* Removes a node from a list, and this ledger's own. */
+void cli_desk_nodes_strike(struct assay_buffer *list,
+                           const struct assay_key *key);
+
+/* Syncs with the nodes of a list, and leaves those in it that are not in step
+ * afterwards. No view may be open. The ledger is then open for writing. */
+enum cli_exit cli_desk_nodes_sync(struct cli_context *context,
+                                  const struct cli_args *args,
+                                  struct assay_buffer *left);
 
 #endif

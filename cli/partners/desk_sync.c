@@ -1,31 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "desk_sync.h"
 
-#include "../client.h"
 #include "../desk_nodes.h"
 #include "../report.h"
-#include "../run_assayd.h"
 #include "../terminal/term.h"
 #include "../write/confirm.h"
 #include "store/teams/restored.h"
 #include "system/array.h"
 
 #include <stdio.h>
-
-#define ADDRESS_SIZE (ASSAY_ID_TEXT_MAX + 1 + ASSAY_ADDRESS_MAX + 1)
-
-static void strike(struct assay_buffer *list, const struct assay_key *key)
-{
-    struct cli_desk_node *nodes = system_array_items(list);
-    size_t kept = 0;
-
-    for (size_t i = 0; i < list->len / sizeof(*nodes); i++) {
-        if (!nodes[i].is_here && !assay_key_equal(&nodes[i].key, key)) {
-            nodes[kept++] = nodes[i];
-        }
-    }
-    list->len = kept * sizeof(*nodes);
-}
 
 static void add_unanswered(struct store_ledger *ledger, struct store_view *view,
                            const struct assay_id *team,
@@ -54,58 +37,12 @@ static enum cli_exit list_others(struct cli_context *context,
     if (code == CLI_DONE) {
         cli_desk_nodes_list(context->ledger, view, team, list);
         add_unanswered(context->ledger, view, team, list);
-        strike(list, &(struct assay_key){{0}});
+        cli_desk_nodes_strike(list, &(struct assay_key){{0}});
         code = cli_context_err(
             context, list->has_failed ? ASSAY_E_NOMEM : store_view_err(view));
     }
     store_view_end(view);
     return code;
-}
-
-/* address is NULL for all of the node's peers. */
-static void sync_through(struct cli_client *client, const char *address,
-                         struct assay_buffer *left)
-{
-    struct assay_control message = {.type = ASSAY_CONTROL_SYNC,
-                                    .as.address = assay_bytes_of(address)};
-    enum cli_exit code = cli_client_ask(client, &message);
-
-    while (cli_client_more(client, &message, &code)) {
-        if (message.type == ASSAY_CONTROL_PROGRESS &&
-            message.as.progress.is_synced) {
-            strike(left, &message.as.progress.node);
-        }
-    }
-}
-
-/* Leaves the nodes in the list that are not in step afterwards. */
-static void sync_all(struct cli_context *context, const struct cli_args *args,
-                     struct assay_buffer *left)
-{
-    struct cli_client *client = NULL;
-    char address[ADDRESS_SIZE];
-    char id[ASSAY_ID_TEXT_MAX];
-
-    if (cli_client_open(context, args, true, &client) == CLI_DONE) {
-        cli_client_be_quiet(client);
-        sync_through(client, NULL, left);
-    }
-    for (size_t i = left->len / sizeof(struct cli_desk_node); i-- > 0;) {
-        const struct cli_desk_node *nodes = system_array_items(left);
-        const struct cli_desk_node node = nodes[i];
-
-        if (node.place[0] == '\0') {
-            continue;
-        }
-        assay_id_format(ASSAY_ID_NODE, node.key.bytes, id);
-        (void)snprintf(address, sizeof(address), "%s@%s", id, node.place);
-        if (client != NULL) {
-            sync_through(client, address, left);
-        } else if (cli_sync_run(context, address) == CLI_DONE) {
-            strike(left, &node.key);
-        }
-    }
-    cli_client_close(client);
 }
 
 static void warn(const struct assay_buffer *list, const char *opening,
@@ -144,10 +81,7 @@ enum cli_exit cli_desk_sync(struct cli_context *context,
         if (cli_is_terminal(stderr)) {
             cli_note("Syncing with the desk's other nodes first.");
         }
-        store_ledger_close(context->ledger);
-        context->ledger = NULL;
-        sync_all(context, args, &left);
-        code = cli_context_open(context, STORE_WRITE);
+        code = cli_desk_nodes_sync(context, args, &left);
     }
     const bool is_behind =
         code == CLI_DONE && store_restored_is_behind(context->ledger);
