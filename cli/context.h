@@ -61,10 +61,8 @@ struct cli_effect {
     size_t option_answers_len;   /* Options gave the answers up to here. */
     struct assay_buffer taken_parts; /* Owned ids, as are the next. */
     struct assay_buffer kept_parts;
-    bool takes_versions;
     bool keeps_all_work;       /* Of a member who leaves. */
     struct assay_buffer nodes; /* Owned; see write/key_nodes.h. */
-    const char *remover;       /* The command that removes a PART that stays. */
 };
 
 struct cli_context {

@@ -174,6 +174,7 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_CANCELS, "cancels"},
     {ASSAY_REL_SUCCEEDS, "succeeds"},
     {ASSAY_REL_SIGNS_AGAIN, "signs-again"},
+    {ASSAY_REL_ERASES_REASON, "erases-reason"},
 };
 
 #define ROW_COUNT (sizeof(rows) / sizeof(rows[0]))

@@ -76,7 +76,8 @@ enum assay_relation {
     ASSAY_REL_MINOR_EDIT_OF = 39,  /* The wording or verdict that it mends. */
     ASSAY_REL_CANCELS = 40,        /* A planned publish record that it stops. */
     ASSAY_REL_SUCCEEDS = 41,       /* The grant whose terms it replaces. */
-    ASSAY_REL_SIGNS_AGAIN = 42     /* A fallen record whose work is back. */
+    ASSAY_REL_SIGNS_AGAIN = 42,    /* A fallen record whose work is back. */
+    ASSAY_REL_ERASES_REASON = 43   /* An earlier retraction, whose body goes. */
 };
 
 /* One thing that a record speaks about. */

@@ -149,6 +149,10 @@ static const struct {
         {"edits-removed", "This draft may bring back words that were blacked "
                           "out. Make its changes by hand."},
     [STORE_REFUSAL_UNDECIDED] = {"undecided", "Choose what stays."},
+    [STORE_REFUSAL_NO_WAY_BACK] =
+        {"invalid", "There is no earlier version that readers would get."},
+    [STORE_REFUSAL_WHOLE_IS_DOWN] =
+        {"whole-is-down", "This is a part of a claim that is taken down."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

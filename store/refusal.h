@@ -97,7 +97,9 @@ enum store_refusal {
     STORE_REFUSAL_OTHER_WORDING_WAITS,
 
     /* A choice needs an answer. The outcome's field is its sort. */
-    STORE_REFUSAL_UNDECIDED
+    STORE_REFUSAL_UNDECIDED,
+    STORE_REFUSAL_NO_WAY_BACK,
+    STORE_REFUSAL_WHOLE_IS_DOWN
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

@@ -158,7 +158,7 @@ enum cli_exit cli_blackout_sign(struct cli_context *context,
         if (finds_nothing) {
             (void)cli_context_effect(context, writer.batch);
             cli_effect_text(stderr, store_batch_view(writer.batch),
-                            context->effect.found, CLI_EFFECT_STAYS, NULL);
+                            context->effect.found, CLI_EFFECT_STAYS);
             cli_private_details_tell_forms(
                 json_object_get(context->effect.found, "warnings"));
         }

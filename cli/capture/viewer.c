@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The file's hash is checked, and it is copied into a private folder under
- * $TMPDIR. HTML, SVG and text are shown through view.html beside the copy, in a
- * frame without scripts or remote images and styles. MHTML, PDF, PNG, JPEG,
- * GIF, WebP, MP4, QuickTime, MP3, Ogg, WAV and FLAC go to xdg-open if their
- * first bytes fit the type. Other types are not opened.
+ * The file's hash is checked, and it is copied into a private folder in the
+ * ledger's cache, which every erasure of a file empties. HTML, SVG and text are
+ * shown through view.html beside the copy, in a frame without scripts or remote
+ * images and styles. MHTML, PDF, PNG, JPEG, GIF, WebP, MP4, QuickTime, MP3,
+ * Ogg, WAV and FLAC go to xdg-open if their first bytes fit the type. Other
+ * types are not opened.
  */
 
 #include "viewer.h"
@@ -12,11 +13,11 @@
 #include "../quote/quote.h"
 #include "../report.h"
 #include "formats/warc/http_exchange.h"
-#include "system/temporary.h"
 
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/declaration.h"
 #include "protocol/reading/headers.h"
+#include "store/captures/cache.h"
 #include "store/captures/file.h"
 #include "system/files.h"
 #include "system/process.h"
@@ -79,7 +80,7 @@ struct copy {
     struct assay_bytes bytes; /* Only for a frame. */
     const struct form *form;
     bool is_safe; /* To give to the desktop. */
-    char *folder;
+    char folder[PATH_MAX];
     char path[PATH_MAX]; /* Of the file written last. */
 };
 
@@ -152,9 +153,9 @@ static enum assay_err write_frame(struct copy *copy)
     return err;
 }
 
-static enum cli_exit write_copy(struct copy *copy)
+static enum cli_exit write_copy(struct store_ledger *ledger, struct copy *copy)
 {
-    enum assay_err err = system_temporary_folder("open", &copy->folder);
+    enum assay_err err = store_cache_make_opened(ledger, copy->folder);
 
     if (err == ASSAY_OK) {
         err = write_file(copy, copy->form->name, ASSAY_BYTES_NONE);
@@ -163,9 +164,9 @@ static enum cli_exit write_copy(struct copy *copy)
         err = write_frame(copy);
     }
     if (err != ASSAY_OK) {
-        cli_report("the temporary copy could not be written: %s. Set TMPDIR to "
-                   "a folder with enough room.",
-                   assay_err_phrase(err));
+        cli_report(
+            "the copy could not be written to the ledger's folder cache: %s.",
+            assay_err_phrase(err));
         return CLI_ENVIRONMENT;
     }
     (void)printf("%s/%s\n", copy->folder, copy->form->name);
@@ -271,8 +272,8 @@ static enum cli_exit make_copy(struct cli_context *context,
             "that has it, or import an export that was made with --captures.");
         return CLI_NO;
     }
-    exit_code =
-        err == ASSAY_OK ? write_copy(copy) : cli_report_err(text, err, NULL);
+    exit_code = err == ASSAY_OK ? write_copy(context->ledger, copy)
+                                : cli_report_err(text, err, NULL);
     system_files_close(copy->fd);
     store_captures_release(copy->bytes);
     return exit_code;
@@ -328,7 +329,6 @@ enum cli_exit cli_viewer_open(struct cli_context *context, const char *text)
     if (exit_code == CLI_DONE) {
         exit_code = show(&copy);
     }
-    free(copy.folder);
     return exit_code;
 }
 

@@ -2,8 +2,9 @@
 #include "../erasing.h"
 #include "../help.h"
 #include "../report.h"
+#include "../write/choices.h"
 #include "../write/covers.h"
-#include "../write/parts.h"
+#include "../write/statement.h"
 #include "protocol/rules/holding.h"
 #include "store/acts/orders.h"
 #include "store/captures/captures.h"
@@ -18,6 +19,7 @@ static const struct cli_option options[] = {
     {"all", NULL, "also erase the records that belong to it", false, false},
     {"undo", NULL, "lift your erasure, so that the text can come back", false,
      false},
+    CLI_PARTS_OPTIONS,
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
@@ -33,65 +35,57 @@ static enum cli_exit report(struct cli_context *context, enum assay_err err)
 }
 
 struct erasing {
-    struct store_view *view;
+    struct cli_context *context;
     struct store_order_request order;
+    bool has_any; /* There is something to do. */
+    enum assay_err err;
 };
 
-static bool has_text(void *context, const struct store_item *part)
+static void plan(void *request, struct store_batch *batch)
 {
-    struct erasing *erasing = context;
-    struct assay_buffer ids = {0};
+    struct erasing *erasing = request;
+    struct assay_buffer ids = {};
 
-    erasing->order.id = part->id;
-    erasing->order.takes_all = true;
-    const bool has_any = store_order_list_erased(erasing->view, &erasing->order,
-                                                 &ids) != ASSAY_OK ||
-                         ids.len > 0;
-
+    erasing->order.choosing = cli_choices_begin(erasing->context);
+    erasing->err =
+        store_order_list_erased(store_batch_view(batch), &erasing->order, &ids);
+    erasing->has_any = ids.len > 0;
     assay_buffer_clear(&ids);
-    return has_any;
 }
 
-static enum cli_exit choose_parts(struct cli_context *context,
-                                  const struct cli_args *args,
-                                  struct erasing erasing)
+static enum cli_exit try_out(struct erasing *erasing)
 {
-    struct cli_parts_offer offer = {.whole = erasing.order.id,
-                                    .query.purpose = STORE_TO_ERASE,
-                                    .question = "Erase them, too",
-                                    .is_due = has_text,
-                                    .context = &erasing};
+    struct store_batch *batch = NULL;
+    enum cli_exit code = cli_context_batch(erasing->context, &batch);
 
-    context->effect.remover = "assay erase PART --all";
-    return cli_parts_find_whole(erasing.view, erasing.order.takes_all, &offer)
-               ? cli_parts_choose(context, args, erasing.view, &offer)
-               : CLI_DONE;
+    if (code == CLI_DONE) {
+        plan(erasing, batch);
+        code = cli_choices_check(erasing->context, store_batch_view(batch));
+    }
+    store_batch_abort(batch);
+    return code == CLI_DONE ? report(erasing->context, erasing->err) : code;
 }
 
 /* Nobody is asked for a reason if there is nothing to do. */
-static enum cli_exit find_record(struct cli_context *context,
-                                 const struct cli_args *args,
-                                 struct store_order_request *order)
+static enum cli_exit find_record(const struct cli_args *args,
+                                 struct erasing *erasing)
 {
     const char *text = cli_args_positional(args, 0);
-    struct assay_buffer ids = {0};
+    const struct store_order_request *order = &erasing->order;
     struct store_view *view = NULL;
-    enum cli_exit code = cli_builder_view(context, &view);
+    enum cli_exit code = cli_builder_view(erasing->context, &view);
 
     if (code == CLI_DONE) {
-        code = cli_context_record(view, text, 0, &order->id);
-    }
-    if (code == CLI_DONE) {
-        code = report(context, store_order_list_erased(view, order, &ids));
-    }
-    const bool has_any = ids.len > 0;
-
-    if (code == CLI_DONE && has_any && !order->is_undo) {
-        code = choose_parts(context, args, (struct erasing){view, *order});
+        code = cli_context_record(view, text, 0, &erasing->order.id);
     }
     store_view_end(view);
-    assay_buffer_clear(&ids);
-    if (code != CLI_DONE || has_any) {
+    if (code == CLI_DONE) {
+        code = cli_choices_settle(erasing->context, args, plan, erasing);
+    }
+    if (code == CLI_DONE) {
+        code = try_out(erasing);
+    }
+    if (code != CLI_DONE || erasing->has_any) {
         return code;
     }
     if (order->is_undo) {
@@ -108,20 +102,14 @@ static enum cli_exit change(struct cli_context *context,
                             const struct store_order_request *order,
                             struct assay_buffer *ids)
 {
-    const struct store_ids parts = cli_parts_ids(&context->effect.taken_parts);
-    struct store_order_request same = *order;
     struct store_batch *batch = NULL;
     enum cli_exit code = cli_context_batch(context, &batch);
 
     context->effect.subject = order->id;
     context->effect.has_subject = true;
-    /* The whole comes last, and takes the sources that its parts had used. */
-    for (size_t i = 0; code == CLI_DONE && i <= parts.count; i++) {
-        same.id = i < parts.count ? parts.items[i] : order->id;
-        same.takes_all = i < parts.count || order->takes_all;
-        assay_buffer_clear(ids);
+    if (code == CLI_DONE) {
         code = report(context,
-                      store_order_erase(batch, &same, &import_eraser, ids));
+                      store_order_erase(batch, order, &import_eraser, ids));
     }
     return cli_context_batch_end(context, batch, code);
 }
@@ -195,28 +183,30 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const bool is_undo = cli_args_has(args, "undo");
-    struct store_order_request order = {.takes_all = cli_args_has(args, "all"),
-                                        .is_undo = is_undo};
+    struct erasing erasing = {
+        .context = context,
+        .order = {.takes_all = cli_args_has(args, "all"), .is_undo = is_undo}};
+    struct store_order_request *order = &erasing.order;
     struct assay_buffer erased = {0};
     struct cli_text reason = {
         .option = "reason",
         .hint = is_undo ? "Say why this text may come back."
                         : "Say why this text must be erased."};
-    enum cli_exit code = find_record(context, args, &order);
+    enum cli_exit code = find_record(args, &erasing);
 
     if (code == CLI_DONE) {
         code = cli_statement_text(context, args, &reason);
     }
     if (code == CLI_DONE) {
-        order.reason = assay_bytes_of(reason.value);
-        code = change(context, &order, &erased);
+        order->reason = assay_bytes_of(reason.value);
+        code = change(context, order, &erased);
     }
     code = cli_input_text_end(&reason, code);
     if (code == CLI_DONE) {
-        tell(context, &order, &erased);
+        tell(context, order, &erased);
     }
     if ((code == CLI_DONE || code == CLI_NO) && !is_undo) {
-        cli_cover_tell_copy(context, &order.id);
+        cli_cover_tell_copy(context, &order->id);
     }
     assay_buffer_clear(&erased);
     return code;
@@ -235,10 +225,14 @@ const struct cli_command cli_cmd_erase = {
         "For a court order or a privacy request. The signature stays and can "
         "still be checked, and your reason is kept. The saved copies of a page "
         "are deleted too, unless another capture uses them. This ledger won't "
-        "accept the text again until you use --undo. Later wordings of a claim "
-        "are hidden, with --all also its desk's records that arrive later, and "
-        "later imports skip its article. The parts of a split claim are erased "
-        "only if you choose them on a terminal; the others are listed.\n\nIf "
+        "accept the text again until you use --undo. To erase a claim is to "
+        "erase its whole check. Its desk's records that arrive later are "
+        "hidden, and "
+        "later imports skip its article. You decide about the published parts "
+        "of a split claim: "
+        "a terminal asks, and a script needs an option. A claim that is erased "
+        "already, or is a late edit, stands for itself unless you add "
+        "--all.\n\nIf "
         "an editor of the record's desk "
         "has added this node, the desk's other nodes erase the text, too, but "
         "keep a hidden copy for seven days. Other ledgers keep it. To erase it "

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../help.h"
 #include "../report.h"
+#include "../write/choices.h"
 #include "../write/covers.h"
-#include "../write/parts.h"
 #include "../write/room_choice.h"
 #include "formats/text/display.h"
 #include "store/acts/orders.h"
@@ -10,6 +10,7 @@
 #include "store/chain/withheld.h"
 #include "store/chain/wordings.h"
 #include "store/fact_check/parts.h"
+#include "store/fact_check/whole.h"
 #include "store/lists.h"
 #include "store/public/late_list.h"
 #include "store/refs.h"
@@ -148,37 +149,6 @@ static void tell_of_threads(struct store_visibility *room,
     assay_buffer_clear(&files);
 }
 
-/* False unless the order would hide, or has hidden, what readers have. */
-static bool find_offer(struct store_view *view,
-                       const struct store_order_request *order,
-                       struct cli_parts_offer *offer_out)
-{
-    *offer_out = (struct cli_parts_offer){.whole = order->id,
-                                          .query.purpose = STORE_TO_HIDE,
-                                          .question = "Hide them, too"};
-    return cli_parts_find_whole(view, order->takes_all, offer_out);
-}
-
-static enum cli_exit choose_parts(struct cli_context *context,
-                                  const struct cli_args *args,
-                                  struct store_order_request *order)
-{
-    struct store_view *view = NULL;
-    struct cli_parts_offer offer;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
-
-    if (code == CLI_DONE &&
-        (find_offer(view, order, &offer) || cli_args_has(args, "keep"))) {
-        code = cli_parts_choose(context, args, view, &offer);
-    }
-    const struct store_ids kept = cli_parts_ids(&context->effect.kept_parts);
-
-    order->keep = kept.items;
-    order->keep_count = kept.count;
-    store_view_end(view);
-    return code;
-}
-
 static const char *why_it_stays(const struct store_part *part)
 {
     if (part->is_foreign) {
@@ -194,13 +164,23 @@ static void tell_of_parts(struct store_visibility *room,
                           const struct store_order_request *order)
 {
     struct store_part_list parts = {NULL, 0};
-    struct cli_parts_offer offer;
+    struct assay_id current = order->id;
     char text[ASSAY_ID_TEXT_MAX];
+    struct store_item item;
+    struct store_row row;
 
-    if (find_offer(room->view, order, &offer)) {
-        store_visibility_is_ok(room,
-                               store_whole_list_parts(room->view, &offer.query,
-                                                      &order->id, &parts));
+    /* The parts stay as long as readers have the whole in a later wording. */
+    (void)store_visibility_is_ok(
+        room, store_wordings_public(room->view, &order->id, &current));
+    if ((order->is_undo || store_cover_find_id(room, &current, NULL)) &&
+        store_item_find(room->view, &order->id, &row, &item) == ASSAY_OK &&
+        item.validity.authority != NULL) {
+        const struct store_part_query query = {
+            .team = item.validity.authority->team, .purpose = STORE_TO_HIDE};
+
+        store_visibility_is_ok(
+            room,
+            store_whole_list_parts(room->view, &query, &order->id, &parts));
     }
     for (size_t i = 0; i < parts.count; i++) {
         const struct store_part *part = &parts.items[i];
@@ -324,20 +304,36 @@ static void tell_of_undoing(struct cli_context *context,
     store_visibility_clear(&room);
 }
 
+struct hiding {
+    struct cli_context *context;
+    struct store_order_request order;
+    enum assay_err err;
+};
+
+static void plan(void *request, struct store_batch *batch)
+{
+    struct hiding *hiding = request;
+
+    hiding->order.choosing = cli_choices_begin(hiding->context);
+    hiding->err = store_order_hide(batch, &hiding->order);
+}
+
 /* CLI_NO if there was nothing to undo. */
-static enum cli_exit change(struct cli_context *context,
-                            const struct store_order_request *order)
+static enum cli_exit change(struct hiding *hiding)
 {
     struct store_batch *batch = NULL;
-    enum cli_exit code = cli_context_batch(context, &batch);
+    enum cli_exit code = cli_context_batch(hiding->context, &batch);
 
     if (code == CLI_DONE) {
-        const enum assay_err err = store_order_hide(batch, order);
-
-        code =
-            err == ASSAY_E_NOT_FOUND ? CLI_NO : cli_context_err(context, err);
+        plan(hiding, batch);
+        code = hiding->err == ASSAY_E_NOT_FOUND
+                   ? CLI_NO
+                   : cli_context_err(hiding->context, hiding->err);
     }
-    return cli_context_batch_end(context, batch, code);
+    if (code == CLI_DONE) {
+        code = cli_choices_check(hiding->context, store_batch_view(batch));
+    }
+    return cli_context_batch_end(hiding->context, batch, code);
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -363,7 +359,8 @@ static enum cli_exit run(struct cli_context *context,
     code = cli_choice_find(context, text,
                            order.takes_all ? ASSAY_KIND_CLAIM : 0, &order.id);
     if (code == CLI_DONE && !undoes) {
-        code = choose_parts(context, args, &order);
+        code = cli_choices_settle(context, args, plan,
+                                  &(struct hiding){context, order, ASSAY_OK});
     }
     if (code != CLI_DONE) {
         return code;
@@ -371,7 +368,7 @@ static enum cli_exit run(struct cli_context *context,
     if (!undoes) {
         look_at_check(context, &order.id, &versions);
     }
-    code = change(context, &order);
+    code = change(&(struct hiding){context, order, ASSAY_OK});
     if (code == CLI_NO) {
         cli_report("%s is not hidden. See: assay room list", text);
     } else if (code == CLI_DONE && undoes) {

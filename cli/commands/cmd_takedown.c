@@ -2,7 +2,8 @@
 #include "../help.h"
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "../write/parts.h"
+#include "../write/choices.h"
+#include "../write/statement.h"
 #include "formats/text/display.h"
 #include "store/fact_check/wordings.h"
 #include "store/public/cover.h"
@@ -16,31 +17,10 @@ struct request {
     uint64_t last_lsn;
 };
 
-static enum cli_exit read_down(struct cli_statement *statement)
-{
-    const struct request *request = statement->request;
-    const enum cli_exit code = cli_statement_record(statement);
-    const struct cli_parts_offer offer = {
-        .whole = request->id,
-        .query = {.team = statement->signer.team,
-                  .purpose = STORE_TO_TAKE_DOWN},
-        .question = "Take them down, too"};
-
-    statement->context->effect.remover = "assay takedown PART";
-    /* The planner refuses any other member, who need not choose first. */
-    return code == CLI_DONE && statement->signer.role == ASSAY_ROLE_EDITOR
-               ? cli_parts_choose(statement->context, statement->args,
-                                  statement->view, &offer)
-               : code;
-}
-
 static void plan_down(struct cli_statement *statement, struct store_act *act,
                       struct assay_bytes reason)
 {
-    const struct store_ids keep =
-        cli_parts_ids(&statement->context->effect.kept_parts);
-
-    store_act_take_down_keeping(act, statement->request, &keep);
+    store_act_take_down(act, statement->request);
     if (reason.len == 0) {
         return;
     }
@@ -146,7 +126,8 @@ static enum cli_exit run(struct cli_context *context,
 {
     static const struct cli_statement_form down = {.name = "takedown",
                                                    .option = "reason",
-                                                   .read = read_down,
+                                                   .has_choices = true,
+                                                   .read = cli_statement_record,
                                                    .plan = plan_down,
                                                    .warn = warn,
                                                    .then = tell_reach};
@@ -188,7 +169,9 @@ const struct cli_command cli_cmd_takedown = {
         "An editor signs a takedown. With a claim, it covers the whole check: "
         "all wordings, also later ones, everything that is said about them, "
         "and your desk's parts of it. A part stays if it also belongs to "
-        "another claim, or if you keep it; a terminal asks. An imported change "
+        "another claim, or if you keep it; a terminal asks. A part that is a "
+        "draft can't be published meanwhile, unless you keep it. An imported "
+        "change "
         "to the check waits. With another record, it covers that record, its "
         "minor edits and the replies to it. A verdict also takes along its "
         "earlier versions with the same reasons. --undo gives back what that "

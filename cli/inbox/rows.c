@@ -52,7 +52,6 @@ static const char *detail_of(const struct listing *listing,
         [WEB_INBOX_LATE] = "late",
         [WEB_INBOX_IMPORT_WAITS] = "inbox.import-waits",
         [WEB_INBOX_REPORTED] = "inbox.reported",
-        [WEB_INBOX_STILL_PUBLIC] = "inbox.still-public",
         [WEB_INBOX_LENT] = "inbox.lent",
         [WEB_INBOX_UNDELIVERED] = "notices.failure"};
 
@@ -206,9 +205,8 @@ static struct facts facts_of(struct listing *listing,
     if (item->kind == WEB_INBOX_SENDER) {
         facts.words = web_inbox_sender_words(&listing->inbox->call, item);
     }
-    if ((item->kind == WEB_INBOX_STILL_PUBLIC && facts.rating == 0) ||
-        (item->kind == WEB_INBOX_LENT &&
-         !assay_id_equal(&item->subject, &item->claim))) {
+    if (item->kind == WEB_INBOX_LENT &&
+        !assay_id_equal(&item->subject, &item->claim)) {
         facts.words = claim_text(listing, &item->subject);
     }
     return facts;

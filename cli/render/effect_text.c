@@ -62,26 +62,19 @@ static const struct group losses[] = {
      "them again, use them in a new check."},
     {0}};
 
-static const char remove_part[] = "To remove one:";
+#define REMOVE_ONE "To remove one anyway, run the command with its id."
 
 static const struct group reasons[] = {
     {"left-out", "These records belong to it and would stay:",
      "These records belong to it and were not changed:",
      "To take them along, add --all. A colleague's record needs an editor."},
     {"shared", "These would stay, because other records use them:",
-     "These stay, because other records use them:",
-     "To remove one anyway, run the command with its id."},
+     "These stay, because other records use them:", REMOVE_ONE},
     {"part", "These parts of the claim would stay, as checks of their own:",
-     "These parts of the claim stay, as checks of their own:", remove_part},
+     "These parts of the claim stay, as checks of their own:", REMOVE_ONE},
     {"shared-part",
      "These parts would stay, since they also belong to another claim:",
-     "These parts stay, since they also belong to another claim:", remove_part},
-    {"draft-part",
-     "These parts are drafts, and would stay. Readers get one if it is "
-     "approved or scheduled:",
-     "These parts are drafts, and stay. Readers get one if it is approved or "
-     "scheduled:",
-     "To discard one: assay retract PART --all"},
+     "These parts stay, since they also belong to another claim:", REMOVE_ONE},
     {"version", "These other versions of the verdict would stay readable:",
      "These other versions of the verdict stay readable:",
      "To take one down, too: assay takedown VERDICT"},
@@ -114,10 +107,6 @@ static const struct group reasons[] = {
      "These private originals have the words, and would stay in the desk:",
      "These private originals have the words, and stay in the desk:",
      "To delete one: assay retract CAPTURE --erase"},
-    {"fallen",
-     "These invalid records were signed again, and would keep the text:",
-     "These invalid records were signed again, and keep the text:",
-     "To erase one: assay retract RECORD --erase --reason TEXT"},
     {"same-file", "These other captures of the same file would keep the words:",
      "These other captures of the same file keep the words:",
      "If a check uses one, black out the words there, too. Otherwise: assay "
@@ -143,10 +132,10 @@ static const struct group reasons[] = {
     {"cites", "These verdicts of other checks would lose a source:",
      "These verdicts of other checks have lost a source:",
      "Update each, and cite the copy of that source."},
-    {"final",
-     "The words would stay in these reasons, which can't be withdrawn:",
-     "The words stay in these reasons, which can't be withdrawn:",
-     "To delete one on your own nodes: assay erase RECORD"},
+    {"final", "The words would stay in these reasons:",
+     "The words stay in these reasons:",
+     "A reason goes when you erase the record that it withdrew. To delete one "
+     "only on your own nodes: assay erase RECORD"},
     {"missing", "These would stay, because their text is not in this ledger:",
      "These stay, because their text is not in this ledger:",
      "Run the command again on a desk node that has it. If an operator has "
@@ -163,7 +152,6 @@ struct writer {
     struct store_view *view;
     const json_t *effect;
     bool is_planned;
-    const char *remover;
 };
 
 static void say(struct writer *writer, const char *text)
@@ -243,11 +231,7 @@ static void write_groups(struct writer *writer, const char *list,
                    json_array_size(entries) == WEB_EFFECT_LIST_MAX) {
             say(writer, "There may be more.");
         }
-        if (count > 0 && group->advice == remove_part) {
-            cli_putf(&writer->term, CLI_PLAIN, "%s %s", remove_part,
-                     writer->remover);
-            cli_end(&writer->term);
-        } else if (count > 0 && group->advice != NULL) {
+        if (count > 0 && group->advice != NULL) {
             say(writer, group->advice);
         }
     }
@@ -320,13 +304,11 @@ static void write_schedules(struct writer *writer)
 }
 
 void cli_effect_text(FILE *out, struct store_view *view, const json_t *effect,
-                     enum cli_effect_form form, const char *remover)
+                     enum cli_effect_form form)
 {
-    struct writer writer = {
-        .view = view,
-        .effect = effect,
-        .remover = remover != NULL ? remover : "assay retract PART --all",
-        .is_planned = form == CLI_EFFECT_PLANNED};
+    struct writer writer = {.view = view,
+                            .effect = effect,
+                            .is_planned = form == CLI_EFFECT_PLANNED};
     const char *at = json_string_value(json_object_get(effect, "at"));
 
     cli_term_open(&writer.term, out, NULL);

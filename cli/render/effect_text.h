@@ -20,8 +20,7 @@ enum cli_effect_form {
     CLI_EFFECT_STAYS /* Only what stays. */
 };
 
-/* remover is the command that removes a PART that stays; it may be NULL. */
 void cli_effect_text(FILE *out, struct store_view *view, const json_t *effect,
-                     enum cli_effect_form form, const char *remover);
+                     enum cli_effect_form form);
 
 #endif

@@ -21,11 +21,10 @@ static const struct form {
     const char *keep_all;
     const char *take_all;
 } forms[STORE_KEEP_COUNT] = {
-    [STORE_KEEP_VERSION] =
-        {.heading = "If it is kept, readers get this earlier version again:",
-         .question = "Withdraw it, too, and leave no rating",
-         .keep_all = "go-back",
-         .take_all = "versions"},
+    [STORE_KEEP_VERSION] = {.heading =
+                                "Readers could get this earlier version again:",
+                            .question = "Keep it from coming back",
+                            .keep_all = "go-back"},
     [STORE_KEEP_PART] =
         {.heading = "The claim has these parts, which are checks of their own:",
          .question = "Remove them in the same way",

@@ -11,6 +11,20 @@
 #include "../context.h"
 #include "store/acts/choosing.h"
 
+/* clang-format off */
+#define CLI_KEEP_OPTION \
+    {"keep", "PART", "leave this part of the claim (repeatable)", false, true}
+
+/* For an act that proposes nothing about a claim's published parts. */
+#define CLI_PARTS_OPTIONS \
+    {"with-parts", NULL, "do the same to the claim's parts", false, false}, \
+    {"keep-parts", NULL, "leave all parts of the claim", false, false}, \
+    CLI_KEEP_OPTION
+/* clang-format on */
+
+#define CLI_KEEP_WITH_UNDO                                                     \
+    "--undo gives back all that was taken. Leave --keep out."
+
 /* Runs a planner in a batch, which it doesn't end, without a key and in
  * silence. The planner gets cli_choices_begin. */
 typedef void (*cli_choices_plan_fn)(void *request, struct store_batch *batch);

@@ -37,8 +37,7 @@ static enum cli_exit show(struct cli_context *context, FILE *out,
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
     if (code == CLI_DONE) {
-        cli_effect_text(out, view, context->effect.found, form,
-                        context->effect.remover);
+        cli_effect_text(out, view, context->effect.found, form);
     }
     if (context->effect.agreed == NULL) {
         (void)fflush(out);

@@ -10,13 +10,6 @@
 #include "store/fact_check/whole.h"
 #include "system/array.h"
 
-#define CLI_KEEP_OPTION                                                        \
-    {"keep", "PART", "leave this part of the claim public (repeatable)",       \
-     false, true}
-
-#define CLI_KEEP_WITH_UNDO                                                     \
-    "--undo gives back all that was taken. Leave --keep out."
-
 /* Whether a person is there to choose, and has not yet. */
 bool cli_parts_asks(const struct cli_context *context,
                     const struct cli_args *args);

@@ -16,6 +16,7 @@ bool assay_holding_is_relation(uint64_t relation)
            relation == ASSAY_REL_SUPERVISED_BY ||
            relation == ASSAY_REL_CANCELS ||
            relation == ASSAY_REL_STILL_REPLACES ||
+           relation == ASSAY_REL_ERASES_REASON ||
            (relation >= ASSAY_REL_REMOVES && relation <= ASSAY_REL_DESPITE);
 }
 

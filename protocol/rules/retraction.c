@@ -68,6 +68,17 @@ bool assay_retraction_still_replaces(const struct assay_record *retraction)
     return assay_record_about(retraction, ASSAY_REL_STILL_REPLACES) != NULL;
 }
 
+/* RECORDS 5.4: "Such a body MUST be dropped in the same way while the
+ * retraction that asks for it stands, if its author wrote the earlier
+ * retraction or is an editor of the same team." */
+bool assay_retraction_may_erase_reason(const struct assay_authority *by,
+                                       const struct assay_authority *of)
+{
+    return assay_id_equal(&by->team, &of->team) &&
+           (by->role == ASSAY_ROLE_EDITOR ||
+            assay_validity_same_person(by, of));
+}
+
 bool assay_retraction_blacks_out(const struct assay_record *retraction)
 {
     const struct assay_id *on = assay_record_about(retraction, ASSAY_REL_ON);

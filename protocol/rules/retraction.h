@@ -36,4 +36,8 @@ enum assay_err assay_retraction_reaches(const struct assay_log_view *view,
                                         const struct assay_record *record,
                                         bool *reaches_out);
 
+/* Whether one author may erase the reason of another's retraction. */
+bool assay_retraction_may_erase_reason(const struct assay_authority *by,
+                                       const struct assay_authority *of);
+
 #endif

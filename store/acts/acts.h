@@ -273,8 +273,8 @@ enum store_withdrawn {
     STORE_WITH_COPIES, /* Of a saved page; and verdicts that would revive. */
     STORE_WITH_PARTS,  /* All that belongs to it, as far as the member may. */
     STORE_ALONE, /* But with the versions before a minor or a source's edit. */
-    /* A verdict with all published versions of its check, so that no rating
-     * returns. A draft goes alone. */
+    /* A verdict with all published versions of its check, even if it doesn't
+     * count. A draft goes alone. */
     STORE_WITH_VERSIONS
 };
 
@@ -288,13 +288,17 @@ struct store_withdrawal {
     const struct store_eraser *eraser; /* Only Assay's programs have one. */
 };
 
-/* A waiting edit is discarded whole, with its wording and its sources. */
+/* With any reach, no earlier rating or wording comes back unless the member
+ * keeps it (STORE_KEEP_VERSION). A claim that goes with all that belongs to it
+ * needs an answer about its published parts. A waiting edit is discarded whole,
+ * with its wording and its sources. */
 void store_act_withdraw(struct store_act *act,
                         const struct store_withdrawal *withdrawal);
 
 /* Keeps a published check or record from readers, and shows it again. A claim
- * takes along the team's parts of it that belong to no other whole, and a
- * verdict its earlier versions with the same reasons. */
+ * takes along the team's parts of it that belong to no other whole, and holds
+ * back those that are drafts (STORE_KEEP_PART). A verdict takes its earlier
+ * versions with the same reasons. */
 void store_act_take_down(struct store_act *act, const struct assay_id *id);
 void store_act_show_again(struct store_act *act, const struct assay_id *id);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "choose.h"
 
+#include "../public/cover.h"
 #include "system/array.h"
 
 const char *store_keep_name(enum store_keep sort)
@@ -109,7 +110,8 @@ static enum store_chosen choose_part(const struct store_choosing *choosing,
                    (choice->is_due == nullptr ||
                     choice->is_due(choice->context, item))
                ? store_choose(choosing, STORE_KEEP_PART, &part->id,
-                              choice->proposal)
+                              part->is_draft ? STORE_CHOSEN_TAKE
+                                             : choice->proposal)
                : STORE_CHOSEN_KEEP;
 }
 
@@ -154,4 +156,24 @@ void store_act_choose_parts(struct store_act *act,
                                STORE_REFUSAL_UNDECIDED,
                                store_keep_name(STORE_KEEP_PART));
     (void)store_act_ok(act, err);
+}
+
+bool store_is_waiting_edit(struct store_view *view,
+                           const struct store_item *claim)
+{
+    struct assay_id published;
+
+    return claim->is_waiting &&
+           store_wordings_public(view, &claim->id, &published) == ASSAY_OK;
+}
+
+bool store_stands_for_check(struct store_view *view,
+                            const struct store_item *item)
+{
+    const struct assay_authority *author = item->validity.authority;
+
+    return item->row->record.payload.kind == ASSAY_KIND_CLAIM &&
+           author != nullptr && !item->row->is_erased &&
+           !store_is_waiting_edit(view, item) &&
+           !store_cover_of(view, &author->team, &item->id).is_late;
 }

@@ -24,7 +24,7 @@ bool store_act_keeps(struct store_act *act, enum store_keep sort,
 struct store_parts_choice {
     struct assay_id whole;
     struct store_part_query query; /* The answers give its keep. */
-    enum store_chosen proposal;
+    enum store_chosen proposal;    /* For a published part; a draft is taken. */
     /* Whether the act can change a part; NULL if it can change any. */
     bool (*is_due)(void *context, const struct store_item *part);
     void *context;
@@ -42,5 +42,14 @@ enum assay_err store_choose_parts(struct store_view *view,
 void store_act_choose_parts(struct store_act *act,
                             const struct store_parts_choice *choice,
                             struct assay_buffer *ids);
+
+/* Whether a claim is a wording that waits, of a check that readers have. */
+bool store_is_waiting_edit(struct store_view *view,
+                           const struct store_item *claim);
+
+/* Whether a record's id names a whole check in an erasure. A claim's does,
+ * unless it is erased already, or is a late or waiting edit. */
+bool store_stands_for_check(struct store_view *view,
+                            const struct store_item *item);
 
 #endif

@@ -177,19 +177,3 @@ void store_act_list_edit(struct store_act *act, const struct assay_id *id,
         add_source_versions(&discarding, &all->claims[i].id);
     }
 }
-
-bool store_act_is_discarded(struct store_act *act,
-                            const struct store_item *item)
-{
-    const uint64_t kind = item->row->record.payload.kind;
-    struct store_row verdict;
-    struct store_item last;
-
-    return (kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_SOURCE) &&
-           item->is_waiting && item->is_retracted &&
-           store_edited_last_verdict(store_act_view(act), &item->id,
-                                     &verdict) &&
-           store_act_ok(act, store_item_fill(store_act_view(act), &verdict,
-                                             false, &last)) &&
-           last.is_retracted && last.retracted_s == item->retracted_s;
-}

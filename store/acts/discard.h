@@ -19,8 +19,4 @@
 void store_act_list_edit(struct store_act *act, const struct assay_id *id,
                          struct assay_buffer *ids);
 
-/* Whether a record is a wording or source that has gone with its edit. */
-bool store_act_is_discarded(struct store_act *act,
-                            const struct store_item *item);
-
 #endif

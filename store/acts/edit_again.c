@@ -13,6 +13,7 @@
 #include "edit_again_draft.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
+#include "retract.h"
 #include "sources.h"
 #include "system/array.h"
 
@@ -374,7 +375,8 @@ static void discard(struct store_act *act, const struct store_target *edit)
             drafts[withdrawal.along.count++] = *id;
         }
     }
-    store_act_withdraw(act, &withdrawal);
+    store_act_retract(
+        (struct store_retracting){.act = act, .request = withdrawal});
 }
 
 /* The old edit goes first: the new one is not laid over it, and a schedule has

@@ -11,7 +11,7 @@
 #include "../handle.h"
 #include "../write/erase_aside.h"
 #include "../write/erase_list.h"
-#include "planner.h"
+#include "choose.h"
 #include "system/array.h"
 
 static bool is_same_order(struct store_view *view, const struct assay_id *a,
@@ -103,10 +103,43 @@ static enum assay_err widen_order(struct store_batch *batch,
     return err;
 }
 
-enum assay_err
-store_order_list_erased(struct store_view *view,
-                        const struct store_order_request *request,
-                        struct assay_buffer *ids)
+/* A newer copy of a page is tied to its check only by its text. So once a
+ * retraction has erased both, it is found by the retractions of that act. */
+static enum assay_err add_erased_along(struct store_view *view,
+                                       const struct assay_id *id,
+                                       struct store_lsn_set *found)
+{
+    struct store_erased erased;
+    struct store_row first;
+    struct store_row row;
+    enum assay_err err = store_erased_get(view, id, &erased);
+
+    if (err == ASSAY_OK) {
+        err = erased.has_by ? store_view_by_id(view, &erased.by, &first)
+                            : ASSAY_E_NOT_FOUND;
+    }
+    for (uint64_t lsn = err == ASSAY_OK ? first.lsn : 0;
+         err == ASSAY_OK &&
+         (err = store_view_next(view, lsn++, &row)) == ASSAY_OK &&
+         row.log_lsn == first.log_lsn &&
+         row.record.payload.time_s == first.record.payload.time_s &&
+         assay_record_about(&row.record, ASSAY_REL_REMOVES) == NULL;) {
+        const struct assay_id *erases =
+            assay_record_about(&row.record, ASSAY_REL_ERASES);
+        struct store_row page;
+
+        if (erases != NULL &&
+            store_view_by_id(view, erases, &page) == ASSAY_OK &&
+            page.is_erased && page.record.payload.kind == ASSAY_KIND_CAPTURE) {
+            err = store_lsn_set_add(found, page.lsn);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+static enum assay_err list_one(struct store_view *view,
+                               const struct store_order_request *request,
+                               struct assay_buffer *ids)
 {
     struct assay_buffer separate = {0};
     struct store_parts parts = {0};
@@ -117,6 +150,8 @@ store_order_list_erased(struct store_view *view,
 
     if (err == ASSAY_OK && request->is_undo) {
         err = list_separate(view, &request->id, &separate);
+    } else if (err == ASSAY_OK && request->takes_all) {
+        err = add_erased_along(view, &request->id, &parts.own);
     }
     for (size_t i = 0; err == ASSAY_OK && i < parts.own.count; i++) {
         err = store_view_by_lsn(view, parts.own.list[i], &row);
@@ -136,16 +171,17 @@ store_order_list_erased(struct store_view *view,
     return err == ASSAY_OK ? assay_buffer_err(ids) : err;
 }
 
-enum assay_err store_order_erase(struct store_batch *batch,
-                                 const struct store_order_request *request,
-                                 const struct store_eraser *eraser,
-                                 struct assay_buffer *ids)
+static enum assay_err erase_one(struct store_batch *batch,
+                                const struct store_order_request *request,
+                                const struct store_eraser *eraser,
+                                struct assay_buffer *ids)
 {
-    enum assay_err err =
-        store_order_list_erased(store_batch_view(batch), request, ids);
+    const size_t first = ids->len / ASSAY_ID_SIZE;
+    enum assay_err err = list_one(store_batch_view(batch), request, ids);
     const struct assay_id *list = system_array_items(ids);
 
-    for (size_t i = 0; err == ASSAY_OK && i < ids->len / sizeof(*list); i++) {
+    for (size_t i = first; err == ASSAY_OK && i < ids->len / sizeof(*list);
+         i++) {
         err = request->is_undo
                   ? store_erase_list_lift(batch, &list[i], request->reason)
                   : erase(batch, request, eraser, &list[i]);
@@ -154,5 +190,95 @@ enum assay_err store_order_erase(struct store_batch *batch,
     if (err == ASSAY_OK && !request->is_undo && request->takes_all) {
         err = widen_order(batch, &request->id);
     }
+    return err;
+}
+
+/* The context is the view. */
+static bool has_text(void *context, const struct store_item *part)
+{
+    const struct store_order_request order = {.id = part->id,
+                                              .takes_all = true};
+    struct assay_buffer ids = {};
+    const bool has_any =
+        list_one(context, &order, &ids) != ASSAY_OK || ids.len > 0;
+
+    assay_buffer_clear(&ids);
+    return has_any;
+}
+
+static bool was_erased_whole(struct store_view *view, const struct assay_id *id)
+{
+    struct store_erased order;
+
+    return store_erased_get(view, id, &order) == ASSAY_OK &&
+           store_order_terms_read(order.reason).reach == STORE_ORDER_RECORDS;
+}
+
+/* Gives the order its reach, and lists the records that each get such an order.
+ * The whole comes last, and takes the sources that its parts had used. */
+static enum assay_err settle(struct store_view *view,
+                             struct store_order_request *order,
+                             struct assay_buffer *subjects)
+{
+    struct store_item item;
+    struct store_row row;
+    enum assay_err err = store_item_find(view, &order->id, &row, &item);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    order->takes_all |= order->is_undo ? was_erased_whole(view, &order->id)
+                                       : store_stands_for_check(view, &item);
+    if (order->takes_all && !order->is_undo &&
+        item.validity.authority != NULL &&
+        !store_is_waiting_edit(view, &item)) {
+        const struct store_parts_choice choice = {
+            .whole = order->id,
+            .query = {.team = item.validity.authority->team,
+                      .purpose = STORE_TO_ERASE},
+            .is_due = has_text,
+            .context = view};
+
+        err = store_choose_parts(view, &order->choosing, &choice, subjects);
+    }
+    SYSTEM_ARRAY_ADD(subjects, order->id);
+    return err == ASSAY_OK ? assay_buffer_err(subjects) : err;
+}
+
+enum assay_err
+store_order_list_erased(struct store_view *view,
+                        const struct store_order_request *request,
+                        struct assay_buffer *ids)
+{
+    struct store_order_request order = *request;
+    struct assay_buffer subjects = {};
+    enum assay_err err = settle(view, &order, &subjects);
+    const struct assay_id *list = system_array_items(&subjects);
+
+    for (size_t i = 0; err == ASSAY_OK && i < subjects.len / sizeof(*list);
+         i++) {
+        order.id = list[i];
+        err = list_one(view, &order, ids);
+    }
+    assay_buffer_clear(&subjects);
+    return err;
+}
+
+enum assay_err store_order_erase(struct store_batch *batch,
+                                 const struct store_order_request *request,
+                                 const struct store_eraser *eraser,
+                                 struct assay_buffer *ids)
+{
+    struct store_order_request order = *request;
+    struct assay_buffer subjects = {};
+    enum assay_err err = settle(store_batch_view(batch), &order, &subjects);
+    const struct assay_id *list = system_array_items(&subjects);
+
+    for (size_t i = 0; err == ASSAY_OK && i < subjects.len / sizeof(*list);
+         i++) {
+        order.id = list[i];
+        err = erase_one(batch, &order, eraser, ids);
+    }
+    assay_buffer_clear(&subjects);
     return err;
 }

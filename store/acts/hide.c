@@ -13,6 +13,7 @@
 #include "../log.h"
 #include "../public/cover.h"
 #include "../write/batch_internal.h"
+#include "choose.h"
 #include "protocol/rules/publication.h"
 #include "system/array.h"
 
@@ -205,12 +206,19 @@ static void add_part(struct store_walk *walk, struct store_visibility *room,
     }
 }
 
+static bool is_published(void *context, const struct store_item *part)
+{
+    (void)context;
+    return !part->is_waiting;
+}
+
 /* The parts stay as long as readers have the whole in a later wording. */
 static void add_parts(struct store_walk *walk, struct store_visibility *room,
                       struct targets *targets)
 {
     const struct store_order_request *order = walk->context;
     struct store_part_list parts = {NULL, 0};
+    struct assay_buffer taken = {};
     struct assay_id current = order->id;
     struct store_row row;
     struct store_log log;
@@ -222,26 +230,33 @@ static void add_parts(struct store_walk *walk, struct store_visibility *room,
             store_log_find(walk->view, assay_record_log(&row.record), &log))) {
         return;
     }
-    const struct store_part_query query = {log.team, STORE_TO_HIDE, order->keep,
-                                           order->keep_count, order->is_undo};
+    const struct store_parts_choice choice = {
+        .whole = order->id,
+        .query = {.team = log.team,
+                  .purpose = STORE_TO_HIDE,
+                  .has_former = order->is_undo},
+        .proposal = STORE_CHOSEN_TAKE,
+        .is_due = is_published};
 
     targets->whole_count = targets->ids.len / ASSAY_ID_SIZE;
     (void)store_walk_ok(
         walk, store_wordings_public(walk->view, &order->id, &current));
-    if (order->is_undo || system_array_has_id(system_array_items(&targets->ids),
-                                              targets->whole_count, &current)) {
-        store_walk_ok(walk, store_whole_list_parts(walk->view, &query,
+    if (order->is_undo) {
+        store_walk_ok(walk, store_whole_list_parts(walk->view, &choice.query,
                                                    &order->id, &parts));
+    } else if (system_array_has_id(system_array_items(&targets->ids),
+                                   targets->whole_count, &current)) {
+        store_walk_ok(walk, store_choose_parts(walk->view, &order->choosing,
+                                               &choice, &taken));
     }
-    for (size_t i = 0; i < parts.count; i++) {
-        const struct store_part *part = &parts.items[i];
+    const struct assay_id *ids = system_array_items(&taken);
 
-        if (order->is_undo ||
-            (store_part_goes_along(part) && !part->is_draft)) {
-            add_part(walk, room, &part->id, targets);
-        }
+    for (size_t i = 0; i < parts.count + taken.len / sizeof(*ids); i++) {
+        add_part(walk, room, order->is_undo ? &parts.items[i].id : &ids[i],
+                 targets);
     }
     free(parts.items);
+    assay_buffer_clear(&taken);
 }
 
 /* Lists the records that get an entry; rooms derive the rest from these. An

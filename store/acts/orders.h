@@ -11,16 +11,18 @@
 
 #include "../order_terms.h"
 #include "../write/batch.h"
+#include "choosing.h"
 
 struct store_eraser;
 
 struct store_order_request {
     struct assay_id id;
     struct assay_bytes reason;
-    bool takes_all; /* Hide all wordings; erase all parts. */
+    /* Hides all wordings, or erases all that belongs to the record. To erase a
+     * claim, and to undo that, always does. */
+    bool takes_all;
     bool is_undo;
-    const struct assay_id *keep; /* The parts of a claim that are not hidden. */
-    size_t keep_count;
+    struct store_choosing choosing; /* About the parts of a claim. */
 };
 
 /* ASSAY_E_NOT_FOUND if there is nothing to undo. (hide.c) */
@@ -29,7 +31,8 @@ enum assay_err store_order_hide(struct store_batch *batch,
                                 const struct store_order_request *request);
 
 /* Adds to an array the ids of the records that an erasure, or its undoing,
- * would change. ASSAY_E_LIMIT if they are more than a batch takes. (erase.c) */
+ * would change. ASSAY_E_LIMIT if they are more than a batch takes, and
+ * ASSAY_E_REFUSED if a part is undecided. (erase.c) */
 ASSAY_MUST_CHECK
 enum assay_err
 store_order_list_erased(struct store_view *view,

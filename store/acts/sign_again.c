@@ -2,6 +2,7 @@
 #include "sign_again.h"
 
 #include "protocol/rules/retraction.h"
+#include "retract.h"
 #include "sign_again_check.h"
 #include "sign_again_records.h"
 #include "system/array.h"
@@ -48,7 +49,10 @@ static void withdraw(struct store_act *act, const struct assay_id *id,
         /* A fallen check has no standing parts. */
         withdrawal.reach =
             store_fallen_is(&target.item) ? STORE_ALONE : withdrawal.reach;
-        store_act_withdraw(act, &withdrawal);
+        store_act_retract((struct store_retracting){
+            .act = act,
+            .request = withdrawal,
+            .still_replaces = assay_retraction_still_replaces(record)});
     }
     assay_buffer_clear(&reason);
 }

@@ -1,13 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Takes a check or record down, and shows it again (RECORDS 15.2). */
-#include "planner.h"
+#include "choose.h"
 
+#include "../chain/withheld.h"
 #include "../fact_check/parts.h"
-#include "../fact_check/whole.h"
 #include "../public/cover.h"
 #include "system/array.h"
 
 #define SHOWN_AGAIN "Shown again."
+#define KEPT "{\"type\":\"kept\",\"value\":null}"
+
+struct taking {
+    struct assay_id team;
+    struct assay_buffer parts; /* Ids of those that go along, with drafts. */
+};
 
 struct undoing {
     struct assay_id on;
@@ -84,29 +90,27 @@ static void find_edits(struct store_walk *walk, const struct assay_record *from)
     store_lineage_clear(&edits);
 }
 
-/* The context is the query. A draft can't be taken down. */
+/* A draft needs no takedown, since its whole holds it back. */
 static void find_parts(struct store_walk *walk, const struct assay_record *from)
 {
-    struct store_part_list parts;
+    const struct taking *taking = walk->context;
+    const struct assay_id *ids = system_array_items(&taking->parts);
 
-    store_walk_ok(walk, store_whole_list_parts(walk->view, walk->context,
-                                               &from->id, &parts));
-    for (size_t i = 0; i < parts.count; i++) {
-        if (store_part_goes_along(&parts.items[i]) &&
-            !parts.items[i].is_draft) {
-            store_walk_take_id(walk, &parts.items[i].id);
+    (void)from;
+    for (size_t i = 0; i < taking->parts.len / sizeof(*ids); i++) {
+        if (store_is_published(walk->view, &ids[i])) {
+            store_walk_take_id(walk, &ids[i]);
         }
     }
-    free(parts.items);
 }
 
 /* An edit that is down only with an earlier version would be shown despite that
  * version's takedown once this one is undone. */
 static void take_further(struct store_walk *walk, struct store_row *row)
 {
-    const struct store_part_query *query = walk->context;
+    const struct taking *taking = walk->context;
 
-    if (!store_cover_of(walk->view, &query->team, &row->record.id)
+    if (!store_cover_of(walk->view, &taking->team, &row->record.id)
              .is_down_only_as_edit) {
         store_walk_ok(walk, store_lsn_set_add(walk->found, row->lsn));
     }
@@ -135,17 +139,13 @@ static void step_from(struct store_walk *walk, size_t index, uint32_t bonds)
 
 /* Signs for a record, and then for its other versions or its parts. */
 static void put_takedowns(struct store_act *act, const struct assay_id *on,
-                          struct store_ids keep)
+                          struct taking *taking)
 {
-    struct store_part_query query = {.team = act->by.team,
-                                     .purpose = STORE_TO_TAKE_DOWN,
-                                     .keep = keep.items,
-                                     .keep_count = keep.count};
     struct store_lsn_set versions = {0};
     struct store_walk walk = {.view = store_act_view(act),
                               .purpose = STORE_TO_TAKE_DOWN,
                               .rules = &rules,
-                              .context = &query,
+                              .context = taking,
                               .found = &versions};
     struct assay_id first = {{0}};
     struct store_row row;
@@ -253,17 +253,56 @@ static bool is_undone(struct store_act *act, const struct undoing *undoing,
     return named != NULL && !store_lineage_has(&undoing->edits, named);
 }
 
-void store_act_take_down(struct store_act *act, const struct assay_id *id)
+/* Notes each draft among the parts that stay, so that it may still go out. */
+static void put_kept(struct store_act *act,
+                     const struct store_parts_choice *choice,
+                     const struct taking *taking)
 {
-    store_act_take_down_keeping(act, id, NULL);
+    const struct assay_id takedown = act->outcome.id;
+    struct store_part_list parts;
+
+    (void)store_act_ok(act, store_whole_list_parts(store_act_view(act),
+                                                   &choice->query,
+                                                   &choice->whole, &parts));
+    for (size_t i = 0; i < parts.count; i++) {
+        struct store_draft note =
+            store_draft_on(ASSAY_KIND_NOTE, &parts.items[i].id);
+
+        if (parts.items[i].is_draft &&
+            !has_id(&taking->parts, &parts.items[i].id)) {
+            store_act_name(act, &note, ASSAY_REL_BELONGS_TO, &takedown);
+            store_act_name(act, &note, ASSAY_REL_HELD_FOR, &act->by.team);
+            (void)store_act_put_note(act, &note, assay_bytes_of(KEPT));
+        }
+    }
+    free(parts.items);
 }
 
-void store_act_take_down_keeping(struct store_act *act,
-                                 const struct assay_id *id,
-                                 const struct store_ids *keep)
+/* Readers have only the parts of a whole that is a draft. Each gets a takedown
+ * of its own, and the schedules of the others end. */
+static void take_parts_down(struct store_act *act, const struct assay_id *whole,
+                            const struct taking *taking)
 {
+    const struct assay_id *ids = system_array_items(&taking->parts);
+    bool has_any = false;
+
+    for (size_t i = 0; i < taking->parts.len / sizeof(*ids); i++) {
+        if (store_is_published(store_act_view(act), &ids[i])) {
+            act->outcome.id = put_takedown(act, &ids[i], NULL);
+            has_any = true;
+        }
+    }
+    (void)store_act_need(act, has_any, STORE_REFUSAL_NOT_PUBLISHED, whole);
+}
+
+void store_act_take_down(struct store_act *act, const struct assay_id *id)
+{
+    struct taking taking = {.team = act->by.team};
+    struct store_parts_choice choice = {
+        .whole = *id,
+        .query = {.team = act->by.team, .purpose = STORE_TO_TAKE_DOWN},
+        .proposal = STORE_CHOSEN_TAKE};
     struct store_target target;
-    struct assay_id on = *id;
 
     if (!is_editor(act) || !store_act_find(act, id, 0, &target) ||
         !store_act_need(act,
@@ -272,14 +311,42 @@ void store_act_take_down_keeping(struct store_act *act,
         return;
     }
     /* A draft wording stands for the one that readers have. */
-    if (target.item.is_waiting) {
-        (void)store_act_need(
-            act,
-            store_act_found(
-                act, store_wordings_public(store_act_view(act), id, &on)),
-            STORE_REFUSAL_NOT_PUBLISHED, id);
+    const bool is_published =
+        !target.item.is_waiting ||
+        store_act_found(
+            act, store_wordings_public(store_act_view(act), id, &choice.whole));
+
+    store_act_choose_parts(act, &choice, &taking.parts);
+    if (is_published) {
+        put_takedowns(act, &choice.whole, &taking);
+        put_kept(act, &choice, &taking);
+    } else {
+        take_parts_down(act, id, &taking);
     }
-    put_takedowns(act, &on, keep != NULL ? *keep : (struct store_ids){});
+    assay_buffer_clear(&taking.parts);
+}
+
+void store_act_take_down_keeping(struct store_act *act,
+                                 const struct assay_id *id,
+                                 const struct store_ids *keep)
+{
+    const struct store_choosing given = act->choosing;
+    struct assay_buffer answers = {};
+
+    for (size_t i = 0; keep != NULL && i < keep->count; i++) {
+        const struct store_act_choice answer = {.sort = STORE_KEEP_PART,
+                                                .id = keep->items[i],
+                                                .chosen = STORE_CHOSEN_KEEP};
+
+        SYSTEM_ARRAY_ADD(&answers, answer);
+    }
+    act->choosing.answers = system_array_items(&answers);
+    act->choosing.answer_count = answers.len / sizeof(*given.answers);
+    if (store_act_ok(act, assay_buffer_err(&answers))) {
+        store_act_take_down(act, id);
+    }
+    act->choosing = given;
+    assay_buffer_clear(&answers);
 }
 
 void store_act_show_again(struct store_act *act, const struct assay_id *id)

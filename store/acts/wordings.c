@@ -2,6 +2,7 @@
 #include "wordings.h"
 
 #include "../fact_check/wordings.h"
+#include "../public/cover.h"
 #include "../publish/edited.h"
 #include "../publish/reach.h"
 #include "edit.h"
@@ -270,7 +271,9 @@ void store_act_split(struct store_act *act, const struct assay_id *whole,
     }
     part.text = text;
     part.place_count = 0;
-    act->makes_drafts |= stage.waits;
+    act->makes_drafts |=
+        stage.waits ||
+        store_cover_of(store_act_view(act), &act->by.team, whole).is_taken_down;
     store_act_claim(act, &part);
     act->makes_drafts = makes_drafts;
     put_link(act, &act->outcome.id, ASSAY_REL_PART_OF, whole, ASSAY_BYTES_NONE);

@@ -6,6 +6,7 @@
 #include "capture_stage.h"
 #include "file.h"
 #include "system/listing.h"
+#include "system/temporary.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -16,6 +17,9 @@
 #include <unistd.h>
 
 enum { FILE_INODE, FILE_SIZE, FILE_CHANGED_S, FILE_CHANGED_NS };
+
+/* The folders with copies that a person has opened begin so. */
+#define OPENED "opened."
 
 static enum assay_err open_folder(struct store_ledger *ledger, bool make,
                                   int *folder_out)
@@ -163,6 +167,41 @@ void store_cache_put(const struct store_cache_slot *slot,
     system_files_close(folder);
 }
 
+static void path_of_opened(struct store_ledger *ledger, const char *name,
+                           char path_out[PATH_MAX])
+{
+    (void)snprintf(path_out, PATH_MAX, "%s/" STORE_PATH_CACHE "/%s",
+                   store_ledger_dir(ledger), name);
+}
+
+enum assay_err store_cache_make_opened(struct store_ledger *ledger,
+                                       char path_out[PATH_MAX])
+{
+    int folder = -1;
+    const enum assay_err err = open_folder(ledger, true, &folder);
+
+    system_files_close(folder);
+    path_of_opened(ledger, OPENED "XXXXXX", path_out);
+    return err == ASSAY_OK && mkdtemp(path_out) == NULL
+               ? system_files_err(errno)
+               : err;
+}
+
+static enum assay_err remove_entry(struct store_ledger *ledger,
+                                   const struct system_listing *list)
+{
+    char path[PATH_MAX];
+
+    if (strncmp(list->name, OPENED, strlen(OPENED)) == 0) {
+        path_of_opened(ledger, list->name, path);
+        return system_temporary_remove(path);
+    }
+    return strlen(list->name) == STORE_CAPTURE_HEX_LEN &&
+                   unlinkat(list->folder, list->name, 0) != 0 && errno != ENOENT
+               ? system_files_err(errno)
+               : ASSAY_OK;
+}
+
 enum assay_err store_cache_drop(struct store_ledger *ledger)
 {
     struct system_listing list =
@@ -174,13 +213,10 @@ enum assay_err store_cache_drop(struct store_ledger *ledger)
         return ASSAY_OK;
     }
     while (system_listing_next(&list)) {
-        if (strlen(list.name) != STORE_CAPTURE_HEX_LEN) {
-            continue;
-        }
+        const enum assay_err removed = remove_entry(ledger, &list);
+
         had_entries = true;
-        if (unlinkat(list.folder, list.name, 0) != 0 && errno != ENOENT) {
-            err = system_files_err(errno);
-        }
+        err = err == ASSAY_OK ? removed : err;
     }
     if (err == ASSAY_OK && had_entries) {
         err = system_files_sync(list.folder);

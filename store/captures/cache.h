@@ -13,6 +13,7 @@
 #include "captures.h"
 #include "protocol/buffer.h"
 
+#include <limits.h>
 #include <time.h>
 
 /* Where an answer is kept. */
@@ -39,7 +40,13 @@ bool store_cache_get(const struct store_cache_slot *slot,
 void store_cache_put(const struct store_cache_slot *slot,
                      struct assay_bytes answer);
 
-/* Removes all entries, durably. */
+/* Makes a private folder for a copy that a person opens, where an erasure finds
+ * it. Errors are those of files. */
+ASSAY_MUST_CHECK
+enum assay_err store_cache_make_opened(struct store_ledger *ledger,
+                                       char path_out[PATH_MAX]);
+
+/* Removes all entries and those folders, durably. */
 ASSAY_MUST_CHECK
 enum assay_err store_cache_drop(struct store_ledger *ledger);
 

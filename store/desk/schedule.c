@@ -3,6 +3,7 @@
 
 #include "../chain/takedown.h"
 #include "../chain/withheld.h"
+#include "../fact_check/whole.h"
 #include "../lists.h"
 #include "../log.h"
 #include "../refs.h"
@@ -50,7 +51,8 @@ static bool may_not_go_out(struct store_view *view, const struct assay_id *team,
                            enum assay_err *err)
 {
     return store_is_stale_draft(view, team, draft, err) ||
-           uncovers(view, team, draft);
+           uncovers(view, team, draft) ||
+           store_whole_holds_back(view, team, draft, &(struct assay_id){});
 }
 
 /* Notes whether a planned record, or what it releases, may no longer go out. */

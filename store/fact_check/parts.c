@@ -6,6 +6,7 @@
 #include "../chain/version_list.h"
 #include "../chain/withheld.h"
 #include "../chain/wordings.h"
+#include "../lists.h"
 #include "../log.h"
 #include "../teams/counted.h"
 #include "protocol/kind_row.h"
@@ -118,6 +119,59 @@ static void find_wordings(struct store_walk *walk,
     store_lineage_clear(&wordings);
 }
 
+/* The desk may have saved a page again only to show that it has changed. */
+static void find_newer_copies(struct store_walk *walk,
+                              const struct assay_record *from)
+{
+    struct assay_capture page;
+    struct store_row row;
+
+    if (!store_parts_is_whole_page(from) || from->body.data == NULL ||
+        assay_capture_read(from->body, &page, NULL) != ASSAY_OK ||
+        page.url.len == 0 ||
+        !store_walk_ok(walk, store_view_by_id(walk->view, &from->id, &row))) {
+        return;
+    }
+    const struct store_list_query query = {.list = STORE_LIST_URL,
+                                           .text = page.url};
+    uint64_t lsn = row.lsn;
+
+    while (
+        store_walk_ok(walk, store_list_next(walk->view, &query, &lsn, &row))) {
+        if (store_parts_is_whole_page(&row.record)) {
+            store_walk_take(walk, &row);
+        }
+    }
+}
+
+/* Work that was signed again leaves its text in the fallen record. */
+static void add_fallen_originals(struct store_walk *walk)
+{
+    struct store_row note;
+    struct store_row row;
+
+    for (size_t at = 0;
+         at < walk->found->count &&
+         store_walk_ok(
+             walk, store_view_by_lsn(walk->view, walk->found->list[at], &row));
+         at++) {
+        uint64_t lsn = 0;
+
+        while (store_walk_next(walk, &row.record.id, ASSAY_KIND_NOTE, &lsn,
+                               &note)) {
+            const struct assay_id *fallen =
+                assay_record_about(&note.record, ASSAY_REL_SIGNS_AGAIN);
+            const struct gathering *gathering = walk->context;
+
+            if (fallen != NULL &&
+                assay_record_is_on(&note.record, &row.record.id) &&
+                is_of_team(walk->view, &note.record, &gathering->team)) {
+                store_walk_take_id(walk, fallen);
+            }
+        }
+    }
+}
+
 /* A page's copies and posts go with it, whoever uses them. */
 static bool is_shared(struct store_walk *walk, struct store_row *row)
 {
@@ -158,7 +212,8 @@ static const struct store_walk_rules rules = {
                 [STORE_BOND_SIGNOFFS] = has_remark,
                 [STORE_BOND_CITED] = is_on_same_claim},
     .find = {[STORE_BOND_WORDINGS] = find_wordings,
-             [STORE_BOND_EARLIER_EDITS] = store_parts_find_mended}};
+             [STORE_BOND_EARLIER_EDITS] = store_parts_find_mended,
+             [STORE_BOND_SAME_ADDRESS] = find_newer_copies}};
 
 /* The team may have replied to what others said. Their claims are theirs. */
 static void step_from_others(struct store_walk *walk,
@@ -207,12 +262,19 @@ enum assay_err store_parts_gather(struct store_view *view,
                               .context = &gathering,
                               .found = &parts->own};
 
+    const uint32_t bonds =
+        ~(STORE_BOND(EARLIER_EDITS) |
+          (purpose == STORE_TO_BLACK_OUT ? STORE_BONDS_AROUND : 0));
+
     store_walk_step(&walk, &row.record, STORE_BOND(EARLIER_EDITS));
     /* A record that was added may have been the last user of another. */
     for (size_t count = 0; walk.err == ASSAY_OK && count < parts->own.count;) {
         count = parts->own.count;
         store_lsn_set_empty(&parts->shared);
-        store_walk_on(&walk, ~(STORE_BOND(EARLIER_EDITS) | STORE_BONDS_AROUND));
+        if (purpose != STORE_TO_WITHDRAW) {
+            add_fallen_originals(&walk);
+        }
+        store_walk_on(&walk, bonds);
         step_from_others(&walk, &parts->others);
     }
     return walk.err == ASSAY_OK ? store_view_err(view) : walk.err;
@@ -458,4 +520,12 @@ bool store_parts_is_unedited_copy(const struct assay_record *record)
            record->body.data != NULL &&
            assay_capture_read(record->body, &capture, NULL) == ASSAY_OK &&
            capture.derived != ASSAY_DERIVED_NONE;
+}
+
+bool store_parts_is_whole_page(const struct assay_record *record)
+{
+    return record->payload.kind == ASSAY_KIND_CAPTURE &&
+           assay_record_about(record, ASSAY_REL_BELONGS_TO) == NULL &&
+           assay_record_about(record, ASSAY_REL_POST_OF) == NULL &&
+           assay_record_about(record, ASSAY_REL_EDITED_FROM) == NULL;
 }

@@ -61,4 +61,7 @@ void store_parts_find_same_reasons(struct store_walk *walk,
  * so it is withdrawn, erased and hidden with that. False without its body. */
 bool store_parts_is_unedited_copy(const struct assay_record *record);
 
+/* Whether a record is a capture that is no part, post or copy of another. */
+bool store_parts_is_whole_page(const struct assay_record *record);
+
 #endif

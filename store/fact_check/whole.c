@@ -3,6 +3,7 @@
 
 #include "../chain/links.h"
 #include "../chain/takedown.h"
+#include "../refs.h"
 #include "../teams/choices.h"
 #include "system/array.h"
 
@@ -141,6 +142,80 @@ enum assay_err store_whole_find(struct store_view *view,
     }
     *whole_out = err == ASSAY_OK ? own : whole;
     return ASSAY_OK;
+}
+
+/* Finds the team's last takedown of any of some wordings. */
+static bool find_takedown(struct store_view *view, const struct assay_id *team,
+                          const struct store_wordings *wordings,
+                          struct store_takedown *last_out)
+{
+    *last_out = (struct store_takedown){};
+    for (size_t i = 0; i < wordings->all.count; i++) {
+        struct store_takedown takedown = {};
+
+        while (store_takedown_next(view, &wordings->all.claims[i].id,
+                                   &takedown) == ASSAY_OK) {
+            if (assay_id_equal(&takedown.team, team) &&
+                takedown.lsn > last_out->lsn) {
+                *last_out = takedown;
+            }
+        }
+    }
+    return last_out->lsn != 0;
+}
+
+static bool is_kept(struct store_view *view, const struct store_wordings *part,
+                    const struct store_takedown *takedown)
+{
+    struct store_item note;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool is_found = false;
+
+    while (!is_found && store_refs_next(view, &takedown->main, ASSAY_KIND_NOTE,
+                                        &lsn, &row) == ASSAY_OK) {
+        const bool counts =
+            store_item_fill(view, &row, false, &note) == ASSAY_OK &&
+            note.validity.state == ASSAY_STANDS &&
+            is_by(&note, &takedown->team) &&
+            note.validity.authority->role == ASSAY_ROLE_EDITOR;
+
+        for (size_t i = 0; counts && i < part->all.count; i++) {
+            is_found |=
+                assay_record_is_on(&row.record, &part->all.claims[i].id);
+        }
+    }
+    return is_found;
+}
+
+bool store_whole_holds_back(struct store_view *view,
+                            const struct assay_id *team,
+                            const struct assay_record *draft,
+                            struct assay_id *whole_out)
+{
+    const struct store_whole_query query = {.team = *team,
+                                            .reader = STORE_FOR_DESK};
+    struct store_takedown takedown;
+    struct store_wordings part;
+    struct store_wordings above;
+
+    if (draft->payload.kind != ASSAY_KIND_CLAIM ||
+        find_wordings(view, &query, &draft->id, &part) != ASSAY_OK) {
+        return false;
+    }
+    for (size_t depth = 0;
+         depth < DEPTH_MAX &&
+         step_up(view, &query, depth == 0 ? &part : &above, whole_out) ==
+             ASSAY_OK &&
+         find_wordings(view, &query, whole_out, &above) == ASSAY_OK;
+         depth++) {
+        if (find_takedown(view, team, &above, &takedown)) {
+            return store_wordings_public(view, &draft->id,
+                                         &(struct assay_id){}) != ASSAY_OK &&
+                   !is_kept(view, &part, &takedown);
+        }
+    }
+    return false;
 }
 
 static const struct wording *find_listed(const struct listing *listing,

@@ -58,6 +58,14 @@ enum assay_err store_whole_list_parts(struct store_view *view,
                                       const struct assay_id *claim,
                                       struct store_part_list *parts_out);
 
+/* Finds the claim whose takedown holds a team's draft back, because the draft
+ * is a part of it that no editor has kept (RECORDS 15.2). False for any other
+ * record, and after an error, which the view keeps. */
+bool store_whole_holds_back(struct store_view *view,
+                            const struct assay_id *team,
+                            const struct assay_record *draft,
+                            struct assay_id *whole_out);
+
 /* Finds the speaker of a claim's newest wording: for STORE_FOR_PUBLIC the
  * newest that is published, if any is. False unless that wording is live. The
  * view lends the name, which may be none. */

@@ -2,6 +2,7 @@
 #include "release.h"
 
 #include "../desk/stale_draft.h"
+#include "../fact_check/whole.h"
 #include "bundle.h"
 #include "edited.h"
 #include "protocol/kinds/plan.h"
@@ -117,6 +118,20 @@ static enum assay_err check_subject(struct store_view *view,
                                          : err;
 }
 
+static void check_part(struct store_view *view, const struct assay_id *team,
+                       const struct assay_record *draft,
+                       struct store_release *plan)
+{
+    struct assay_id id;
+    struct store_row whole;
+
+    if (store_whole_holds_back(view, team, draft, &id) &&
+        store_view_by_id(view, &id, &whole) == ASSAY_OK) {
+        store_release_refuse_if(plan, true, STORE_REFUSAL_WHOLE_IS_DOWN,
+                                &whole.record);
+    }
+}
+
 static void check_whole(struct store_view *view,
                         const struct assay_record *record,
                         struct store_release *plan)
@@ -207,6 +222,7 @@ enum assay_err store_release_plan(struct store_view *view,
         err = store_view_by_lsn(view, plan->records.list[i], &row);
         if (err == ASSAY_OK) {
             check_whole(view, &row.record, plan);
+            check_part(view, &by->team, &row.record, plan);
         }
     }
     store_release_refuse_if(plan,

@@ -154,6 +154,8 @@ enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s)
         err = store_batch_begin(ledger, now_s, &batch);
     }
     if (err == ASSAY_OK) {
+        /* 0.6.0 kept the reasons that an erasure names, so all are met anew. */
+        batch->has_ending = true;
         err = spare_former_partners(ledger, batch);
     }
     if (err == ASSAY_OK && !is_damaged) {

@@ -22,6 +22,21 @@ static enum assay_err add_request(struct store_batch *batch,
     return SYSTEM_ARRAY_PUSH(batch->requests, batch->request_count, &request);
 }
 
+/* Adds what a retraction asks to erase: a record, and earlier reasons. */
+static enum assay_err add_requests_of(struct store_batch *batch,
+                                      const struct assay_id *target,
+                                      const struct assay_record *by)
+{
+    enum assay_err err = add_request(batch, target, &by->id);
+
+    for (size_t i = 0; err == ASSAY_OK && i < by->payload.about_count; i++) {
+        if (by->payload.about[i].relation == ASSAY_REL_ERASES_REASON) {
+            err = add_request(batch, &by->payload.about[i].id, &by->id);
+        }
+    }
+    return err;
+}
+
 bool store_erase_wanted_key(const struct store_row *row,
                             uint8_t out[STORE_WANTED_KEY_SIZE])
 {
@@ -72,7 +87,7 @@ static enum assay_err add_wanted(struct store_batch *batch,
     struct store_row by;
     enum assay_err err = store_view_by_lsn(&batch->view, wanted->by_lsn, &by);
 
-    return err == ASSAY_OK ? add_request(batch, &wanted->target, &by.record.id)
+    return err == ASSAY_OK ? add_requests_of(batch, &wanted->target, &by.record)
                            : err;
 }
 
@@ -96,13 +111,33 @@ static enum assay_err meet(struct store_batch *batch, const struct assay_id *id)
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Adds the requests to erase a retraction's reason. */
+static enum assay_err meet_reason(struct store_batch *batch,
+                                  const struct assay_id *id)
+{
+    struct store_row by;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(&batch->view, id, ASSAY_KIND_RETRACT, &cursor,
+                                  &by)) == ASSAY_OK) {
+        if (assay_record_names(&by.record, ASSAY_REL_ERASES_REASON, id)) {
+            err = add_request(batch, id, &by.record.id);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 /* A body that came may be what earlier retractions wait for. And a publish
  * record puts its drafts out of a supervised member's reach. */
 enum assay_err store_erase_meet(struct store_batch *batch,
                                 const struct store_row *row)
 {
     const struct assay_payload *payload = &row->record.payload;
-    enum assay_err err = meet(batch, &row->record.id);
+    enum assay_err err = payload->kind == ASSAY_KIND_RETRACT
+                             ? meet_reason(batch, &row->record.id)
+                             : meet(batch, &row->record.id);
 
     for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
         if (payload->about[i].relation == ASSAY_REL_RELEASES) {
@@ -167,7 +202,24 @@ enum assay_err store_erase_note(struct store_batch *batch,
                           (struct assay_bytes){key, sizeof(key)},
                           ASSAY_BYTES_NONE);
     memcpy(target.hash, key, sizeof(target.hash));
-    return err == ASSAY_OK ? add_request(batch, &target, &row->record.id) : err;
+    return err == ASSAY_OK ? add_requests_of(batch, &target, &row->record)
+                           : err;
+}
+
+static bool reaches(const struct assay_record *retraction,
+                    const struct assay_authority *by,
+                    const struct assay_record *target,
+                    const struct assay_authority *of)
+{
+    const bool is_reason =
+        assay_record_names(retraction, ASSAY_REL_ERASES_REASON, &target->id);
+
+    if (target->payload.kind != ASSAY_KIND_RETRACT) {
+        return !is_reason && assay_may_erase(by, target, of);
+    }
+    return is_reason &&
+           assay_record_about(retraction, ASSAY_REL_ERASES) != NULL &&
+           assay_retraction_may_erase_reason(by, of);
 }
 
 /* Whether the retraction stands and its author may retract the target. */
@@ -200,8 +252,8 @@ static enum assay_err may_erase(struct store_batch *batch,
     }
     *may_out = by_result.state == ASSAY_STANDS &&
                target_result.authority != NULL &&
-               assay_may_erase(by_result.authority, &target.record,
-                               target_result.authority);
+               reaches(&by.record, by_result.authority, &target.record,
+                       target_result.authority);
     if (!*may_out) {
         return ASSAY_OK;
     }

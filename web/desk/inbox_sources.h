@@ -46,8 +46,6 @@ json_t *web_inbox_late_records(struct web_desk_call *call,
 /* From the versions of a check: inbox_versions.c. */
 enum assay_err web_inbox_add_unsettled(struct web_desk_call *call,
                                        struct web_inbox *inbox);
-enum assay_err web_inbox_add_leftovers(struct web_desk_call *call,
-                                       struct web_inbox *inbox);
 
 /* Pictures and players that an erasure keeps from readers: inbox_withheld.c. */
 enum assay_err web_inbox_add_withheld(struct web_desk_call *call,

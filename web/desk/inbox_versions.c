@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Edits that have crossed (store/public/unsettled.h), and what removals have
- * left (leftovers.h there). */
+/* Edits that have crossed (store/public/unsettled.h). */
 #include "inbox_sources.h"
 
 #include "store/desk/schedule.h"
-#include "store/public/leftovers.h"
 #include "store/public/unsettled.h"
 #include "system/array.h"
 
@@ -54,32 +52,6 @@ enum assay_err web_inbox_add_unsettled(struct web_desk_call *call,
 
     for (size_t i = 0; err == ASSAY_OK && i < items.len / sizeof(*list); i++) {
         err = add_item(call, &list[i], inbox);
-    }
-    assay_buffer_clear(&items);
-    return err;
-}
-
-/* A dismissed row of parts stays closed when its first part changes. */
-enum assay_err web_inbox_add_leftovers(struct web_desk_call *call,
-                                       struct web_inbox *inbox)
-{
-    struct assay_buffer items = {0};
-    enum assay_err err =
-        store_leftovers_list(call->view, &call->me.team, &items);
-    const struct store_leftover *list = system_array_items(&items);
-
-    for (size_t i = 0; err == ASSAY_OK && i < items.len / sizeof(*list); i++) {
-        const bool is_rating = strcmp(list[i].cause, "revived") == 0;
-        const struct web_inbox_item item = {
-            .kind = WEB_INBOX_STILL_PUBLIC,
-            .order = list[i].lsn,
-            .subject = list[i].left,
-            .known_as = is_rating ? NULL : &list[i].claim,
-            .claim = list[i].claim,
-            .is_quiet = true,
-            .cause = list[i].cause};
-
-        err = web_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
     }
     assay_buffer_clear(&items);
     return err;

@@ -327,13 +327,6 @@ static void withdraw(const struct reader *reader)
     store_act_withdraw(reader->act, &withdrawal);
 }
 
-static void take_down(const struct reader *reader)
-{
-    const struct store_ids keep = read_ids(reader, "keep");
-
-    store_act_take_down_keeping(reader->act, &reader->id, &keep);
-}
-
 static void note(const struct reader *reader)
 {
     struct store_act *act = reader->act;
@@ -374,7 +367,7 @@ static const struct planner {
     {"sign-again", .read = sign_again},
     {"source", .read = source},
     {"split", .read = split},
-    {"take-down", .read = take_down},
+    {"take-down", .with_id = store_act_take_down},
     {"verdict", .read = judge},
     {"withdraw", .read = withdraw},
 };

@@ -147,9 +147,6 @@ static enum assay_err compare(struct web_comparison *comparison)
                   ? web_effect_lost_files(comparison)
                   : web_effect_rest_of_checks(comparison, &parts);
     }
-    if (err == ASSAY_OK && comparison->has_erased) {
-        err = web_effect_fallen_originals(comparison);
-    }
     if (err == ASSAY_OK) {
         err = blackout_warnings(
             comparison->request->room->ledger, comparison->after.view,

@@ -53,18 +53,17 @@ static bool is_gone(struct rest *rest, const struct store_item *item)
     if (rest->walk.purpose == STORE_TO_WITHDRAW) {
         return item->is_retracted;
     }
-    return store_cover_find(rest->comparison->after.visit.visibility,
-                            &item->row->record, &cover) &&
-           cover.is_taken_down;
+    return (store_cover_find(rest->comparison->after.visit.visibility,
+                             &item->row->record, &cover) &&
+            cover.is_taken_down) ||
+           store_whole_holds_back(rest->walk.view, &rest->team,
+                                  &item->row->record, &(struct assay_id){});
 }
 
 static const char *reason_of(const struct store_part *part)
 {
     if (part->is_foreign) {
         return "other-desk";
-    }
-    if (part->is_draft) {
-        return "draft-part";
     }
     return part->is_shared ? "shared-part" : "part";
 }

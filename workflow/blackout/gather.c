@@ -129,13 +129,6 @@ static void add_parts_of(struct gathering *gathering, struct assay_id id)
     store_parts_clear(&parts);
 }
 
-static bool is_whole_page(const struct assay_record *capture)
-{
-    return assay_record_about(capture, ASSAY_REL_BELONGS_TO) == NULL &&
-           assay_record_about(capture, ASSAY_REL_POST_OF) == NULL &&
-           assay_record_about(capture, ASSAY_REL_EDITED_FROM) == NULL;
-}
-
 /* The desk may have published a page again only to show that it has changed. No
  * other check would take the words out of that copy. */
 static void find_newer_copies(struct store_walk *walk,
@@ -162,7 +155,7 @@ static void find_newer_copies(struct store_walk *walk,
         blackout_is_ok(blackout, store_list_next(view, &query, &lsn, &row)) &&
         !store_lsn_set_has(&gathering->listed, lsn)) {
         blackout_is_ok(blackout, store_lsn_set_add(&gathering->listed, lsn));
-        if (is_whole_page(&row.record) &&
+        if (store_parts_is_whole_page(&row.record) &&
             !store_files_is_cited(view, &row.record) &&
             blackout_is_ok(blackout, store_stage_of(view, &row, &stage)) &&
             !stage.waits && stage.author != NULL &&

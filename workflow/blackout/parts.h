@@ -64,6 +64,7 @@ struct blackout_part {
     bool is_copied;
     bool is_erased;
     bool is_cancelled; /* A schedule without the words keeps its plan. */
+    bool loses_reason; /* A retraction with the words. */
     bool has_copy;     /* By now. */
     struct assay_id copy;
 };

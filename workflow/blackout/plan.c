@@ -4,6 +4,7 @@
 
 #include "../capture/difference.h"
 #include "notes.h"
+#include "protocol/kinds/erased_article.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/chain.h"
 #include "store/chain/erasure_request.h"
@@ -439,8 +440,8 @@ static void decide(const struct step *step)
         decide_file(step);
     } else if (!part->is_ours || part->kind == ASSAY_KIND_RETRACT ||
                assay_kind_is_decision(part->kind)) {
-        if (part->has_words) {
-            leave(step, part->is_ours ? "final" : "other-desk");
+        if (part->has_words && !part->is_ours) {
+            leave(step, "other-desk");
         }
     } else if (part->kind == ASSAY_KIND_SCHEDULE) {
         decide_schedule(step);
@@ -454,6 +455,27 @@ static void decide(const struct step *step)
     } else if (store_row_has_changed_body(step->row)) {
         /* A repair may bring back words that the damage hides. */
         leave(step, "damaged");
+    }
+}
+
+/* The black-out's last retraction in the check asks to erase such a reason. It
+ * has no room for another's article. */
+static void decide_reason(const struct step *step)
+{
+    struct blackout_part *part = step->part;
+    struct assay_id article;
+
+    if (part->is_ours && part->has_words &&
+        (part->kind == ASSAY_KIND_RETRACT ||
+         assay_kind_is_decision(part->kind))) {
+        part->loses_reason = part->kind == ASSAY_KIND_RETRACT &&
+                             check_of(step)->last_erased != NULL &&
+                             (part->is_signers ||
+                              step->blackout->by.role == ASSAY_ROLE_EDITOR) &&
+                             !assay_erased_article_read(step->record, &article);
+        if (!part->loses_reason) {
+            leave(step, "final");
+        }
     }
 }
 
@@ -547,6 +569,7 @@ enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
     gather_all(blackout, view);
     find_newest_drafts(blackout);
     each_part(blackout, view, 0, decide);
+    each_part(blackout, view, 0, decide_reason);
     each_part(blackout, view, 0, list_linked);
     each_part(blackout, view, 0, list_same_file);
     blackout_list_same_material(blackout, view);

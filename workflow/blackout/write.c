@@ -277,6 +277,14 @@ static void erase(struct blackout *blackout, struct store_batch *batch,
     if (part->kind == ASSAY_KIND_SCHEDULE) {
         name_cancelled(blackout, store_batch_view(batch), part, &record);
     }
+    for (size_t i = 0; is_last && i < blackout->part_count; i++) {
+        const struct blackout_part *earlier = &blackout->parts[i];
+
+        if (earlier->loses_reason &&
+            earlier->check_index == part->check_index) {
+            add_about(blackout, &record, ASSAY_REL_ERASES_REASON, earlier->id);
+        }
+    }
     if (is_last) {
         mark_removal(blackout, store_batch_view(batch),
                      &blackout->checks[part->check_index], &record);

@@ -60,6 +60,7 @@ RELATIONS = {
     40: "cancels",
     41: "succeeds",
     42: "signs-again",
+    43: "erases-reason",
 }
 STANCES = {1: "supports", 2: "refutes", 3: "context"}
 ROLES = {1: "checker", 2: "editor", 3: "archivist"}

@@ -66,6 +66,7 @@ export const RELATION = {
   cancels: 40,
   succeeds: 41,
   signsAgain: 42,
+  erasesReason: 43,
 };
 
 // In these lists, the first word has the number 1.

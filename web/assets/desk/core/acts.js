@@ -16,6 +16,7 @@ import { write } from "./turns.js";
 /** @import { Typed } from "./input.js" */
 /** @import { Batch } from "./log.js" */
 /** @import { Member } from "./member.js" */
+/** @import { Answer } from "./rehearsal.js" */
 /** @typedef {{at?: number | null}} Hour */
 
 const { naming, reply, words } = drafts;
@@ -185,21 +186,28 @@ export async function note(member, type, id, value) {
   return idOf(member, { act: "note", ...request }, { record, waits: true });
 }
 
+/** @type {(ids: string[], isKept: boolean) => Answer[]} */
+const onParts = (ids, isKept) =>
+  ids.map((id) => ({ sort: "part", id, is_kept: isKept }));
+
 /**
  * Gives the id of the first retraction.
  * @param {Batch} batch
  * @param {string} id
  * @param {string} reason
- * @param {{reach: string, erase?: boolean, along?: string[], keep?: string[]}}
- *   how
+ * @param {{reach: string, erase?: boolean, along?: string[], keep?: string[],
+ *   parts?: string[]}} how
  */
 export async function signWithdrawal(batch, id, reason, how) {
-  const { reach, erase = false, along = [], keep } = how;
+  const { reach, erase = false, along = [], keep = [], parts } = how;
   const text = words("reason", reason);
+  const rest = parts ? [{ sort: "part", is_kept: true }] : [];
+  const answers =
+    [...onParts(keep, true), ...onParts(parts ?? [], false), ...rest];
   const outcome = await signPlan(
     batch,
-    { act: "withdraw", id, text, reach, erase, ids: along },
-    { text, keep, withdraws: { reach, erase, along } },
+    { act: "withdraw", id, text, reach, erase, ids: along, answers },
+    { text, withdraws: { reach, erase, along } },
   );
 
   if (reach !== "alone") batch.trial = { subject: id };
@@ -214,14 +222,10 @@ export async function signWithdrawal(batch, id, reason, how) {
  *   along?: string[], parts?: string[], keep?: string[]}} options
  */
 export const withdraw = (member, id, reason, options = {}) =>
-  write(member, ["withdraw", id, reason, options], async (batch) => {
-    const { all, versions, parts = [], ...how } = options;
+  write(member, ["withdraw", id, reason, options], (batch) => {
+    const { all, versions, ...how } = options;
     const reach = all ? "parts" : versions ? "versions" : "copies";
 
-    // The whole comes last, and takes the sources that its parts had used.
-    for (const part of parts) {
-      await signWithdrawal(batch, part, reason, { ...how, reach });
-    }
     return signWithdrawal(batch, id, reason, { ...how, reach });
   });
 
@@ -243,9 +247,8 @@ export const retract = (member, id, reason, { erase = false } = {}) =>
 export const takeDown = (member, id, reason, { keep = [] } = {}) =>
   write(member, ["takeDown", id, reason, keep], async (batch) => {
     const text = typedText("reason", reason);
-    const request = { act: "take-down", id, keep };
-    const { id: takedown } =
-      await signPlan(batch, request, { takes: "down", keep });
+    const request = { act: "take-down", id, answers: onParts(keep, true) };
+    const { id: takedown } = await signPlan(batch, request, { takes: "down" });
 
     batch.trial = { subject: id };
     if (text) {

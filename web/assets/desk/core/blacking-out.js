@@ -86,7 +86,10 @@ const guard = (member, { records, has_more }) => (kind, record) => {
   /** @param {string} id */
   const wasShown = (id) =>
     has_more || records.some((/** @type {Json} */ it) => hex(it.id) === id);
-  if (kind === "retract") return named(record, RELATION.on).every(wasShown);
+  if (kind === "retract") {
+    return [RELATION.on, RELATION.erasesReason]
+      .flatMap((relation) => named(record, relation)).every(wasShown);
+  }
   if (kind === "takedown") return keepsDown(member, records, record);
   if (INSIDE.includes(kind)) return named(record, RELATION.heldFor).length > 0;
   return COPIED.includes(kind) && named(record, RELATION.editedFrom).length > 0;

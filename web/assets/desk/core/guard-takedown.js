@@ -7,7 +7,6 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { VERDICT_FIELDS, fieldsOf } from "./drafts.js";
 import { expect } from "./error.js";
-import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
@@ -16,17 +15,15 @@ import { hasOnly, isEqual } from "./planned.js";
 
 const { on, belongsTo, partOf } = RELATION;
 const [RATIONALE] = VERDICT_FIELDS.rationale;
+const KEPT = JSON.stringify({ type: "kept", value: null });
 
 /**
- * Whether a claim is the desk's own part of the act's claim, at any depth, and
- * the member doesn't keep it.
+ * Whether a claim is the desk's own part of the act's claim, at any depth.
  * @type {(plan: Plan, id: string) => Promise<boolean>}
  */
-async function isPart(plan, id) {
-  const own = await plan.wordings(id);
-  const above = new Set(own);
+export async function isPart(plan, id) {
+  const above = await plan.wordings(id);
 
-  if (plan.wish.keep?.some((kept) => own.has(hex(kept)))) return false;
   // The set grows while it is read.
   for (const claim of above) {
     const { links, claim: { record } } = await plan.chain(claim);
@@ -83,8 +80,22 @@ export async function checkTakedown(plan, takedown) {
   if ([...await plan.mended(it.id)].some((id) => versions.has(id))) return;
   if ((await plan.wordings()).has(it.id)) return;
   // "Show again" finds the further ones only by this reference.
-  expect(named(takedown, belongsTo).length > 0 && it.kind === subject.kind);
+  expect(named(takedown, belongsTo).length > 0 || plan.waits(subject.id));
+  expect(it.kind === subject.kind);
   expect(it.kind === KIND.claim
-    ? await isPart(plan, it.id)
+    ? !plan.keeps("part", ...await plan.wordings(it.id)) &&
+      await isPart(plan, it.id)
     : it.kind === KIND.verdict && await repeatsReasons(plan, it));
+}
+
+/**
+ * The note that lets a draft go out although its whole is down.
+ * @type {(plan: Plan, note: SignedRecord) => Promise<void>}
+ */
+export async function checkKept(plan, note) {
+  const [part] = named(note, on);
+
+  expect(plan.wish.takes === "down" && hasOnly(note, on, belongsTo));
+  expect(isEqual(fieldsOf(note), { 1: KEPT }));
+  expect(plan.keeps("part", ...await plan.wordings(part)) !== false);
 }

@@ -3,6 +3,7 @@
 // Checks a planned withdrawal (guard.js). The node proposes what goes with the
 // record that the member has named, and signed references must lead to each.
 
+import { bodyOf } from "../../verify/body.js";
 import { fromHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
@@ -12,6 +13,7 @@ import { expect, ignoring } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { isOfRow } from "./guard-again.js";
 import { isOfEdit } from "./guard-drafts.js";
+import { isPart } from "./guard-takedown.js";
 import { hex } from "./input.js";
 import { readGrant } from "./member.js";
 import { hasOnly, isEqual } from "./planned.js";
@@ -23,6 +25,7 @@ import { endsOf } from "./wordings.js";
 
 const { on, erases, stillReplaces, removes, removesRating, saw } = RELATION;
 const { capture, cites, supersedes, belongsTo, editedFrom, postOf } = RELATION;
+const { erasesReason, signsAgain } = RELATION;
 const COPY_OF = [belongsTo, editedFrom, postOf];
 const VERSION_OF = [supersedes, RELATION.editOf];
 const LINKS = Object.values(RELATION)
@@ -73,16 +76,37 @@ async function partsOf(plan, claim) {
 }
 
 /**
+ * What an erasure also takes with a record: the fallen one in whose place it
+ * was signed, and those of some others that are saved from the same address.
+ * @type {(plan: Plan, record: SignedRecord, others: string[]) =>
+ *   Promise<string[]>}
+ */
+async function twinsOf(plan, record, others) {
+  const id = formatId("record", record.id);
+  /** @type {{notes: Json[]}} */
+  const { notes } = await plan.member.call("notes", { id });
+  /** @param {SignedRecord} it */
+  const urlOf = (it) => it.kind === KIND.capture && bodyOf(it)?.url;
+  const pages = (await plan.find(others))
+    .filter((it) => urlOf(it) && urlOf(it) === urlOf(record));
+
+  return notes.map(recordOf)
+    .filter((note) => named(note, on).includes(record.id))
+    .flatMap((note) => named(note, signsAgain))
+    .concat(pages.map((it) => it.id));
+}
+
+/**
  * Each of the ids is a part of a subject, or a reply to one, or a copy.
  * @param {Plan} plan
- * @param {string} subject
+ * @param {string[]} subjects
  * @param {string[]} ids
  * @param {number[]} replies The relations by which a record is a reply.
  */
-async function checkTied(plan, subject, ids, replies) {
+async function checkTied(plan, subjects, ids, replies) {
   const hasParts = replies.length > 0;
   const uses = [...VERSION_OF, ...COPY_OF, ...hasParts ? [cites, capture] : []];
-  const tied = new Set([subject]);
+  const tied = new Set(subjects);
   /** @type {Map<string, Set<string>>} */
   const open = new Map();
 
@@ -100,6 +124,10 @@ async function checkTied(plan, subject, ids, replies) {
 
     if (record) namedBy(record, uses).forEach((it) => tied.add(it));
     if (isCheck) (await partsOf(plan, id)).forEach((it) => tied.add(it));
+    if (record && plan.wish.withdraws?.erase) {
+      (await twinsOf(plan, record, [...open.keys()]))
+        .forEach((it) => tied.add(it));
+    }
   }
   expect(false);
 }
@@ -117,6 +145,42 @@ async function checkSeenVersions(plan, retraction) {
   }
 }
 
+/**
+ * Whether the act takes all that belongs to its record.
+ * @param {Plan} plan
+ */
+async function takesAll(plan) {
+  const { reach, erase } = plan.wish.withdraws ?? {};
+  const [subject] = await plan.find([plan.id]);
+
+  return reach === "parts" ||
+    (erase && subject.kind === KIND.claim && !goesBack(plan));
+}
+
+/** @param {Plan} plan */
+const goesBack = ({ wish: { answers = [] } }) =>
+  answers.some(({ sort, is_kept: isKept }) => sort === "version" && isKept);
+
+/**
+ * The parts that go with the act's claim. The member has said so of each that
+ * is published.
+ * @param {Plan} plan
+ */
+async function takenParts(plan) {
+  const taken = [];
+
+  for (const { sort, id, is_kept: isKept } of plan.choices) {
+    const part = hex(id);
+
+    if (sort !== "part" || isKept) continue;
+    const keeps = plan.keeps("part", ...await plan.wordings(part));
+
+    expect(await isPart(plan, part) && !(keeps ?? !plan.waits(part)));
+    taken.push(part);
+  }
+  return taken;
+}
+
 /** @type {(plan: Plan, retraction: SignedRecord) => Promise<void>} */
 async function checkRemoval(plan, retraction) {
   const claims = namedBy(retraction, [removes, removesRating]);
@@ -125,32 +189,44 @@ async function checkRemoval(plan, retraction) {
 
   if (claims.length === 0) return checkSeenVersions(plan, retraction);
   const [subject] = await plan.find([plan.id]);
-  const [claim = subject.id] = named(subject, on);
+  const [own = subject.id] = named(subject, on);
+  const [claim] = claims;
+  const removals = plan.records
+    .filter((it) => namedBy(it, [removes, removesRating]).includes(claim));
 
-  expect(retraction === plan.records[0] && seen.includes(grant));
-  expect(`${claims}` === claim);
+  expect(claims.length === 1 && removals.length === 1 && seen.includes(grant));
+  expect(claim === own || (await takenParts(plan)).includes(claim) ||
+    (subject.kind === KIND.verdict && await plan.hadWording(claim)));
   await plan.find(claims);
   expect(named(retraction, removesRating).length ===
     Number(subject.kind === KIND.verdict && plan.isOwn(claim)));
   // A link is of the checks at both its ends.
   await checkTied(
-    plan, claim, seen.filter((id) => id !== grant), [on, ...LINKS]);
+    plan, claims, seen.filter((id) => id !== grant), [on, ...LINKS]);
 }
 
 /** @type {(plan: Plan, retraction: SignedRecord) => Promise<void>} */
 export async function checkWithdrawn(plan, retraction) {
   const { wish, member } = plan;
-  const { reach, erase } = wish.withdraws ?? {};
+  const { erase } = wish.withdraws ?? {};
   const [old] = await plan.named(retraction, on);
   const { 1: reason, 2: article, ...rest } = fieldsOf(retraction);
   const isRevived = reason === REPLACED && old.kind === KIND.verdict;
-  const removals = reach === "parts" ? [removes, removesRating] : [];
+  const more = [
+    ...await takesAll(plan) ? [removes, removesRating] : [],
+    ...erase ? [erasesReason] : [],
+  ];
   const { team } = await readGrant(
     member.call, formatId("record", old.auth), fromHex(old.key));
 
   expect(team === member.me.team && isEqual(rest, {}));
   expect(reason === wish.text || isRevived);
-  expect(hasOnly(retraction, on, erases, stillReplaces, saw, ...removals));
+  expect(hasOnly(retraction, on, erases, stillReplaces, saw, ...more));
+  expect(!wish.answers?.some(({ id, is_kept: isKept }) =>
+    isKept && id && hex(id) === old.id));
+  for (const earlier of await plan.named(retraction, erasesReason)) {
+    expect(earlier.kind === KIND.retract && named(earlier, on)[0] === old.id);
+  }
   expect(named(retraction, stillReplaces).every((id) => id === old.id));
   expect(`${named(retraction, erases)}` === (erase ? old.id : "") ||
     (isRevived && named(retraction, erases).length === 0));
@@ -158,25 +234,34 @@ export async function checkWithdrawn(plan, retraction) {
   await checkRemoval(plan, retraction);
 }
 
+/**
+ * Whether a record is a version of the act's verdict that may go with it. If
+ * the member goes back, only its minor edits do.
+ * @type {(plan: Plan, record: SignedRecord) => Promise<boolean>}
+ */
+async function isVersion(plan, record) {
+  const [subject] = await plan.find([plan.id]);
+
+  if (record.kind !== KIND.verdict || subject.kind !== KIND.verdict ||
+    plan.waits(subject.id)) return false;
+  return goesBack(plan)
+    ? (await plan.mended(record.id)).has(subject.id)
+    : plan.hadWording(named(record, on)[0]);
+}
+
 /** @param {Plan} plan */
 export async function checkReach(plan) {
   const { reach, along = [] } = plan.wish.withdraws ?? {};
   const asked = [plan.id, ...along.map(hex)];
+  const ids = plan.records.flatMap((it) => named(it, on));
   const more = [];
 
-  for (const id of plan.records.flatMap((it) => named(it, on))) {
-    if (!asked.includes(id) && !await isOfEdit(plan, plan.id, id)) {
-      more.push(id);
-    }
+  for (const it of await plan.find(ids)) {
+    if (!asked.includes(it.id) && !await isVersion(plan, it) &&
+      !await isOfEdit(plan, plan.id, it.id)) more.push(it.id);
   }
-  if (reach === "versions") {
-    for (const it of await plan.find(more)) {
-      const isVersion =
-        it.kind === KIND.verdict && await plan.hadWording(named(it, on)[0]);
-
-      if (!isVersion) await checkTied(plan, plan.id, [it.id], []);
-    }
-    return;
+  if (await takesAll(plan)) {
+    return checkTied(plan, [plan.id, ...await takenParts(plan)], more, [on]);
   }
   if (reach === "alone" && more.length > 0) {
     const versions = await plan.mended();
@@ -184,5 +269,5 @@ export async function checkReach(plan) {
 
     expect(more.every((id) => versions.has(id) || isOfRow(plan, subject, id)));
   }
-  await checkTied(plan, plan.id, more, reach === "parts" ? [on] : []);
+  await checkTied(plan, [plan.id], more, []);
 }

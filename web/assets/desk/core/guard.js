@@ -16,7 +16,7 @@ import {
   CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
 } from "./guard-fields.js";
 import { checkMarks } from "./guard-marks.js";
-import { checkTakedown } from "./guard-takedown.js";
+import { checkKept, checkTakedown } from "./guard-takedown.js";
 import { checkReach, checkWithdrawn } from "./guard-withdrawal.js";
 import { hex } from "./input.js";
 import { Plan, hasOnly, isEqual } from "./planned.js";
@@ -45,7 +45,7 @@ import { endsOf } from "./wordings.js";
  * @property {{fallen: SignedRecord[], claim?: string}} [again] The fallen work
  *   that it signs again.
  * @property {"down" | "again"} [takes]
- * @property {string[]} [keep] What the act must leave alone.
+ * @property {import("./rehearsal.js").Answer[]} [answers]
  * @property {boolean} [showsPage] A trial of it shows the check's page.
  */
 /**
@@ -204,6 +204,7 @@ const CHECKS = {
   publish: checkPublish,
   retract: checkRetraction,
   takedown: checkTakedown,
+  note: checkKept,
 };
 
 /** @type {(plan: Plan, wanted: Draft) => void} */
@@ -264,6 +265,7 @@ export async function checkPlan(batch, all, wish, outcome) {
   /** @param {number} kind */
   const count = (kind) => records.filter((it) => it.kind === kind).length;
 
+  plan.choices = batch.choices;
   expect(plan.has(hex(outcome.id)));
   expect(count(KIND.claim) <= (wish.parts?.length ?? 1));
   expect(count(KIND.verdict) <= 1);
@@ -273,7 +275,6 @@ export async function checkPlan(batch, all, wish, outcome) {
     const mayBeCopy = record.kind === KIND.link || record.kind === KIND.carry;
 
     expect(named(record, on).length <= 1);
-    expect(!wish.keep?.some((id) => named(record, on).includes(hex(id))));
     expect(mayBeCopy || countTwins(plan, record) === 1);
     if (wish.record) checkExact(plan, wish.record);
     else if (check) await check(plan, record);

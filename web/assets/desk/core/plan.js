@@ -126,11 +126,12 @@ const outcomeOf = (plan, id) =>
  * @returns {Promise<Outcome>}
  */
 export async function signPlan(batch, request, wish) {
-  const { call, rehearsal, agreed, answers } = batch.member;
+  const { call, rehearsal, agreed } = batch.member;
+  const answers = [...batch.member.answers ?? [], ...request.answers ?? []];
   const { at } = request;
   const isTried = Boolean(rehearsal ?? agreed);
   const plan = await call("plan", {
-    answers, ...request, now: now(), imagine: isTried,
+    ...request, answers, now: now(), imagine: isTried,
   });
   /** @type {SignedRecord[]} */
   const records = plan.records.map(parsed);
@@ -141,7 +142,8 @@ export async function signPlan(batch, request, wish) {
 
   batch.choices.push(...checkChoices(plan));
   if (records.length === 0) return outcomeOf(plan, plan.id);
-  await checkPlan(batch, records, { id: request.id, at, ...wish }, plan);
+  await checkPlan(
+    batch, records, { id: request.id, at, answers, ...wish }, plan);
   for (const record of records) await signCopy(batch, record, ids, at);
   if (plan.imagined?.length > 0) {
     await imagine(batch, plan.imagined.map(parsed), ids);

@@ -45,6 +45,8 @@ export class Plan {
   entries = new Map();
   /** @type {Map<string, Json>} */
   chains = new Map();
+  /** @type {import("./rehearsal.js").Choice[]} Those that the node reports. */
+  choices = [];
 
   /**
    * @param {Member} member
@@ -61,6 +63,18 @@ export class Plan {
   /** @param {string} id */
   has(id) {
     return this.records.some((record) => record.id === id);
+  }
+
+  /**
+   * Whether the member keeps a record that has any of these ids; undefined
+   * without an answer.
+   * @type {(sort: string, ...ids: string[]) => boolean | undefined}
+   */
+  keeps(sort, ...ids) {
+    const given = (this.wish.answers ?? []).filter((it) => it.sort === sort);
+
+    return (given.find(({ id }) => id && ids.includes(hex(id))) ??
+      given.find(({ id }) => !id))?.is_kept;
   }
 
   /** @param {string[]} ids Of planned and of stored records. */

@@ -24,11 +24,10 @@ const CHANGES = [
   "taken-down", "shown-again",
 ];
 const REASONS = [
-  "part", "shared-part", "draft-part", "version",
+  "part", "shared-part", "version",
   "left-out", "shared", "words", "other-desk", "draft", "discarded",
   "unread", "owner", "original", "other-check", "address", "cites", "final",
   "missing", "damaged", "same-file", "same-material", "their-material",
-  "fallen",
 ];
 
 const THEIRS = ["other-desk", "their-material"];

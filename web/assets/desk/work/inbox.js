@@ -111,21 +111,6 @@ function lateRow(session, item) {
 }
 
 /** @type {Row} */
-function stillPublicRow(session, item) {
-  const { cause, claim, subject } = item;
-  const isRating = cause === "revived";
-  const { id } = cause === "parts" ? subject : claim;
-  const step = isRating
-    ? quietButton("verdict.remove", () => withdraw(session, subject))
-    : quietButton("takedown.do", () => takeDown(session.desk, id));
-  return [
-    headOf(item, isRating ? ratingIn(item) : claimLink(subject)),
-    h("p", "small", t(`inbox.still-public.${cause}`)),
-    acts(step),
-  ];
-}
-
-/** @type {Row} */
 function joinRow(session, item) {
   const request = session.overview.requests.find(
     (/** @type {Json} */ { key }) => key === item.member,
@@ -234,7 +219,6 @@ const ROWS = {
     [headOf(item, said(item.words)), h("p", "small", t("inbox.why.sender"))],
   "quote-differs": (_, item) =>
     [headOf(item), h("p", "small", t("inbox.why.quote-differs"))],
-  "still-public": stillPublicRow,
   "withheld-file": (_, item) => [
     headOf(item, item.subject && recordLine(item.subject)),
     h("p", "small", t("inbox.why.withheld-file")),

@@ -5,11 +5,13 @@ import { FIRST, button, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, byline, h, list, prose, said } from "../page/dom.js";
 import { language, section, t, when } from "../page/words.js";
+import { answersOf } from "../show/choices.js";
 import {
-  allTicked, effectView, kindWord, partBoxes, preview, recordLine, staysView,
+  effectView, kindWord, preview, recordLine, staysView,
 } from "../show/effect.js";
 import { authorOf, finding } from "../show/finding.js";
 
+/** @import { Answer, Trial } from "../core/rehearsal.js" */
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
 /** @typedef {import("../session.js").Session} Session */
@@ -27,23 +29,16 @@ const TEXTS = [
  * @type {(desk: Desk, id: string, asked?: string) => Promise<unknown>}
  */
 export async function takeDown(desk, id, asked = "") {
-  /** @param {{keep?: string[]}} how */
-  const tryOut = (how) =>
-    desk.effect((d) => d.takeDown(id, "", how), { lang: language });
-  const [{ wordings }, { effect }] = [await desk.chain(id), await tryOut({})];
-  /** @type {Json[]} */
-  const parts = effect.records.filter((/** @type {Json} */ it) =>
-    it.kind === "claim" && !wordings.includes(it.id));
-  /** @param {Json} values */
-  const howOf = (values) =>
-    ({ keep: parts.map((it) => it.id).filter((part) => !values[part]) });
+  /** @type {(how: unknown, answers: Answer[]) => Promise<Trial>} */
+  const tryOut = (_, answers) =>
+    desk.effect((d) => d.takeDown(id), { lang: language, answers });
   /** @param {Json} it */
   const draw = (it) => effectView(it, staysView(it));
-  const first = { reason: asked, ...allTicked(parts) };
-  const { view } = await preview(
-    { howOf, tryOut, draw }, first, partBoxes("takedown.parts", parts));
+  const first = { reason: asked };
+  const { view } = await preview({ howOf: () => null, tryOut, draw }, first);
   /** @param {Json} values */
-  const send = (values) => desk.takeDown(id, values.reason, howOf(values));
+  const send = (values) =>
+    desk.answering(answersOf(values)).takeDown(id, values.reason);
   return ask(
     "takedown",
     { send, values: first, keep: `${id}/takedown` },

@@ -5,24 +5,18 @@
 //
 // One withdrawal takes up to 256 records. A larger check needs assay retract
 // --all.
-import { ignoring } from "../core/error.js";
 import { mayRetract } from "../core/index.js";
-import { hex } from "../core/input.js";
-import {
-  FIRST, checkbox, choice, quietButton, textarea,
-} from "../page/controls.js";
+import { FIRST, checkbox, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { announce, report } from "../page/stage.js";
 import { has, language, t } from "../page/words.js";
-import {
-  effectView, partBoxes, preview, recordLine, staysView,
-} from "../show/effect.js";
-import { finding } from "../show/finding.js";
+import { answersOf } from "../show/choices.js";
+import { effectView, preview, recordLine, staysView } from "../show/effect.js";
 
+/** @import { Answer, Trial } from "../core/rehearsal.js" */
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {Parameters<Session["desk"]["withdraw"]>[2] & {}} How */
-/** @typedef {(how: How) => ReturnType<Session["desk"]["effect"]>} Try */
 /** @typedef {import("../session.js").Session} Session */
 /**
  * @typedef {{along?: string[], erase?: true}} Wording
@@ -60,49 +54,6 @@ function leftBy({ kind, state }, effect, { along }) {
   return [...records, aside].filter(Boolean);
 }
 
-/** @type {(entry: Json, relation: string) => string[]} */
-const namedBy = ({ about }, relation) => about.flatMap(
-  (/** @type {Json} */ it) => (it.relation === relation ? hex(it.id) : []));
-
-/**
- * The versions that stay if a current verdict goes without them, and the one
- * that then counts again. None does on a wording that was replaced.
- * @type {(record: Json, tryOut: Try) =>
- *   Promise<{earlier: Json[], returning?: Json, isBarred?: boolean}>}
- */
-async function earlierVersions(record, tryOut) {
-  const { state, is_concurrent: hasRival } = record.version ?? {};
-  if (state !== "current" || hasRival) return { earlier: [] };
-  const trial = await tryOut({ versions: true }).catch(ignoring("forbidden"));
-  if (!trial) return { earlier: [], isBarred: true };
-  /** @type {Json[][]} */
-  const [all, own] = [trial, await tryOut({})].map((it) => it.effect.records);
-  const earlier = all.filter(({ id, kind }) =>
-    kind === "verdict" && own.every((it) => it.id !== id));
-  const replaced = earlier.flatMap((it) => namedBy(it, "supersedes"));
-  const returning = earlier.find((it) => !replaced.includes(hex(it.id)) &&
-    `${namedBy(it, "on")}` === `${namedBy(record, "on")}`);
-  return { earlier, returning };
-}
-
-/** @param {Json} verdict */
-const versionChoice = (verdict) => choice("reach", "withdraw-version.reach", [
-  ["all", t("withdraw-version.all")],
-  ["back", h("span", "", t("withdraw-version.back"), " ", finding([verdict]))],
-], "way-back");
-
-/**
- * The parts of a whole claim that could go with it.
- * @type {(session: Session, record: Json, tryOut: Try) => Promise<Json[]>}
- */
-async function partsOf({ overview: { me } }, { kind, state }, tryOut) {
-  if (kind !== "claim") return [];
-  const erase = Boolean(state.retraction);
-  const { effect } = await tryOut({ all: true, erase });
-  return effect.stays.filter((/** @type {Json} */ it) =>
-    ["part", "draft-part"].includes(it.reason) && mayRetract(me, it));
-}
-
 /**
  * @type {(session: Session, record: Json, wording?: Wording, sequel?: Sequel)
  *   => Promise<void>}
@@ -112,36 +63,27 @@ export async function withdraw(session, { id }, wording = {}, sequel) {
   const record = await desk.record(id);
   const { kind, state } = record;
   const ways = waysFor(record, wording);
-  /** @type {Try} */
-  const tryOut = (how) => desk.effect(
-    (d) => d.withdraw(id, t("discard.reason"), how), { lang: language });
-  const { earlier, returning, isBarred } =
-    await earlierVersions(record, tryOut);
-  const parts = wording.along ? [] : await partsOf(session, record, tryOut);
+  /** @type {(how: How, answers: Answer[]) => Promise<Trial>} */
+  const tryOut = (how, answers) => desk.effect(
+    (d) => d.withdraw(id, t("discard.reason"), how),
+    { lang: language, answers },
+  );
   /** @type {(values: Json) => How} */
   function howOf(values) {
     const erase = ways[values.erase ? 1 : 0];
-    const goesBack = returning && values.reach === "back";
+    const goesBack = answersOf(values)
+      .some(({ sort, is_kept: isKept }) => sort === "version" && isKept);
     const all = (erase && !goesBack) || (kind === "claim" && !wording.along);
-    return {
-      ...{ erase, all },
-      ...{ ...wording, versions: earlier.length > 0 && !goesBack },
-      keep: goesBack ? earlier.map((it) => it.id) : [],
-      parts: parts.map((it) => it.id).filter((part) => values[part]),
-    };
+    return { erase, all, ...wording };
   }
   /** @type {(effect: Json, how: How) => unknown} */
   const draw = (effect, { erase }) => [
     erase && sequel?.notice,
     effectView(effect, leftBy(record, effect, wording)),
   ];
-  const first = { reach: "all" };
   const { view, trialOf } = await preview(
     { howOf, tryOut, draw },
-    first,
-    returning && versionChoice(returning),
-    isBarred && h("p", "notice", t("withdraw-version.others")),
-    partBoxes("withdraw.parts", parts),
+    {},
     ways.length > 1 && checkbox("erase", "withdraw.erase"),
   );
   /** @type {Json} */
@@ -155,11 +97,10 @@ export async function withdraw(session, { id }, wording = {}, sequel) {
   const isWording = wording.along && kind !== "verdict";
   const name = isWording ? "thing.wording" : `thing.${kind}`;
   const words = { thing: t(has(name) ? name : "thing.other") };
-  const removal = returning || isBarred ? "withdraw-version" : "withdraw";
-  const stage = state.is_waiting ? "discard" : removal;
+  const stage = state.is_waiting ? "discard" : "withdraw";
   const isSent = await ask(
     state.retraction ? "erase" : stage,
-    { send, words, values: first, keep: `${id}/withdraw` },
+    { send, words, keep: `${id}/withdraw` },
     h("p", "thing", recordLine(record)),
     !state.is_waiting && textarea("reason", "withdraw.reason", FIRST),
     view,
