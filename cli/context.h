@@ -30,8 +30,7 @@ struct cli_publishing {
     unsigned hints;
     struct assay_id ended;
     uint64_t ended_s;
-    /* The command that schedules the new draft, without its hour; or empty. */
-    char again[sizeof("endorse ") + ASSAY_ID_TEXT_MAX];
+    char again[ASSAY_ID_TEXT_MAX]; /* A new draft that needs a sign-off. */
 };
 
 /* What a person has said about the command's local file. */

@@ -2,6 +2,7 @@
 #include "values.h"
 
 #include "formats/input/ago.h"
+#include "formats/input/date.h"
 #include "formats/input/typed_value.h"
 #include "formats/text/characters.h"
 #include "formats/text/display.h"
@@ -21,6 +22,8 @@
 
 /* Room for the name of an option, or for the word that stands for a value. */
 #define WORD_MAX 96
+
+#define HALF_YEAR_S ((time_t)183 * 86400)
 
 /* Any other word in capitals is a text. */
 static const struct {
@@ -127,6 +130,32 @@ static char *decode_by_locale(const char *value)
     return text;
 }
 
+/* London is on UTC only in winter, so this looks at both halves of a year. */
+static bool is_machine_on_utc(void)
+{
+    const time_t now = time(nullptr);
+    const time_t times[] = {now, now + HALF_YEAR_S};
+    char offset[sizeof("+0000")];
+    struct tm parts;
+    bool is_utc = true;
+
+    tzset();
+    for (size_t i = 0; is_utc && i < sizeof(times) / sizeof(times[0]); i++) {
+        is_utc = localtime_r(&times[i], &parts) != nullptr &&
+                 strftime(offset, sizeof(offset), "%z", &parts) > 0 &&
+                 strcmp(offset + 1, "0000") == 0;
+    }
+    return is_utc;
+}
+
+/* A day alone has no zone either. */
+static bool lacks_zone(const char *converted, const struct fmt_remark *remark)
+{
+    return strcmp(remark->words, FMT_DATE_NO_ZONE) == 0 ||
+           (strchr(converted, 'T') == nullptr &&
+            !fmt_date_is_seconds(converted));
+}
+
 static enum cli_exit convert(struct cli_values *values, const char *subject,
                              enum fmt_option_form form, const char **value)
 {
@@ -144,10 +173,17 @@ static enum cli_exit convert(struct cli_values *values, const char *subject,
     if (err != ASSAY_OK) {
         return cli_report_err(subject, err, NULL);
     }
+    const char *converted = values->items[values->count++];
+
+    if (strcmp(subject, "--at") == 0 && lacks_zone(converted, &remark) &&
+        !is_machine_on_utc()) {
+        cli_report("--at needs an hour with its time zone. Write it like "
+                   "2035-10-09T06:00:00-04:00, or end it with Z for UTC.");
+        return CLI_USAGE;
+    }
     if (remark.words[0] != '\0') {
         cli_note("%s %s", subject, remark.words);
     }
-    const char *converted = values->items[values->count++];
     /* Only a bare dash stands for standard input. */
     *value = strcmp(converted, "-") == 0 ? *value : converted;
     return CLI_DONE;

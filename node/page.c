@@ -123,8 +123,8 @@ static const struct {
     {"publish-overdue",
      "A scheduled publication is due, and this node has just "
      "started or woken. It first asks its peers."},
-    {"publish-waiting", "A scheduled publication is due, and this node first "
-                        "has to sync with its desk's server."},
+    {"publish-waiting", "A scheduled publication is due, and this node "
+                        "leaves it to its desk's server."},
     {"ledger-not-writable, ledger-writable",
      "The ledger cannot be written, usually because the disk is full; the node "
      "waits and tries again. Then: it can be written again."},

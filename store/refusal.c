@@ -153,6 +153,9 @@ static const struct {
         {"invalid", "There is no earlier version that readers would get."},
     [STORE_REFUSAL_WHOLE_IS_DOWN] =
         {"whole-is-down", "This is a part of a claim that is taken down."},
+    [STORE_REFUSAL_SERVER_AWAY] =
+        {"server-away",
+         "The desk's server has to publish this, and can't be reached."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

@@ -99,7 +99,10 @@ enum store_refusal {
     /* A choice needs an answer. The outcome's field is its sort. */
     STORE_REFUSAL_UNDECIDED,
     STORE_REFUSAL_NO_WAY_BACK,
-    STORE_REFUSAL_WHOLE_IS_DOWN
+    STORE_REFUSAL_WHOLE_IS_DOWN,
+
+    /* The running node can't pass a schedule on (acts/servers.h). */
+    STORE_REFUSAL_SERVER_AWAY
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

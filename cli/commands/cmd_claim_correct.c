@@ -186,7 +186,7 @@ static enum cli_exit run(struct cli_context *context,
                                                    .read = read_request,
                                                    .plan = plan,
                                                    .then = tell,
-                                                   .offers_hour = true};
+                                                   .keeps_hour = true};
     struct correction correction = {0};
 
     if (cli_args_has(args, "speaker") && cli_args_has(args, "no-speaker")) {

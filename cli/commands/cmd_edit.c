@@ -544,12 +544,12 @@ static enum cli_exit run(struct cli_context *context,
                                                    .read = read_request,
                                                    .plan = plan,
                                                    .warn = warn,
-                                                   .offers_hour = true};
+                                                   .keeps_hour = true};
     static const struct cli_statement_form again = {.name = "again",
                                                     .read = read_again,
                                                     .plan = plan_again,
                                                     .warn = warn_again,
-                                                    .offers_hour = true};
+                                                    .keeps_hour = true};
     struct cli_edit_request request = {.cites.count = 0};
 
     context->publishing.is_asked = cli_args_has(args, "publish");

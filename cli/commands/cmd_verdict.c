@@ -161,7 +161,7 @@ static enum cli_exit run(struct cli_context *context,
 {
     static const struct cli_statement_form form = {
         .name = "verdict",
-        .offers_hour = true,
+        .keeps_hour = true,
         .option = "rationale",
         .hint = "Give your reasons, so that a reader can follow them from the "
                 "sources.",

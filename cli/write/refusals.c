@@ -183,11 +183,14 @@ static const struct row {
      "black them out in the drafts, too, with assay blackout. Or make the "
      "change with assay edit, and discard it: assay retract {id}"},
     {STORE_REFUSAL_NOT_FOR_LATER, CLI_REFUSED, "source",
-     "a schedule can't replace the published source {id}. Publish the edit "
-     "without --at when it is due."},
+     "a schedule can't replace the published source {id}. Cancel the schedule "
+     "if there is one, and publish the edit without --at when it is due."},
     {STORE_REFUSAL_NOT_FOR_LATER, CLI_REFUSED, NULL,
      "the check has too many records or parts for --at. Publish it without "
      "--at when it is due."},
+    {STORE_REFUSAL_SERVER_AWAY, CLI_ENVIRONMENT, NULL,
+     "nothing was saved, because the desk's server has to publish this and "
+     "can't be reached. See: assay desk list"},
     {STORE_REFUSAL_SELF_LINK, CLI_REFUSED, NULL,
      "a {kind} cannot be linked to itself."},
     {STORE_REFUSAL_FUTURE_DATE, CLI_USAGE, NULL,

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "schedules.h"
 
+#include "../desk_nodes.h"
 #include "../report.h"
-#include "confirm.h"
 #include "formats/text/display.h"
-#include "protocol/rules/holding.h"
+#include "refusals.h"
+#include "store/acts/servers.h"
 #include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
+#include "system/array.h"
 #include "web/item_id.h"
 
 #define ENDINGS                                                                \
@@ -60,31 +62,6 @@ uint64_t cli_schedules_earlier_hour(struct store_act *act)
                : 0;
 }
 
-bool cli_schedules_may_schedule(struct store_act *act)
-{
-    struct store_target draft;
-
-    return find_draft(act, &draft) && assay_holding_may_release(&act->by) &&
-           (act->by.signoffs == 0 ||
-            draft.row.record.payload.kind == ASSAY_KIND_CLAIM);
-}
-
-enum cli_exit cli_schedules_offer(struct cli_context *context, uint64_t at_s)
-{
-    char question[sizeof("Schedule the new version for , too") + FMT_TIME_MAX];
-    char when[FMT_TIME_MAX];
-    bool is_yes = false;
-
-    fmt_time_words(at_s, when);
-    (void)snprintf(question, sizeof(question),
-                   "Schedule the new version for %s, too", when);
-    const enum cli_exit code = cli_confirm_choose(question, &is_yes);
-
-    context->publishing.is_asked |= is_yes;
-    context->publishing.at_s = is_yes ? at_s : 0;
-    return code;
-}
-
 void cli_schedules_warn(uint64_t at_s)
 {
     char when[FMT_TIME_MAX];
@@ -128,19 +105,19 @@ void cli_schedules_note(struct cli_context *context, struct store_act *act)
 {
     struct cli_publishing *publishing = &context->publishing;
     struct store_target draft;
-    char id[ASSAY_ID_TEXT_MAX];
 
+    if (act->schedule_lsn != 0) {
+        publishing->at_s = act->at_s;
+    }
     if ((act->outcome.hints & ENDINGS) == 0) {
         return;
     }
     publishing->hints = act->outcome.hints & ENDINGS;
     publishing->ended = act->outcome.ended;
     publishing->ended_s = act->outcome.ended_s;
-    if (cli_schedules_earlier_hour(act) != 0 && find_draft(act, &draft)) {
-        web_item_id(&draft.item, 0, id);
-        (void)snprintf(publishing->again, sizeof(publishing->again), "%s %s",
-                       cli_schedules_may_schedule(act) ? "publish" : "endorse",
-                       id);
+    if (act->by.signoffs > 0 && cli_schedules_earlier_hour(act) != 0 &&
+        find_draft(act, &draft)) {
+        web_item_id(&draft.item, 0, publishing->again);
     }
 }
 
@@ -164,9 +141,67 @@ void cli_schedules_tell(const struct cli_publishing *publishing)
     }
     if (publishing->again[0] != '\0') {
         (void)fmt_time_rfc3339(publishing->ended_s, when);
-        cli_note("To schedule the new version for the same hour%s: assay %s "
-                 "--at %s",
-                 publishing->again[0] == 'e' ? ", an editor runs" : "",
+        cli_note("To schedule the new version for the same hour, an editor "
+                 "runs: assay endorse %s --at %s",
                  publishing->again, when);
     }
+}
+
+/* Adds the servers, as struct cli_desk_node. Without a running node, any that
+ * "assay sync" could dial is one. */
+static enum cli_exit list_servers(struct cli_context *context,
+                                  const struct assay_id *team,
+                                  struct assay_buffer *nodes)
+{
+    struct store_servers servers = {};
+    struct store_view *view = nullptr;
+    struct cli_desk_node node;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code =
+            cli_context_err(context, store_servers_read(view, team, &servers));
+    }
+    const struct store_server *list = system_array_items(&servers.list);
+
+    for (size_t i = 0; i < servers.list.len / sizeof(*list); i++) {
+        cli_desk_node_describe(context->ledger, view, team, &list[i].key,
+                               &node);
+        if (!cli_desk_nodes_have(nodes, &node.key) &&
+            (store_servers_dials(&servers, &list[i]) ||
+             (!servers.peers.is_running && node.place[0] != '\0'))) {
+            SYSTEM_ARRAY_ADD(nodes, node);
+        }
+    }
+    store_servers_clear(&servers);
+    store_view_end(view);
+    return code == CLI_DONE ? cli_context_err(context, assay_buffer_err(nodes))
+                            : code;
+}
+
+enum cli_exit cli_schedules_sync(struct cli_context *context,
+                                 const struct cli_args *args,
+                                 const struct assay_id *team, bool is_signed)
+{
+    struct assay_buffer left = {};
+    enum cli_exit code = list_servers(context, team, &left);
+    const size_t len = left.len;
+
+    if (code == CLI_DONE && len > 0) {
+        code = cli_desk_nodes_sync(context, args, &left);
+    }
+    const bool is_reached = len == 0 || left.len < len;
+
+    assay_buffer_clear(&left);
+    if (code != CLI_DONE || is_reached) {
+        return code;
+    }
+    if (!is_signed) {
+        return cli_refusal_report(
+            &(struct store_outcome){.refusal = STORE_REFUSAL_SERVER_AWAY},
+            nullptr);
+    }
+    cli_report("the schedule is saved here, but has not reached the desk's "
+               "server, which has to publish it. To send it: assay sync");
+    return CLI_ENVIRONMENT;
 }

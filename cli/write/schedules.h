@@ -14,12 +14,6 @@
  * scheduled, if that is still to come; else 0. */
 uint64_t cli_schedules_earlier_hour(struct store_act *act);
 
-/* Whether the member could have the act's new draft published at an hour. */
-bool cli_schedules_may_schedule(struct store_act *act);
-
-/* Asks whether to keep that hour, and sets it in the context. */
-enum cli_exit cli_schedules_offer(struct cli_context *context, uint64_t at_s);
-
 /* Warns that an act publishes a draft before that hour. */
 void cli_schedules_warn(uint64_t at_s);
 
@@ -32,5 +26,12 @@ void cli_schedules_tell_of_check(struct store_view *view,
  * that is saved. */
 void cli_schedules_note(struct cli_context *context, struct store_act *act);
 void cli_schedules_tell(const struct cli_publishing *publishing);
+
+/* If the ledger leaves publishing to a server, syncs with that or fails. A
+ * command does so before it signs a schedule, and again afterwards. No view may
+ * be open. */
+enum cli_exit cli_schedules_sync(struct cli_context *context,
+                                 const struct cli_args *args,
+                                 const struct assay_id *team, bool is_signed);
 
 #endif

@@ -8,7 +8,7 @@
 #include "formats/text/display.h"
 #include "input.h"
 #include "schedules.h"
-#include "store/acts/cancel.h"
+#include "store/acts/publish.h"
 
 #include "protocol/rules/holding.h"
 #include "system/array.h"
@@ -77,7 +77,6 @@ struct attempt {
     struct store_act act;
     bool has_warned;
     enum assay_id_type type; /* Of the outcome's id. */
-    uint64_t offered_s;      /* The hour to offer for a new draft; or 0. */
 };
 
 static void warn(struct cli_statement *statement, struct attempt *attempt,
@@ -123,7 +122,7 @@ static enum cli_exit plan(struct cli_statement *statement,
     cli_act_begin(statement->context, batch, &statement->signer, act);
     if (act->err == ASSAY_OK) {
         attempt->form->plan(statement, act, assay_bytes_of(text));
-        store_act_cancel_stale(act);
+        store_act_settle_schedules(act);
     }
     if (act->err == ASSAY_OK) {
         act->err =
@@ -142,8 +141,6 @@ static enum cli_exit plan(struct cli_statement *statement,
     attempt->type = assay_id_type_of_kind(row.record.payload.kind);
     const uint64_t earlier_s = cli_schedules_earlier_hour(act);
 
-    attempt->offered_s =
-        earlier_s != 0 && cli_schedules_may_schedule(act) ? earlier_s : 0;
     if (!attempt->has_warned) {
         if (earlier_s != 0 && publishes &&
             statement->context->effect.agreed == NULL) {
@@ -159,16 +156,44 @@ struct choosing {
     const struct cli_statement_form *form;
 };
 
+static void plan_in_silence(const struct choosing *choosing,
+                            struct store_batch *batch, struct store_act *act)
+{
+    struct cli_statement *statement = choosing->statement;
+
+    cli_act_begin(statement->context, batch, &statement->signer, act);
+    if (act->err == ASSAY_OK) {
+        choosing->form->plan(statement, act, assay_bytes_of(NOT_WRITTEN));
+        store_act_settle_schedules(act);
+    }
+}
+
 static void plan_choices(void *request, struct store_batch *batch)
 {
-    const struct choosing *choosing = request;
-    struct cli_statement *statement = choosing->statement;
-    struct store_act act;
+    plan_in_silence(request, batch, &(struct store_act){});
+}
 
-    cli_act_begin(statement->context, batch, &statement->signer, &act);
-    if (act.err == ASSAY_OK) {
-        choosing->form->plan(statement, &act, assay_bytes_of(NOT_WRITTEN));
+/* No schedule is signed unless the server that has to publish it answers. An
+ * edit may keep an hour that the command doesn't name. */
+static enum cli_exit reach_server(const struct choosing *choosing)
+{
+    struct cli_statement *statement = choosing->statement;
+    struct cli_context *context = statement->context;
+    struct store_act act = {.at_s = context->publishing.at_s};
+    struct store_batch *batch = nullptr;
+    enum cli_exit code = CLI_DONE;
+
+    if (act.at_s == 0 && choosing->form->keeps_hour) {
+        code = cli_context_batch(context, &batch);
     }
+    if (batch != nullptr) {
+        plan_in_silence(choosing, batch, &act);
+        store_batch_abort(batch);
+    }
+    return code == CLI_DONE && act.at_s != 0
+               ? cli_schedules_sync(context, statement->args,
+                                    &statement->signer.team, false)
+               : code;
 }
 
 /* Finds a refusal before a person is asked for anything. */
@@ -205,7 +230,8 @@ static enum cli_exit sign(struct cli_statement *statement,
         code = plan(statement, attempt, batch, text);
     }
     code = cli_act_end(context, &attempt->act, code);
-    if (code == CLI_DONE && attempt->act.schedule_lsn != 0) {
+    if (code == CLI_DONE && attempt->act.schedule_lsn != 0 &&
+        cli_args_has(statement->args, "at")) {
         cli_print_id(ASSAY_ID_RECORD, outcome->schedule.hash);
     } else if (code == CLI_DONE) {
         cli_print_id(attempt->type, outcome->id.hash);
@@ -243,9 +269,6 @@ static enum cli_exit make(struct cli_statement *statement,
     enum cli_exit code = read_request(statement, form);
     const bool publishes = context->publishing.is_asked ||
                            cli_args_has(statement->args, "publish");
-    const bool may_offer = form->offers_hour && !publishes &&
-                           statement->new_post == NULL &&
-                           cli_confirm_asks(statement->args);
     /* Nothing can be published with a post that is not signed yet. */
     const bool may_try = !context->effect.is_dry_run &&
                          !(publishes && statement->new_post != NULL);
@@ -254,12 +277,12 @@ static enum cli_exit make(struct cli_statement *statement,
         code = cli_choices_settle(context, statement->args, plan_choices,
                                   &(struct choosing){statement, form});
     }
-    if (code == CLI_DONE && may_try &&
-        (will_type || may_offer || statement->signer.key.is_encrypted)) {
-        code = try_first(statement, &attempt, will_type ? NOT_WRITTEN : given);
+    if (code == CLI_DONE && !context->effect.is_dry_run) {
+        code = reach_server(&(struct choosing){statement, form});
     }
-    if (code == CLI_DONE && may_offer && attempt.offered_s != 0) {
-        code = cli_schedules_offer(context, attempt.offered_s);
+    if (code == CLI_DONE && may_try &&
+        (will_type || statement->signer.key.is_encrypted)) {
+        code = try_first(statement, &attempt, will_type ? NOT_WRITTEN : given);
     }
     if (code == CLI_DONE) {
         code = cli_statement_read(context, &statement->signer, statement->args,
@@ -272,7 +295,10 @@ static enum cli_exit make(struct cli_statement *statement,
     if (form->then != NULL) {
         form->then(statement, &attempt.act.outcome, code);
     }
-    return code;
+    return code == CLI_DONE && attempt.act.schedule_lsn != 0
+               ? cli_schedules_sync(context, statement->args,
+                                    &statement->signer.team, true)
+               : code;
 }
 
 static void tell_of_capture(const struct cli_statement *statement)

@@ -64,10 +64,10 @@ static inline struct store_ids cli_ids_of(const struct cli_ids *ids)
 
 /* What a command does. Only plan is required. */
 struct cli_statement_form {
-    const char *name;   /* Chooses the words of a refusal (refusals.h). */
-    bool offers_hour;   /* For the new version of a scheduled draft. */
-    bool has_choices;   /* Its planner may meet some (choices.h). */
-    bool needs_root;    /* Only the team's root may say it. */
+    const char *name; /* Chooses the words of a refusal (refusals.h). */
+    bool keeps_hour;  /* It may write the next version of a scheduled draft. */
+    bool has_choices; /* Its planner may meet some (choices.h). */
+    bool needs_root;  /* Only the team's root may say it. */
     const char *option; /* The one that gives its text. */
     const char *hint;   /* For the editor, where that option is left out; NULL:
                            it then has no text. */

@@ -59,8 +59,8 @@ void cli_visibility_tell(struct cli_context *context)
 
     if (publishing->at_s != 0) {
         fmt_time_words(publishing->at_s, when);
-        cli_note("%zu record%s will be published at %s, by any node of your "
-                 "desk that runs then. Until then only your desk can read %s. "
+        cli_note("%zu record%s will be published at %s. Until then only your "
+                 "desk can read %s. "
                  "See: assay list waiting",
                  count, count == 1 ? "" : "s", when,
                  count == 1 ? "it" : "them");

@@ -121,7 +121,7 @@ static bool read_written(const char *text, char date_out[FMT_DATE_MAX],
                    clock.utc_s,
                date_out);
     if (!clock.has_zone) {
-        (void)fmt_remark_set(remark, "has no time zone, so it is read as UTC.");
+        (void)fmt_remark_set(remark, FMT_DATE_NO_ZONE);
     }
     return true;
 }

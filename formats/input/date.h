@@ -12,6 +12,8 @@
 
 #define FMT_DATE_MAX sizeof("2025-10-09T08:00:00Z")
 
+#define FMT_DATE_NO_ZONE "has no time zone, so it is read as UTC."
+
 /* Writes the date as assay_text_is_date wants it, as precise as it was given.
  * False: remark has the reason. A time without a zone is UTC, with a remark. */
 bool fmt_date_read(const char *text, char date_out[FMT_DATE_MAX],

@@ -90,9 +90,10 @@ bool node_neighbours_address(const struct node_neighbours *neighbours,
 bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
                              const struct assay_key *node);
 
-/* Whether a node is dialled only because it is a remembered desk peer. */
-bool node_neighbours_dials_from_memory(const struct node_neighbours *neighbours,
-                                       const struct assay_key *node);
+/* Whether a node is kept, and not only because it is a remembered desk peer,
+ * which may be a laptop that is shut. */
+bool node_neighbours_is_dialled(const struct node_neighbours *neighbours,
+                                const struct assay_key *node);
 
 /* Whether it is kept, or one of the nodes that the ledger's desks work with. */
 bool node_neighbours_is_known(const struct node_neighbours *neighbours,

@@ -262,11 +262,12 @@ static bool is_given_by_operator(const struct node_neighbours *neighbours,
     return false;
 }
 
-bool node_neighbours_dials_from_memory(const struct node_neighbours *neighbours,
-                                       const struct assay_key *node)
+bool node_neighbours_is_dialled(const struct node_neighbours *neighbours,
+                                const struct assay_key *node)
 {
-    return node_known_is_only_remembered(&neighbours->known, node) &&
-           !is_given_by_operator(neighbours, node);
+    return node_neighbours_is_kept(neighbours, node) &&
+           (!node_known_is_only_remembered(&neighbours->known, node) ||
+            is_given_by_operator(neighbours, node));
 }
 
 bool node_neighbours_is_known(const struct node_neighbours *neighbours,

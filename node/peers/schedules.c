@@ -3,13 +3,10 @@
 
 #include "../process/clock.h"
 #include "../process/clock_watch.h"
-#include "protocol/kinds/roster.h"
-#include "protocol/rules/holding.h"
-#include "store/acts/admit.h"
+#include "store/acts/servers.h"
 #include "store/desk/schedule.h"
-#include "store/teams/grants.h"
-#include "store/teams/hosted.h"
 #include "store/view_rules.h"
+#include "system/array.h"
 
 /* While an hour is set, the clock is read this often: somebody may set the
  * clock, and the machine may sleep. */
@@ -21,94 +18,54 @@
 /* If the clock was not read for longer than this, the machine has slept. */
 #define SLEPT_S 5
 
-/* More than a desk has. */
-#define SERVERS_MAX 32
-
-/* How surely a node is its desk's server. */
-enum rank { BY_MEMBER, BY_ROOT, HOSTING, WITH_ADDRESS };
-
-struct servers {
-    struct assay_key keys[SERVERS_MAX];
-    size_t count;
+/* What a node's servers mean for a schedule. */
+struct duty {
+    bool has_server;
+    struct assay_key server; /* One of them. */
+    /* To a server that has this node as its server, too; else NULL. */
+    const struct node_link *mutual;
 };
 
-static bool has_address(const struct assay_desk_node *node)
+/* Neither knows the other's settings. But two that dial each other keep one
+ * link, and so one of them sees that its server of equal rank has called. A
+ * node that lives for one sync has no list of peers, and may dial any. */
+static struct duty duty_among(const struct node_schedules *schedules,
+                              const struct assay_buffer *candidates)
 {
-    return assay_desk_address(&node->record).len > 0;
-}
+    const struct store_server *list = system_array_items(candidates);
+    struct duty duty = {};
 
-static enum rank rank_of(struct store_view *view,
-                         const struct assay_desk_node *node)
-{
-    struct assay_key member;
+    for (size_t i = 0; i < candidates->len / sizeof(*list); i++) {
+        const struct node_link *link =
+            node_links_to(schedules->links, &list[i].key);
 
-    if (has_address(node)) {
-        return WITH_ADDRESS;
-    }
-    return node->by->is_root &&
-                   !store_admission_carried_for(view, node, &member)
-               ? BY_ROOT
-               : BY_MEMBER;
-}
-
-/* A node that lives for one sync has no list of peers, and may dial any. A
- * node that is only remembered may be a laptop that is shut. */
-static bool dials(const struct node_schedules *schedules,
-                  const struct assay_desk_node *node)
-{
-    return !assay_key_equal(&node->key, &schedules->given->key->pair.key) &&
-           (schedules->given->is_alone || has_address(node) ||
-            (node_neighbours_is_kept(schedules->neighbours, &node->key) &&
-             !node_neighbours_dials_from_memory(schedules->neighbours,
-                                                &node->key)));
-}
-
-static enum assay_err add_servers(const struct node_schedules *schedules,
-                                  struct store_view *view,
-                                  const struct assay_id *team,
-                                  struct servers *servers)
-{
-    /* Inviting a colleague makes no server of a laptop. */
-    struct assay_id own_record = {{0}};
-    const bool only_invites =
-        store_hosted_only_invites(view, team, &own_record);
-    enum rank own =
-        store_hosted_has(view, team) && !only_invites ? HOSTING : BY_MEMBER;
-    struct assay_desk_node node = {.cursor = 0};
-    enum assay_err err;
-
-    while ((err = store_team_next_node(view, team, &node)) == ASSAY_OK) {
-        if (assay_key_equal(&node.key, &schedules->given->key->pair.key) &&
-            !assay_id_equal(&node.record.id, &own_record) &&
-            rank_of(view, &node) > own) {
-            own = rank_of(view, &node);
+        if (!schedules->given->is_alone && !list[i].is_announced &&
+            !node_neighbours_is_dialled(schedules->neighbours, &list[i].key)) {
+            continue;
+        }
+        if (!list[i].is_equal) {
+            return (struct duty){.has_server = true, .server = list[i].key};
+        }
+        duty.has_server = true;
+        duty.server = list[i].key;
+        if (link != NULL && link->purpose == NODE_FROM_OUTSIDE) {
+            duty.mutual = link;
         }
     }
-    /* Of several servers with an address, each stands in for the others. */
-    if (err != ASSAY_E_NOT_FOUND || own == WITH_ADDRESS) {
-        return assay_allow_not_found(err);
-    }
-    node.cursor = 0;
-    while ((err = store_team_next_node(view, team, &node)) == ASSAY_OK) {
-        if (rank_of(view, &node) >= own && dials(schedules, &node) &&
-            servers->count < SERVERS_MAX) {
-            servers->keys[servers->count++] = node.key;
-        }
-    }
-    return assay_allow_not_found(err);
+    return duty;
 }
 
-static enum assay_err find_servers(const struct node_schedules *schedules,
-                                   const struct store_schedule *schedule,
-                                   struct servers *servers_out)
+static enum assay_err find_duty(const struct node_schedules *schedules,
+                                const struct store_schedule *schedule,
+                                struct duty *duty_out)
 {
     const struct assay_authority *by = NULL;
+    struct assay_buffer candidates = {};
     struct store_view *view = NULL;
     struct store_row row;
     enum assay_err err =
         store_view_begin(schedules->given->ledger, STORE_NOW, &view);
 
-    servers_out->count = 0;
     if (err == ASSAY_OK) {
         err = store_view_by_lsn(view, schedule->lsn, &row);
     }
@@ -116,20 +73,13 @@ static enum assay_err find_servers(const struct node_schedules *schedules,
         err = store_view_authority(view, assay_record_log(&row.record), &by);
     }
     if (err == ASSAY_OK && by != NULL) {
-        err = add_servers(schedules, view, &by->team, servers_out);
+        err = store_servers_list(view, &by->team,
+                                 &schedules->given->key->pair.key, &candidates);
     }
+    *duty_out = duty_among(schedules, &candidates);
+    assay_buffer_clear(&candidates);
     store_view_end(view);
     return err;
-}
-
-static bool is_among(const struct servers *servers, const struct assay_key *key)
-{
-    for (size_t i = 0; i < servers->count; i++) {
-        if (assay_key_equal(&servers->keys[i], key)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Returns when to look at the schedule again. */
@@ -166,18 +116,16 @@ static void compare(const struct node_link *link)
     }
 }
 
-/* Asks the servers that are connected for a comparison. Any other begins with
- * one when it connects. */
-static void ask(struct node_schedules *schedules,
-                const struct store_schedule *schedule,
-                const struct servers *servers)
+/* Leaves a schedule to the server. A mutual one is asked for a comparison, and
+ * begins with one when it connects. */
+static void leave(struct node_schedules *schedules,
+                  const struct store_schedule *schedule,
+                  const struct duty *duty)
 {
     char id[ASSAY_ID_TEXT_MAX];
     struct node_log_line line;
 
-    for (size_t i = 0; i < servers->count; i++) {
-        compare(node_links_to(schedules->links, &servers->keys[i]));
-    }
+    compare(duty->mutual);
     schedules->is_waiting = true;
     if (schedule->at_s <= schedules->asked_s &&
         schedule->lsn <= schedules->asked_lsn) {
@@ -190,7 +138,7 @@ static void ask(struct node_schedules *schedules,
                    "publish-waiting");
     assay_id_format(ASSAY_ID_RECORD, schedule->id.hash, id);
     node_log_text(&line, "schedule", id);
-    assay_id_format(ASSAY_ID_NODE, servers->keys[0].bytes, id);
+    assay_id_format(ASSAY_ID_NODE, duty->server.bytes, id);
     node_log_text(&line, "node", id);
     node_log_end(&line);
 }
@@ -199,17 +147,17 @@ static void ask(struct node_schedules *schedules,
 static uint64_t look_at(struct node_schedules *schedules,
                         const struct store_schedule *schedule, uint64_t now_s)
 {
-    struct servers servers;
+    struct duty duty;
 
     if (schedule->at_s > now_s) {
         return schedule->at_s;
     }
-    if (find_servers(schedules, schedule, &servers) != ASSAY_OK) {
+    if (find_duty(schedules, schedule, &duty) != ASSAY_OK) {
         return now_s + 1;
     }
     schedules->is_holding = schedules->overdue.is_waiting;
-    if (servers.count > 0) {
-        ask(schedules, schedule, &servers);
+    if (duty.has_server) {
+        leave(schedules, schedule, &duty);
     } else if (!schedules->is_holding) {
         return publish(schedules->given, schedule, now_s);
     }
@@ -255,14 +203,14 @@ static void end_wait_if_over(struct node_schedules *schedules)
     }
 }
 
-/* Publishes what has waited for this comparison, if the peer is a server. */
+/* Publishes what has waited for this comparison with a mutual server. */
 static void hear_server(struct node_schedules *schedules,
                         const struct node_link *link, bool is_equal)
 {
     const bool is_settled =
         is_equal || schedules->unequal_count + 1 >= NODE_UNEQUAL_MAX;
     struct store_schedule schedule;
-    struct servers servers;
+    struct duty duty;
     uint64_t cursor = 0;
     bool is_server = false;
 
@@ -270,8 +218,8 @@ static void hear_server(struct node_schedules *schedules,
            store_schedule_next(schedules->given->ledger, &cursor, &schedule) ==
                ASSAY_OK) {
         if (schedule.at_s > schedules->asked_s ||
-            find_servers(schedules, &schedule, &servers) != ASSAY_OK ||
-            !is_among(&servers, link->node)) {
+            find_duty(schedules, &schedule, &duty) != ASSAY_OK ||
+            duty.mutual != link) {
             continue;
         }
         is_server = true;

@@ -2,14 +2,11 @@
 /*
  * schedules.h - carries out the schedules that are due.
  *
- * A laptop may have been off while somebody cancelled a schedule. So a node
- * that has a server first compares ledgers with that server, after the hour.
- * Its servers are the other nodes of the desk that it dials, unless it ranks
- * above them (docs/fact-checkers/publishing.md). Every node, with a server or
- * without, waits briefly for its peers when it starts or wakes (overdue.h).
- *
- * A node that waits still answers comparisons, so two nodes that list each
- * other both go on as soon as they meet.
+ * A laptop's clock may be wrong, and it may have been off while somebody
+ * cancelled a schedule. So a node that has a server (store/acts/servers.h)
+ * publishes nothing. If two nodes are each other's server, one of them
+ * publishes once they have compared ledgers after the hour. Every node waits
+ * briefly for its peers when it starts or wakes (overdue.h).
  */
 #ifndef ASSAY_NODE_PEERS_SCHEDULES_H
 #define ASSAY_NODE_PEERS_SCHEDULES_H

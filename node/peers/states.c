@@ -71,6 +71,16 @@ static struct store_peer_state *entry_of(struct node_states *states,
     return entry;
 }
 
+static void note_dialled(struct node_states *states,
+                         struct store_peer_state *entry)
+{
+    const bool is_dialled =
+        node_neighbours_is_dialled(states->neighbours, &entry->node);
+
+    states->has_changed |= entry->is_dialled != is_dialled;
+    entry->is_dialled = is_dialled;
+}
+
 static void note_open(struct node_states *states, const struct node_link *link)
 {
     struct store_peer_state *entry = entry_of(states, link->node);
@@ -91,6 +101,7 @@ static void note_open(struct node_states *states, const struct node_link *link)
                                            .takes_nothing = takes_nothing};
         states->has_changed = true;
     }
+    note_dialled(states, entry);
 }
 
 static void note_displaced(struct node_states *states,
@@ -152,6 +163,7 @@ static void note_over(struct node_states *states, const struct node_link *link,
 {
     struct store_peer_state *entry = entry_of(states, link->node);
 
+    note_dialled(states, entry);
     if (link->purpose != NODE_FROM_OUTSIDE &&
         strcmp(link->why, DISPLACED_WHY) == 0) {
         note_displaced(states, entry);
@@ -220,6 +232,9 @@ uint64_t node_states_work(struct node_states *states)
     forget_outdated(states);
     if (now_ms >= states->look_ms) {
         states->look_ms = now_ms + LOOK_MS;
+        for (size_t i = 0; i < states->all.count; i++) {
+            note_dialled(states, &states->list[i]);
+        }
         forget_displaced(states);
         while ((link = node_links_after(states->links, link)) != NULL) {
             if (is_open(link)) {

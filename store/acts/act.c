@@ -8,7 +8,7 @@
 #include "../view_rules.h"
 #include "../write/batch_end.h"
 #include "../write/trial.h"
-#include "cancel.h"
+#include "publish.h"
 #include "successors.h"
 #include "system/array.h"
 
@@ -168,7 +168,7 @@ enum assay_err store_act_end(struct store_act *act)
     if (act->secret == NULL) {
         store_batch_abort(act->batch);
     } else {
-        store_act_cancel_stale(act);
+        store_act_settle_schedules(act);
         if (act->err == ASSAY_OK && act->schedule_lsn != 0) {
             schedule(act);
         }

@@ -135,8 +135,9 @@ enum assay_err store_act_begin_as(struct store_act *act,
                                   const struct assay_id *team, uint64_t now_s);
 
 /* Commits the batch, or aborts it after a failure and without a secret. With
- * at_s, the last approval and the publication go into a schedule. A schedule
- * that the act has made stale is cancelled. */
+ * at_s, the last approval and the publication go into a schedule. The new
+ * version of a scheduled draft keeps its hour, if the member may publish it.
+ * Any other schedule that the act has made stale is cancelled. */
 ASSAY_MUST_CHECK
 enum assay_err store_act_end(struct store_act *act);
 

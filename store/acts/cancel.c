@@ -12,7 +12,10 @@
 #include "../refs.h"
 #include "protocol/rules/overtaken.h"
 
+#include <string.h>
+
 #define STALE "The check has changed since it was scheduled."
+#define ENDED "The publication was cancelled."
 #define MOVED "The check was scheduled anew."
 
 static bool find_own(struct store_act *act, struct store_target *target,
@@ -34,7 +37,7 @@ static bool find_own(struct store_act *act, struct store_target *target,
 }
 
 static void cancel(struct store_act *act, const struct store_target *target,
-                   const struct store_schedule *schedule, enum store_hint hint)
+                   const struct store_schedule *schedule, const char *reason)
 {
     struct store_draft retraction =
         store_draft_on(ASSAY_KIND_RETRACT, &schedule->id);
@@ -45,10 +48,9 @@ static void cancel(struct store_act *act, const struct store_target *target,
         act->outcome.hints |= STORE_HINT_NOT_CANCELLED;
         return;
     }
-    act->outcome.hints |= (unsigned)hint;
-    (void)store_act_put_note(
-        act, &retraction,
-        assay_bytes_of(hint == STORE_HINT_MOVED ? MOVED : STALE));
+    act->outcome.hints |=
+        strcmp(reason, MOVED) == 0 ? STORE_HINT_MOVED : STORE_HINT_CANCELLED;
+    (void)store_act_put_note(act, &retraction, assay_bytes_of(reason));
 }
 
 static bool is_down(struct store_view *view, const struct assay_id *team,
@@ -128,6 +130,24 @@ static bool is_ended(struct store_act *act, const struct store_target *target,
     return has_ended;
 }
 
+bool store_act_has_stopped(struct store_act *act,
+                           const struct store_schedule *schedule)
+{
+    struct store_ledger *ledger = store_view_ledger(store_act_view(act));
+    struct store_view *before = nullptr;
+    struct store_schedule then;
+    struct store_row row;
+    const bool has_stopped =
+        schedule->is_stale &&
+        store_act_ok(act, store_view_begin(ledger, STORE_NOW, &before)) &&
+        store_act_found(act, store_view_by_id(before, &schedule->id, &row)) &&
+        store_act_ok(act, store_schedule_of(before, &row, &then)) &&
+        then.state == STORE_SCHEDULE_SET;
+
+    store_view_end(before);
+    return has_stopped;
+}
+
 void store_act_cancel_stale(struct store_act *act)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
@@ -141,12 +161,13 @@ void store_act_cancel_stale(struct store_act *act)
                                                 &lsn, &target.row))) {
         if (find_own(act, &target, &schedule) &&
             is_ended(act, &target, &schedule)) {
-            cancel(act, &target, &schedule, STORE_HINT_CANCELLED);
+            cancel(act, &target, &schedule, STALE);
         }
     }
 }
 
-static void cancel_on(struct store_act *act, const struct assay_id *on)
+static void cancel_on(struct store_act *act, const struct assay_id *on,
+                      const char *reason)
 {
     struct store_schedule schedule;
     struct store_target target;
@@ -156,32 +177,56 @@ static void cancel_on(struct store_act *act, const struct assay_id *on)
                                                 ASSAY_KIND_SCHEDULE, &lsn,
                                                 &target.row))) {
         if (find_own(act, &target, &schedule)) {
-            cancel(act, &target, &schedule, STORE_HINT_MOVED);
+            cancel(act, &target, &schedule, reason);
         }
     }
+}
+
+/* Cancels the schedules of the check that a record is a part of. */
+static void cancel_check(struct store_act *act, const struct assay_id *part,
+                         const char *reason)
+{
+    struct store_wordings wordings;
+    struct assay_id claim;
+
+    if (store_act_found(
+            act, store_removal_claim_of(store_act_view(act), part, &claim)) &&
+        store_act_found(act, store_wordings_find(store_act_view(act), &claim,
+                                                 STORE_FOR_DESK, &wordings))) {
+        for (size_t i = 0; i < wordings.all.count; i++) {
+            cancel_on(act, &wordings.all.claims[i].id, reason);
+        }
+    }
+}
+
+void store_act_cancel_others(struct store_act *act, const struct assay_id *id)
+{
+    struct store_target named;
+
+    if (!store_act_find(act, id, ASSAY_KIND_SCHEDULE, &named)) {
+        return;
+    }
+    const struct assay_id on =
+        *assay_record_about(&named.row.record, ASSAY_REL_ON);
+
+    cancel_on(act, &on, ENDED);
+    cancel_check(act, &on, ENDED);
+    (void)store_act_need(act,
+                         (act->outcome.hints & STORE_HINT_NOT_CANCELLED) == 0,
+                         STORE_REFUSAL_NOT_THE_AUTHOR, &act->outcome.ended);
 }
 
 /* A further source doesn't take the place of its check's verdict. */
 static void cancel_earlier(struct store_act *act, const struct assay_id *id)
 {
-    struct store_wordings wordings;
     struct store_schedule own;
     struct store_target target;
-    struct assay_id claim;
 
     if (!store_act_find(act, id, 0, &target)) {
         return;
     }
     if (target.row.record.payload.kind == ASSAY_KIND_VERDICT) {
-        if (store_act_found(
-                act, store_removal_claim_of(store_act_view(act), id, &claim)) &&
-            store_act_found(act,
-                            store_wordings_find(store_act_view(act), &claim,
-                                                STORE_FOR_DESK, &wordings))) {
-            for (size_t i = 0; i < wordings.all.count; i++) {
-                cancel_on(act, &wordings.all.claims[i].id);
-            }
-        }
+        cancel_check(act, id, MOVED);
     } else if (store_act_found(act, store_schedule_of_draft(
                                         store_act_view(act), &act->by.team,
                                         &target.row.record, &own)) &&
@@ -190,7 +235,7 @@ static void cancel_earlier(struct store_act *act, const struct assay_id *id)
                                        &target.row.record) &&
                store_act_find(act, &own.id, 0, &target) &&
                find_own(act, &target, &own)) {
-        cancel(act, &target, &own, STORE_HINT_MOVED);
+        cancel(act, &target, &own, MOVED);
     }
 }
 
@@ -207,7 +252,7 @@ static void cancel_lapsed(struct store_act *act, const struct assay_id *id)
         schedule.is_stale && schedule.at_s <= act->now_s &&
         store_act_find(act, &schedule.id, 0, &target) &&
         store_act_may_retract(act, &target.item)) {
-        cancel(act, &target, &schedule, STORE_HINT_CANCELLED);
+        cancel(act, &target, &schedule, STALE);
     }
 }
 

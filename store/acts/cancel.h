@@ -10,7 +10,16 @@
 #ifndef ASSAY_STORE_ACTS_CANCEL_H
 #define ASSAY_STORE_ACTS_CANCEL_H
 
+#include "../desk/schedule.h"
 #include "planner.h"
+
+/* Whether a schedule was set before the batch, and is stale now. */
+bool store_act_has_stopped(struct store_act *act,
+                           const struct store_schedule *schedule);
+
+/* Comes after the retraction of a schedule, and cancels the others of its
+ * check, which colleagues may have made before they synced. */
+void store_act_cancel_others(struct store_act *act, const struct assay_id *id);
 
 /* Cancels the team's schedules that the batch has made stale, or whose check it
  * has taken down. A second call does nothing, and neither does one after the

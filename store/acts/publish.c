@@ -11,6 +11,7 @@
 #include "cancel.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/trace.h"
+#include "servers.h"
 #include "sources.h"
 #include "system/array.h"
 
@@ -21,6 +22,18 @@ static bool stays_in_desk(uint64_t kind)
 {
     return kind == ASSAY_KIND_MEMBER || kind == ASSAY_KIND_SCHEDULE ||
            kind == ASSAY_KIND_NOTE || kind == ASSAY_KIND_DRAFT;
+}
+
+static bool is_server_away(struct store_act *act)
+{
+    struct store_servers servers = {};
+    const bool is_away =
+        store_act_ok(act, store_servers_read(store_act_view(act), &act->by.team,
+                                             &servers)) &&
+        store_servers_are_away(&servers);
+
+    store_servers_clear(&servers);
+    return is_away;
 }
 
 static bool is_allowed(struct store_act *act, const struct store_release *plan)
@@ -35,7 +48,9 @@ static bool is_allowed(struct store_act *act, const struct store_release *plan)
     return store_act_need(act, plan->reason == STORE_ALLOWED, plan->reason,
                           is_scheduled ? &plan->schedule.id : &plan->culprit) &&
            store_act_need(act, act->at_s == 0 || act->at_s > act->now_s,
-                          STORE_REFUSAL_PAST, NULL);
+                          STORE_REFUSAL_PAST, NULL) &&
+           store_act_need(act, act->at_s == 0 || !is_server_away(act),
+                          STORE_REFUSAL_SERVER_AWAY, NULL);
 }
 
 /* A publish record is not marked, though it names drafts. */
@@ -294,6 +309,37 @@ void store_act_publish_new(struct store_act *act, const struct assay_id *id)
         assay_holding_is_marked(&target.row.record)) {
         (void)release_with(act, &target.item.id, true);
     }
+}
+
+/* Whether the act has written a draft that needs nobody else to go out. */
+static bool may_schedule(struct store_act *act, struct store_target *draft_out)
+{
+    if (act->err != ASSAY_OK || store_act_is_publishing(act) ||
+        !assay_holding_may_release(&act->by) ||
+        !store_act_found(act,
+                         store_item_find(store_act_view(act), &act->outcome.id,
+                                         &draft_out->row, &draft_out->item))) {
+        return false;
+    }
+    const uint64_t kind = draft_out->row.record.payload.kind;
+
+    return draft_out->item.is_waiting && draft_out->row.lsn > act->begin_lsn &&
+           (kind == ASSAY_KIND_CLAIM ||
+            (kind == ASSAY_KIND_VERDICT && act->by.signoffs == 0));
+}
+
+void store_act_settle_schedules(struct store_act *act)
+{
+    struct store_schedule schedule;
+    struct store_target draft;
+
+    if (may_schedule(act, &draft) &&
+        find_schedule(act, &act->outcome.id, &schedule) &&
+        schedule.at_s > act->now_s && store_act_has_stopped(act, &schedule)) {
+        act->at_s = schedule.at_s;
+        (void)release_with(act, &act->outcome.id, true);
+    }
+    store_act_cancel_stale(act);
 }
 
 void store_act_let_out_check(struct store_act *act, const struct assay_id *part)

@@ -21,4 +21,9 @@ void store_act_publish_new(struct store_act *act, const struct assay_id *id);
 void store_act_let_out_check(struct store_act *act,
                              const struct assay_id *part);
 
+/* Comes after a member's planners. The new version of a scheduled draft keeps
+ * its hour, if the member may publish it. Any other schedule that the act has
+ * made stale is cancelled (cancel.h). A second call does nothing. */
+void store_act_settle_schedules(struct store_act *act);
+
 #endif

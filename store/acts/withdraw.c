@@ -14,6 +14,7 @@
 #include "../chain/wordings.h"
 #include "../fact_check/parts.h"
 #include "../public/cover.h"
+#include "cancel.h"
 #include "retract.h"
 #include "system/array.h"
 
@@ -223,4 +224,7 @@ void store_act_withdraw(struct store_act *act,
         store_retracting_begin(&retracting);
     }
     store_retracting_end(&retracting);
+    if (kind == ASSAY_KIND_SCHEDULE && !named.item.is_retracted) {
+        store_act_cancel_others(act, &withdrawal->id);
+    }
 }

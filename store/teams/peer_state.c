@@ -12,7 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define FIELD_COUNT 5
+#define FIELD_COUNT 6
 #define ENTRY_MAX (sizeof(struct store_peer_state) + 32)
 #define FILE_MAX (STORE_PEER_STATES_MAX * ENTRY_MAX)
 
@@ -41,6 +41,8 @@ static void read_entry(struct assay_cbor_reader *reader,
 
         state->text[i] = (char)(byte >= ' ' && byte <= '~' ? byte : '?');
     }
+    /* Releases before 0.7.0 wrote one field less. */
+    state->is_dialled = count >= FIELD_COUNT && assay_cbor_read_bool(reader);
     for (size_t i = FIELD_COUNT; i < count; i++) {
         (void)assay_cbor_skip(reader);
     }
@@ -132,7 +134,8 @@ store_peer_states_get(const struct store_peer_states *states,
     if (!states->is_running) {
         state = (struct store_peer_state){.node = *node,
                                           .reason = STORE_PEER_NOT_RUNNING,
-                                          .heard_s = state.heard_s};
+                                          .heard_s = state.heard_s,
+                                          .is_dialled = state.is_dialled};
     }
     return state;
 }
@@ -173,6 +176,7 @@ static void write_list(struct assay_cbor_writer *writer,
         assay_cbor_write_uint(writer, state->heard_s);
         assay_cbor_write_bool(writer, state->takes_nothing);
         assay_cbor_write_bytes(writer, assay_bytes_of(state->text));
+        assay_cbor_write_bool(writer, state->is_dialled);
     }
 }
 

@@ -45,6 +45,7 @@ struct store_peer_state {
     uint64_t heard_s;
     bool takes_nothing; /* When it was last heard, it followed no team of ours.
                          */
+    bool is_dialled;    /* It can be this node's server (../acts/servers.h). */
     /* The reason as the log has it, in English. The peer may have chosen it. */
     char text[STORE_PEER_TEXT_SIZE];
 };

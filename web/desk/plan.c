@@ -4,7 +4,7 @@
 #include "choices.h"
 #include "entries.h"
 #include "plan_request.h"
-#include "store/acts/cancel.h"
+#include "store/acts/publish.h"
 #include "store/desk/stage.h"
 #include "store/log.h"
 #include "store/public/removal.h"
@@ -142,6 +142,7 @@ static void put_outcome(struct web_desk_call *call, struct store_act *act)
     if (act->schedule_lsn != 0) {
         fmt_doc_put_id(&call->doc, call->out, "scheduled_on", ASSAY_ID_RECORD,
                        outcome->subject.hash);
+        fmt_doc_put_number(&call->doc, call->out, "at", act->at_s);
     }
 }
 
@@ -176,7 +177,7 @@ static enum assay_err plan(struct web_desk_call *call,
     store_act_begin(&act, call->batch, &call->me.grant, NULL, time_of(call));
     act.choosing = choosing;
     web_plan_run(call->in, &act);
-    store_act_cancel_stale(&act);
+    store_act_settle_schedules(&act);
     if (act.err == ASSAY_OK) {
         act.err = put_records(call, "records", before_lsn);
         put_outcome(call, &act);

@@ -220,6 +220,11 @@ await step("a check is sent back, and the only editor mends the rest", async () 
   assert.equal(await ann.page.title(), "Today · Assay");
 });
 
+await step("the form of a scheduled check says what goes out", async () => {
+  await ann.open(`judge=${claim}`);
+  await ann.reads("The old text goes out then");
+});
+
 await step("the year was wrong, and cancelling keeps the editor's words", async () => {
   await ann.open(`claim=${claim}`);
   await ann.press("unschedule");
@@ -227,7 +232,15 @@ await step("the year was wrong, and cancelling keeps the editor's words", async 
   await ann.reads("It was measured.");
   await lookAt(ann, "cancelled", "publish.open");
   await ann.press("publish.open", "publish.time.now");
-  await ann.confirm("publish");
+  // Closing the dialog would not stop a slow write.
+  const slow = Promise.withResolvers();
+  await ann.page.route("**/write", (route) => slow.promise.then(() => route.continue()), { times: 1 });
+  await ann.press("publish.do");
+  await ann.page.locator("dialog button:disabled").waitFor();
+  for (let i = 0; i < 2; i++) await ann.page.keyboard.press("Escape");
+  assert.equal(await ann.page.locator("dialog[open]").count(), 1);
+  slow.resolve();
+  await ann.page.locator("dialog").waitFor({ state: "detached" });
   await ann.reads("Written by Ben Ito · edited and approved by Ann Lee");
   await lookAt(ann, "published", "share");
   const [{ rationale, signoffs_count: approvals }] = current(harbor, claim);

@@ -37,6 +37,19 @@ await check("the hour moves, also with a sign-off in its plan", async () => {
   assert.deepEqual([isCancelled(moved.schedule), await hours(claim)], [true, [at]]);
 });
 
+await check("a new version keeps the hour", async () => {
+  const { claim, verdict } = await draft(ann, "The mole is shut.");
+  await ann.chain(claim);
+  const first = await ann.publish(verdict, { at });
+  const edit = await ann.edit({ claim, from: verdict, verdict: { headline: "Hi" } });
+  assert.deepEqual([isCancelled(first.schedule), await hours(claim)], [true, [at]]);
+  const { schedule } = await ann.verdict({ claim, rating: "true", rationale: "It is." });
+  assert.deepEqual([isCancelled(edit.schedule), await hours(claim)], [true, [at]]);
+  await ann.retract(schedule, "No.");
+  assert.deepEqual((await hours(claim)).filter(Boolean), []);
+  await ann.withdraw(claim, "No.");
+});
+
 await check("another edit leaves a scheduled one, and a correction cancels it", async () => {
   const base = await published("The ferry is free.");
   const { id, schedule } = await ann.edit({ ...base, ...UPDATE, at });

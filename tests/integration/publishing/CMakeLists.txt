@@ -42,6 +42,8 @@ assay_script_test(NAME publishing_same_words
   COMMAND sh ../../browser/run.sh same_words.js)
 assay_script_test(NAME publishing_cancelled
   COMMAND "${ASSAY_PYTHON3}" -B cancelled.py)
+assay_script_test(NAME publishing_embargo
+  COMMAND "${ASSAY_PYTHON3}" -B embargo.py)
 assay_script_test(NAME publishing_missing_bodies
   COMMAND "${ASSAY_PYTHON3}" -B missing_bodies.py)
 assay_script_test(NAME publishing_whole_acts

@@ -88,15 +88,17 @@ def publishing_the_claim_publishes_its_cancelled_edit(folder, _):
     check("Numbat did it" in shown(desk, claim), "the draft is not out")
 
 
-def a_terminal_offers_the_same_hour(folder, _):
+def an_edit_keeps_the_hour_unless_it_was_cancelled(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     desk.by("harbor", "edit", claim, *UPDATE, "--at", SOON)
-    seen = desk.on_terminal("--as=harbor", "edit", claim, "--headline=Hi", typed=b"y\n")
-    check("Schedule the new version for 2199-01-01" in seen, seen)
+    desk.on_terminal("--as=harbor", "edit", claim, "--headline=Hi")
     same(hours(desk), [SOON])
     draft = desk.by("harbor", "edit", claim, "--headline=Ho")
-    says(desk, f"is cancelled. To schedule the new version for the same hour: assay publish {draft[:14]}")
+    says(desk, "will be published at 2199-01-01")
+    same((the_draft(desk), hours(desk)), (draft, [SOON]))
+    desk.by("harbor", "retract", waiting_in(desk)[draft]["schedule"], WHY)
+    desk.by("harbor", "edit", draft, "--headline=Hu")
     same(hours(desk), [None])
     check("Numbat" not in shown(desk, claim), "the edit is out")
 
@@ -368,7 +370,7 @@ if __name__ == "__main__":
         the_hour_moves_with_its_sign_off,
         no_other_edit_takes_a_scheduled_one_along,
         publishing_the_claim_publishes_its_cancelled_edit,
-        a_terminal_offers_the_same_hour,
+        an_edit_keeps_the_hour_unless_it_was_cancelled,
         a_desk_without_drafts_keeps_an_edited_embargo,
         what_ends_a_plan_cancels_it,
         a_checker_is_told_that_it_may_still_go_out,

@@ -20,6 +20,7 @@ const UNBARRED = new Map([
 const CANCELLED = [
   "The check has changed since it was scheduled.",
   "The check was scheduled anew.",
+  "The publication was cancelled.",
 ];
 
 /**
@@ -42,6 +43,22 @@ export async function isCancellation(plan, record) {
   return plan.isOwn(old[0].id) &&
     (Boolean(plan.wish.takes ?? plan.wish.withdraws) ||
       await plan.hadWording(claim) || (await plan.withParts()).has(claim));
+}
+
+/**
+ * Whether a plan takes its hour from a schedule of the check that it cancels,
+ * as the new version of a scheduled draft does.
+ * @type {(plan: Plan, at: number) => Promise<boolean>}
+ */
+export async function keepsHour(plan, at) {
+  for (const record of plan.records) {
+    if (!await isCancellation(plan, record)) continue;
+    const [schedule] = await plan.named(record, on);
+    const [hour] = [fieldsOf(schedule)[2]].flat();
+
+    if (Number(hour) === at) return true;
+  }
+  return false;
 }
 
 /** @type {(plan: Plan, id: string) => boolean} A draft that it replaces. */

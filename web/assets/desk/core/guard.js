@@ -10,7 +10,7 @@ import { checkReleases, checkSeen } from "./bundle.js";
 import { fieldsOf } from "./drafts.js";
 import { expect } from "./error.js";
 import { APPLIED, checkApplied, checkNothingLost } from "./guard-again.js";
-import { isCancellation } from "./guard-drafts.js";
+import { isCancellation, keepsHour } from "./guard-drafts.js";
 import { checkFallen } from "./guard-fallen.js";
 import {
   CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
@@ -251,16 +251,29 @@ async function checkCancellations(batch, whole) {
 }
 
 /**
+ * An edit may have an hour that the member has not named.
+ * @type {(whole: Plan, at?: number) => Promise<Wish>}
+ */
+async function withKeptHour(whole, at) {
+  const { wish } = whole;
+
+  if (at === undefined || wish.at !== undefined) return wish;
+  expect((wish.claim ?? wish.verdict) && await keepsHour(whole, at));
+  return { ...wish, at, publishes: true };
+}
+
+/**
  * Throws "node-lies", or "changed" if a plan has words that the member hasn't
  * seen.
  * @param {Batch} batch
  * @param {SignedRecord[]} all
- * @param {Wish} wish
- * @param {{id: string, scheduled_on?: string}} outcome
+ * @param {Wish} asked
+ * @param {{id: string, scheduled_on?: string, at?: number}} outcome
  */
-export async function checkPlan(batch, all, wish, outcome) {
-  const records =
-    await checkCancellations(batch, new Plan(batch.member, all, wish));
+export async function checkPlan(batch, all, asked, outcome) {
+  const whole = new Plan(batch.member, all, asked);
+  const records = await checkCancellations(batch, whole);
+  const wish = await withKeptHour(whole, outcome.at);
   const plan = new Plan(batch.member, records, wish);
   /** @param {number} kind */
   const count = (kind) => records.filter((it) => it.kind === kind).length;

@@ -128,13 +128,13 @@ const outcomeOf = (plan, id) =>
 export async function signPlan(batch, request, wish) {
   const { call, rehearsal, agreed } = batch.member;
   const answers = [...batch.member.answers ?? [], ...request.answers ?? []];
-  const { at } = request;
   const isTried = Boolean(rehearsal ?? agreed);
   const plan = await call("plan", {
     ...request, answers, now: now(), imagine: isTried,
   });
   /** @type {SignedRecord[]} */
   const records = plan.records.map(parsed);
+  const at = request.at ?? plan.at;
   const main = records.findIndex(({ id }) => id === hex(plan.id));
   const first = batch.records.length;
   /** @type {Ids} */
@@ -143,7 +143,7 @@ export async function signPlan(batch, request, wish) {
   batch.choices.push(...checkChoices(plan));
   if (records.length === 0) return outcomeOf(plan, plan.id);
   await checkPlan(
-    batch, records, { id: request.id, at, answers, ...wish }, plan);
+    batch, records, { id: request.id, at: request.at, answers, ...wish }, plan);
   for (const record of records) await signCopy(batch, record, ids, at);
   if (plan.imagined?.length > 0) {
     await imagine(batch, plan.imagined.map(parsed), ids);

@@ -47,10 +47,28 @@ export function tell(key, words, ...content) {
 export function ask(key, plan, ...fields) {
   /** @type {typeof plan.send} */
   async function send(values, progress) {
-    await plan.send(values, progress);
+    hold(true);
+    try {
+      await plan.send(values, (text) => {
+        hold(false);
+        progress(text);
+      });
+    } finally {
+      hold(false);
+    }
     if (has(`${key}.done`)) announce(t(`${key}.done`, plan.words));
     await refresh();
     dialog.close("sent");
+  }
+  /**
+   * Closing doesn't stop a write, so nobody can close the dialog meanwhile.
+   * Only a long job, which shows its progress, may go on behind it.
+   * @param {boolean} isHeld
+   */
+  function hold(isHeld) {
+    cancel.toggleAttribute("disabled", isHeld);
+    dialog.setAttribute("closedby", isHeld ? "none" : "closerequest");
+    dialog.oncancel = () => !isHeld;
   }
   const cancel = button("dialog.cancel", () => dialog.close());
   const buttons = acts(submit(`${key}.do`), plan.also, cancel);

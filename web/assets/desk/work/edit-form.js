@@ -10,7 +10,7 @@ import {
 import { acts, fill, h } from "../page/dom.js";
 import { form, valuesOf, warnOfLanguage, warnOnce } from "../page/form.js";
 import { go, refresh } from "../page/stage.js";
-import { problem, t } from "../page/words.js";
+import { problem, t, when } from "../page/words.js";
 import { membersOf } from "../session.js";
 import { authorOf, badge, deskOf, ownWord } from "../show/finding.js";
 import { sourceList } from "../show/verdict.js";
@@ -223,6 +223,10 @@ const lacksApprovers = ({ me, team }) =>
 function stateOf(overview, check) {
   const { key, signoffs } = overview.me;
   const draft = check.drafts[0]?.record;
+  const scheduled = check.waiting.find((it) => it.waits_for === "hour");
+  if (scheduled) {
+    return t("step.edits-scheduled", { time: when(scheduled.publish_at) });
+  }
   if (lacksApprovers(overview)) return t("step.no-approver");
   if (draft && draft.key !== key) {
     const words = { name: authorOf(draft) };
