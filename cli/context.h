@@ -58,10 +58,8 @@ struct cli_effect {
     struct assay_buffer answers; /* Owned, as is the next. */
     struct assay_buffer choices; /* That the planner has met in its last run. */
     size_t option_answers_len;   /* Options gave the answers up to here. */
-    struct assay_buffer taken_parts; /* Owned ids, as are the next. */
-    struct assay_buffer kept_parts;
-    bool keeps_all_work;       /* Of a member who leaves. */
-    struct assay_buffer nodes; /* Owned; see write/key_nodes.h. */
+    bool keeps_all_work;         /* Of a member who leaves. */
+    struct assay_buffer nodes;   /* Owned; see write/key_nodes.h. */
 };
 
 struct cli_context {

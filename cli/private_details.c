@@ -38,11 +38,6 @@ static void tell(const json_t *warning)
     } else if (assay_ascii_is(sort, "not-found")) {
         cli_note("Warning: \"%s\" is nowhere in this check. Is it spelt right?",
                  words);
-    } else if (assay_ascii_is(sort, "old-headline")) {
-        cli_note("Warning: the rating changes direction, but the headline "
-                 "stays: \"%s\". To change it, use assay edit with --headline "
-                 "TITLE or --clear headline.",
-                 words);
     } else if (assay_ascii_is(sort, "new-author")) {
         cli_note(
             "Warning: a colleague's draft verdict becomes yours. It then needs "

@@ -156,6 +156,9 @@ static const struct {
     [STORE_REFUSAL_SERVER_AWAY] =
         {"server-away",
          "The desk's server has to publish this, and can't be reached."},
+    [STORE_REFUSAL_PART_WAITS] =
+        {"part-waits", "The corrected speaker of a part still waits. Approve, "
+                       "publish or discard that correction first."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

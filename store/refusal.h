@@ -100,6 +100,7 @@ enum store_refusal {
     STORE_REFUSAL_UNDECIDED,
     STORE_REFUSAL_NO_WAY_BACK,
     STORE_REFUSAL_WHOLE_IS_DOWN,
+    STORE_REFUSAL_PART_WAITS,
 
     /* The running node can't pass a schedule on (acts/servers.h). */
     STORE_REFUSAL_SERVER_AWAY

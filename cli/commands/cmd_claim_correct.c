@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../query/resolve.h"
 #include "../report.h"
-#include "../write/parts.h"
+#include "../write/choices.h"
 #include "../write/place_details.h"
+#include "../write/statement.h"
 #include "../write/verdict_options.h"
 #include "formats/text/display.h"
 #include "formats/url/clean.h"
@@ -23,6 +24,7 @@ static const struct cli_option options[] = {
     {"note", "TEXT", "tell readers what was wrong", false, false},
     {"publish", NULL, "if your team keeps drafts: publish at once", false,
      false},
+    CLI_SPEAKER_OPTIONS,
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
@@ -127,13 +129,7 @@ static enum cli_exit read_request(struct cli_statement *statement)
     if (code == CLI_DONE) {
         code = read_fields(statement->args, correction);
     }
-    if (code == CLI_DONE) {
-        code = read_places(statement, &correction->claim);
-    }
-    return code == CLI_DONE
-               ? cli_parts_offer_speaker(statement, &correction->old_id,
-                                         correction->claim.speaker)
-               : code;
+    return code == CLI_DONE ? read_places(statement, &correction->claim) : code;
 }
 
 static void plan(struct cli_statement *statement, struct store_act *act,
@@ -143,10 +139,6 @@ static void plan(struct cli_statement *statement, struct store_act *act,
 
     (void)text;
     act->publishes = cli_args_has(statement->args, "publish");
-    cli_parts_plan_speaker(statement->context, act,
-                           &(struct store_edit){.wording = &correction->claim,
-                                                .note = correction->note.text},
-                           true);
     store_act_reword(act, &correction->old_id, &correction->claim,
                      correction->note.text);
 }
@@ -186,7 +178,8 @@ static enum cli_exit run(struct cli_context *context,
                                                    .read = read_request,
                                                    .plan = plan,
                                                    .then = tell,
-                                                   .keeps_hour = true};
+                                                   .keeps_hour = true,
+                                                   .has_choices = true};
     struct correction correction = {0};
 
     if (cli_args_has(args, "speaker") && cli_args_has(args, "no-speaker")) {
@@ -195,7 +188,6 @@ static enum cli_exit run(struct cli_context *context,
     }
     enum cli_exit code = cli_statement_make(context, args, &form, &correction);
 
-    cli_parts_tell_speaker(context, code);
     assay_buffer_clear(&correction.old_body);
     return code;
 }
@@ -217,9 +209,9 @@ const struct cli_command cli_cmd_claim_correct = {
         "draft's old words are never published. If "
         "the meaning changes, add a separate claim instead.\n\nWhat you leave "
         "out stays as it was. A new place replaces all old places, unless you "
-        "say --add-place. --topic replaces all old topics. If the speaker "
-        "changes, a terminal offers the same correction for the claim's parts; "
-        "a script names them.",
+        "say --add-place. --topic replaces all old topics. A new speaker "
+        "also goes to the claim's parts that have the old one, with the same "
+        "note.",
     .example = "assay claim correct claim1qqqqqqqq --speaker \"B. Person\" "
                "--note \"We named the wrong speaker.\"",
     .run = run};

@@ -2,15 +2,13 @@
 /* assay edit: changes a check's claim, source and verdict in one step. */
 #include "../query/resolve.h"
 #include "../report.h"
-#include "../write/confirm.h"
+#include "../write/choices.h"
 #include "../write/edit_request.h"
 #include "../write/hints.h"
-#include "../write/parts.h"
 #include "../write/sign_again.h"
 #include "../write/verdict_options.h"
 #include "formats/text/display.h"
 #include "search/similar/changed_sense.h"
-#include "store/acts/merge.h"
 #include "store/acts/sources.h"
 #include "store/chain/withheld.h"
 #include "store/chain/wordings.h"
@@ -62,6 +60,8 @@ static const struct cli_option options[] = {
      false},
     {"at", "TIME", "if no sign-off is needed: publish at this time", false,
      false},
+    CLI_HEADLINE_OPTION,
+    CLI_SPEAKER_OPTIONS,
     CLI_EFFECT_OPTIONS,
     {0}};
 
@@ -316,44 +316,6 @@ static enum cli_exit read_claim(const struct cli_statement *statement,
                                &statement->signer.team, text, claim_out);
 }
 
-/* What the edit doesn't change is the newest version's. */
-static bool keeps_old_headline(const struct cli_edit_request *request)
-{
-    const struct store_edited_verdict *verdicts = request->versions.verdicts;
-    const struct assay_verdict *from = &verdicts[STORE_FROM].fields;
-    const struct assay_verdict *wanted = &request->after.verdict;
-    struct assay_verdict next = verdicts[STORE_NEWEST].fields;
-
-    if (wanted->rating != from->rating) {
-        next.rating = wanted->rating;
-    }
-    return assay_bytes_equal(wanted->headline, from->headline) &&
-           (store_verdict_has_old_headline(&next,
-                                           &verdicts[STORE_NEWEST].fields) ||
-            store_verdict_has_old_headline(&next,
-                                           &verdicts[STORE_PUBLIC].fields));
-}
-
-/* A headline says what is true, so it seldom outlasts its rating. */
-static enum cli_exit check_headline(const struct cli_statement *statement,
-                                    const struct cli_edit_request *request)
-{
-    const struct cli_args *args = statement->args;
-    const struct assay_bytes headline =
-        request->versions.verdicts[STORE_NEWEST].fields.headline;
-
-    if (cli_args_has(args, "headline") || !keeps_old_headline(request)) {
-        return CLI_DONE;
-    }
-    cli_note("Warning: the rating changes direction, but the headline stays: "
-             "\"%.*s\". To change it, add --headline TITLE or --clear "
-             "headline.",
-             (int)headline.len, (const char *)headline.data);
-    return cli_confirm_asks(args) && !cli_args_has(args, "dry-run")
-               ? cli_confirm_ask_that("Does the headline still hold")
-               : CLI_DONE;
-}
-
 static enum cli_exit read_request(struct cli_statement *statement)
 {
     struct cli_edit_request *request = statement->request;
@@ -390,12 +352,6 @@ static enum cli_exit read_request(struct cli_statement *statement)
     }
     if (code == CLI_DONE && statement->context->effect.agreed == NULL) {
         warn_of_versions(request);
-        code = check_headline(statement, request);
-    }
-    if (code == CLI_DONE && !assay_bytes_equal(request->before.claim.speaker,
-                                               request->after.claim.speaker)) {
-        code = cli_parts_offer_speaker(statement, &request->edit.claim,
-                                       request->after.claim.speaker);
     }
     return code == CLI_DONE ? cli_edit_show_changes(statement, request) : code;
 }
@@ -410,7 +366,6 @@ static void plan(struct cli_statement *statement, struct store_act *act,
     request->edit.wording = &request->after.claim;
     request->edit.verdict = &request->after.verdict;
     request->edit.changes_sense = search_sense_has_changed;
-    cli_parts_plan_speaker(statement->context, act, &request->edit, false);
     if (request->moves_report) {
         cli_edit_move_report(act, request);
     } else {
@@ -499,9 +454,6 @@ static enum cli_exit read_again(struct cli_statement *statement)
     if (code == CLI_DONE) {
         code = read_fields(args, &request->after);
     }
-    if (code == CLI_DONE && statement->context->effect.agreed == NULL) {
-        code = check_headline(statement, request);
-    }
     return code == CLI_DONE ? cli_edit_show_changes(statement, request) : code;
 }
 
@@ -544,12 +496,14 @@ static enum cli_exit run(struct cli_context *context,
                                                    .read = read_request,
                                                    .plan = plan,
                                                    .warn = warn,
-                                                   .keeps_hour = true};
+                                                   .keeps_hour = true,
+                                                   .has_choices = true};
     static const struct cli_statement_form again = {.name = "again",
                                                     .read = read_again,
                                                     .plan = plan_again,
                                                     .warn = warn_again,
-                                                    .keeps_hour = true};
+                                                    .keeps_hour = true,
+                                                    .has_choices = true};
     struct cli_edit_request request = {.cites.count = 0};
 
     context->publishing.is_asked = cli_args_has(args, "publish");
@@ -572,7 +526,6 @@ static enum cli_exit run(struct cli_context *context,
                                   cli_args_has(args, "again") ? &again : &form,
                                   &request);
     }
-    cli_parts_tell_speaker(context, code);
     store_editing_clear(&request.versions);
     store_again_clear(&request.again);
     assay_buffer_clear(&request.source_body);
@@ -598,10 +551,10 @@ const struct cli_command cli_cmd_edit = {
         "verdict.\n\nIf readers have the check, say whether the edit is "
         "--minor, an --update or a --correction. A changed rating, speaker, "
         "number or denial is never minor. A change of topics alone is minor "
-        "without saying so.\n\nIf the rating changes direction and the "
-        "headline stays, the command warns, and asks on a terminal. If the "
-        "speaker changes, a terminal offers the same edit for the claim's "
-        "parts; a script names them.\n\nWith "
+        "without saying so.\n\nIf the rating changes direction, give a new "
+        "--headline, --clear headline or --keep-headline. A new speaker also "
+        "goes to the claim's parts that have the old one, with the same "
+        "note.\n\nWith "
         "--from, only the fields that differ from that version "
         "are changed, and the command refuses if a colleague has changed one "
         "of them meanwhile.\n\nAn edit leaves alone a draft that was "

@@ -3,6 +3,7 @@
 
 #include "../archives/files.h"
 #include "../report.h"
+#include "../write/choices.h"
 #include "formats/text/encoding.h"
 #include "system/files.h"
 
@@ -16,6 +17,7 @@
 static const struct cli_option options[] = {
     {"encoding", "NAME", "the code page of FILE, such as windows-1251", false,
      false},
+    CLI_HEADLINE_OPTION,
     {NULL, NULL, NULL, false, false}};
 
 static void print_id(const char *key, enum assay_id_type type,
@@ -262,6 +264,9 @@ static enum cli_exit run(struct cli_context *context,
     }
     if (exit_code == CLI_DONE) {
         exit_code = cli_context_open(context, STORE_WRITE);
+    }
+    if (exit_code == CLI_DONE) {
+        exit_code = cli_choices_settle(context, args, nullptr, nullptr);
     }
     if (exit_code == CLI_DONE) {
         note_assumed(path, manifest);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../query/resolve.h"
 #include "../report.h"
+#include "../write/choices.h"
 #include "../write/hints.h"
 #include "../write/own_sources.h"
 #include "../write/verdict_options.h"
@@ -47,6 +48,7 @@ static const struct cli_option options[] = {
     {"review-url", "URL", "the web address of the published article", false,
      false},
     {"lang", "TAG", "the language of the rationale", false, false},
+    CLI_HEADLINE_OPTION,
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
@@ -162,6 +164,7 @@ static enum cli_exit run(struct cli_context *context,
     static const struct cli_statement_form form = {
         .name = "verdict",
         .keeps_hour = true,
+        .has_choices = true,
         .option = "rationale",
         .hint = "Give your reasons, so that a reader can follow them from the "
                 "sources.",

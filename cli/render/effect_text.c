@@ -78,8 +78,6 @@ static const struct group reasons[] = {
     {"version", "These other versions of the verdict would stay readable:",
      "These other versions of the verdict stay readable:",
      "To take one down, too: assay takedown VERDICT"},
-    {"speaker", "These parts of the claim would still have the old speaker:",
-     CLI_OLD_SPEAKER, CLI_OLD_SPEAKER_ADVICE},
     {"words", "The claim's words would stay in these saved files and threads:",
      "The claim's words stay in these saved files and threads:",
      "To take one down, in all checks that quote it: assay takedown CAPTURE"},

@@ -10,10 +10,6 @@
 #include <jansson.h>
 #include <stdio.h>
 
-#define CLI_OLD_SPEAKER "These parts of the claim still have the old speaker:"
-#define CLI_OLD_SPEAKER_ADVICE                                                 \
-    "To correct one: assay edit PART --speaker NAME --correction TEXT"
-
 enum cli_effect_form {
     CLI_EFFECT_PLANNED,
     CLI_EFFECT_DONE,

@@ -34,6 +34,24 @@ static const struct form {
          .keep_one = "keep",
          .keep_all = "keep-parts",
          .take_all = "with-parts"},
+    [STORE_KEEP_SPEAKER] =
+        {.heading = "These parts of the claim have the old speaker:",
+         .question = "Correct them, too",
+         .advice = "They have drafts, or a schedule is in the way, so they "
+                   "can't be corrected at once. Add --with-parts to correct "
+                   "them in drafts, --keep-parts to leave all parts, or --keep "
+                   "PART for each one that stays.",
+         .keep_one = "keep",
+         .keep_all = "keep-parts",
+         .take_all = "with-parts"},
+    [STORE_KEEP_HEADLINE] =
+        {.heading =
+             "The rating changes direction, but this headline would stay:",
+         .question = "Drop the headline",
+         .advice = "Give a new one with --headline TEXT, or have none (in an "
+                   "edit: --clear headline). If the old one still holds, add "
+                   "--keep-headline.",
+         .keep_all = "keep-headline"},
 };
 
 struct list {
@@ -128,6 +146,16 @@ static struct list keep_open(struct cli_context *context, bool with_proposed)
     return open;
 }
 
+static void put_headline(struct cli_term *term, const struct store_row *row)
+{
+    struct assay_verdict verdict;
+
+    if (assay_verdict_read(row->record.body, &verdict, nullptr) == ASSAY_OK) {
+        cli_put_text(term, CLI_BOLD, verdict.headline, CLI_LINE);
+        cli_end(term);
+    }
+}
+
 static void show(struct store_view *view, struct list open)
 {
     struct store_item item;
@@ -141,6 +169,9 @@ static void show(struct store_view *view, struct list open)
             cli_putf(&term, CLI_PLAIN, "%zu. ", i + 1);
         }
         if (store_item_find(view, &open.items[i].id, &row, &item) == ASSAY_OK) {
+            if (open.items[i].sort == STORE_KEEP_HEADLINE) {
+                put_headline(&term, &row);
+            }
             cli_record_subject(&term, view, &item);
         }
     }
@@ -269,8 +300,8 @@ enum cli_exit cli_choices_settle(struct cli_context *context,
                                assay_buffer_err(&context->effect.answers));
     }
     context->effect.option_answers_len = context->effect.answers.len;
-    return code == CLI_DONE && cli_confirm_asks(args) && !context->json &&
-                   !cli_args_has(args, "dry-run")
+    return code == CLI_DONE && plan != nullptr && cli_confirm_asks(args) &&
+                   !context->json && !cli_args_has(args, "dry-run")
                ? ask_all(context, plan, request)
                : code;
 }
@@ -305,7 +336,7 @@ enum cli_exit cli_choices_check(struct cli_context *context,
     for (size_t i = 0; i < given; i++) {
         if (!was_met(list_of(&context->effect.choices), &answers.items[i])) {
             fmt_id_short(ASSAY_ID_CLAIM, answers.items[i].id.hash, 0, id);
-            cli_report("--%s: %s is no part that this would remove. See: assay "
+            cli_report("--%s: %s is no part that this would change. See: assay "
                        "chain CLAIM",
                        forms[answers.items[i].sort].keep_one, id);
             return CLI_USAGE;

@@ -20,6 +20,16 @@
     {"with-parts", NULL, "do the same to the claim's parts", false, false}, \
     {"keep-parts", NULL, "leave all parts of the claim", false, false}, \
     CLI_KEEP_OPTION
+
+#define CLI_HEADLINE_OPTION \
+    {"keep-headline", NULL, "the old headline holds for the new rating", \
+     false, false}
+
+#define CLI_SPEAKER_OPTIONS \
+    {"with-parts", NULL, "correct all parts, in drafts if need be", \
+     false, false}, \
+    {"keep-parts", NULL, "leave the old speaker on all parts", false, false}, \
+    CLI_KEEP_OPTION
 /* clang-format on */
 
 #define CLI_KEEP_WITH_UNDO                                                     \
@@ -30,7 +40,7 @@
 typedef void (*cli_choices_plan_fn)(void *request, struct store_batch *batch);
 
 /* Reads the options that answer choices. On a terminal, it then plans and asks
- * until no choice is new. No view may be open. */
+ * until no choice is new, unless plan is NULL. No view may be open. */
 enum cli_exit cli_choices_settle(struct cli_context *context,
                                  const struct cli_args *args,
                                  cli_choices_plan_fn plan, void *request);

@@ -182,8 +182,6 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
     }
     assay_buffer_clear(&context->effect.answers);
     assay_buffer_clear(&context->effect.choices);
-    assay_buffer_clear(&context->effect.taken_parts);
-    assay_buffer_clear(&context->effect.kept_parts);
     assay_buffer_clear(&context->effect.nodes);
     json_decref(context->effect.agreed);
     json_decref(context->effect.found);

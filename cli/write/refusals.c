@@ -178,6 +178,10 @@ static const struct row {
     {STORE_REFUSAL_OTHER_WORDING_WAITS, CLI_REFUSED, NULL,
      "another wording of this claim waits, so nothing was saved. Make your "
      "change there, or first discard it: assay retract {id}"},
+    {STORE_REFUSAL_PART_WAITS, CLI_REFUSED, NULL,
+     "the corrected speaker of the part {id} still waits, so nothing was "
+     "saved. Approve, publish or discard that correction first. See: assay "
+     "list waiting"},
     {STORE_REFUSAL_BLACKED_OUT, CLI_REFUSED, NULL,
      "{id} may bring back words that were blacked out. First have an editor "
      "black them out in the drafts, too, with assay blackout. Or make the "

@@ -166,6 +166,7 @@ struct store_judgement {
     bool is_history;
 };
 
+/* Its choice is STORE_KEEP_HEADLINE. */
 void store_act_judge(struct store_act *act,
                      const struct store_judgement *judgement);
 
@@ -174,7 +175,8 @@ void store_act_keep_verdict(struct store_act *act,
                             const struct assay_id *claim);
 
 /* Gives a claim a new wording, and leaves its verdict on the old one. The note
- * tells readers what was wrong. store_act_edit keeps the rating. */
+ * tells readers what was wrong. store_act_edit keeps the rating. Its choice
+ * is STORE_KEEP_SPEAKER. */
 void store_act_reword(struct store_act *act, const struct assay_id *claim,
                       const struct assay_claim *wording,
                       struct assay_bytes note);
@@ -183,7 +185,8 @@ void store_act_reword(struct store_act *act, const struct assay_id *claim,
 void store_act_carry_on(struct store_act *act, const struct assay_id *theirs,
                         const struct assay_claim *claim);
 
-/* Enters a part of a claim, with that claim's speaker, date and topics. */
+/* Enters a part of a claim, with that claim's speaker, date and topics. If the
+ * claim has such a part, the outcome is a repeat. */
 void store_act_split(struct store_act *act, const struct assay_id *whole,
                      struct assay_bytes text);
 
@@ -237,7 +240,8 @@ struct store_edit {
 };
 
 /* Signs all that follows from an edit, so that it goes out in one publication.
- * The outcome's id is the new verdict, or else the new wording or source. */
+ * The outcome's id is the new verdict, or else the new wording or source. Its
+ * choices are STORE_KEEP_HEADLINE and STORE_KEEP_SPEAKER. */
 void store_act_edit(struct store_act *act, const struct store_edit *edit);
 
 /* Approves a colleague's verdict. The last sign-off publishes it. With a claim,

@@ -5,6 +5,7 @@
 #include "../publish/same_verdict.h"
 #include "judge.h"
 #include "merge.h"
+#include "old_words.h"
 #include "protocol/rules/holding.h"
 #include "publish.h"
 #include "sources.h"
@@ -198,6 +199,7 @@ static struct assay_id put_verdict(struct store_editing *editing,
     if (published->is_there && decision->cause == STORE_EDIT_UNSTATED) {
         keep_date(editing, &verdict, day);
     }
+    store_act_settle_headline(act, &editing->draft, &verdict);
     store_verdict_write(verdict, &body);
     return store_act_put_body(act, &editing->draft, &body);
 }
@@ -477,6 +479,7 @@ void store_act_edit_source(struct store_act *act,
 
 void store_act_edit(struct store_act *act, const struct store_edit *edit)
 {
+    store_act_correct_parts(act, edit, false);
     run(act, edit, false, NULL);
 }
 

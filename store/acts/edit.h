@@ -204,8 +204,9 @@ bool store_edit_adds_only_details(const struct assay_claim *now,
 bool store_act_has_room_for_minor(struct store_act *act,
                                   struct assay_id verdict);
 
-/* An edit that is applied again. planned is a reserved draft whose place it
- * takes, which makes it reserved too; or NULL. */
+/* An edit that leaves the claim's parts alone, such as one that is applied
+ * again. planned is a reserved draft whose place it takes, which makes it
+ * reserved too; or NULL. */
 void store_act_edit_replacing(struct store_act *act,
                               const struct store_edit *edit,
                               const struct assay_id *planned);

@@ -5,6 +5,7 @@
 #include "../fact_check/verdicts.h"
 #include "../fact_check/wordings.h"
 #include "../teams/profile.h"
+#include "old_words.h"
 #include "protocol/date.h"
 #include "protocol/rules/article.h"
 #include "protocol/text.h"
@@ -305,6 +306,7 @@ void store_act_judge(struct store_act *act,
     if (verdict.label.data == NULL) {
         verdict.label = store_act_label(act, verdict.rating);
     }
+    store_act_settle_headline(act, &draft, &verdict);
     store_verdict_write(verdict, &body);
     act->outcome.id = store_act_put_body(act, &draft, &body);
     if (lacks_cause && !is_move(act, &act->outcome.id)) {

@@ -192,11 +192,3 @@ bool store_verdicts_differ(const struct assay_verdict *a,
 {
     return differ(verdict_fields, a, b);
 }
-
-bool store_verdict_has_old_headline(const struct assay_verdict *now,
-                                    const struct assay_verdict *then)
-{
-    return now->headline.len > 0 &&
-           assay_bytes_equal(now->headline, then->headline) &&
-           assay_rating_side(now->rating) != assay_rating_side(then->rating);
-}

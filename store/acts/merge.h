@@ -33,8 +33,4 @@ bool store_claims_differ(const struct assay_claim *a,
 bool store_verdicts_differ(const struct assay_verdict *a,
                            const struct assay_verdict *b);
 
-/* Whether the rating has changed direction, and the headline is the same. */
-bool store_verdict_has_old_headline(const struct assay_verdict *now,
-                                    const struct assay_verdict *then);
-
 #endif

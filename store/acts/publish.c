@@ -9,6 +9,7 @@
 #include "../publish/release.h"
 #include "../refs.h"
 #include "cancel.h"
+#include "old_words.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/trace.h"
 #include "servers.h"
@@ -85,6 +86,9 @@ static struct assay_id release_with(struct store_act *act,
                                                  id, &plan)
                             : store_release_after_signoff(store_act_view(act),
                                                           &act->by, id, &plan);
+        if (plan.reason == STORE_ALLOWED) {
+            store_act_check_parts(act, &plan);
+        }
         last = store_act_release(act, &plan);
     }
     if (plan.records.count > 0) {

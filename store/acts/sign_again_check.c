@@ -283,7 +283,7 @@ static void edit(struct signing *signing)
         signing->edit.verdict = &signing->verdict;
         signing->edit.evidence = &signing->evidence;
     }
-    store_act_edit(act, &signing->edit);
+    store_act_edit_replacing(act, &signing->edit, nullptr);
     if (act->err == ASSAY_E_REFUSED &&
         act->outcome.refusal == STORE_REFUSAL_UNCHANGED) {
         act->err = ASSAY_OK;
@@ -355,14 +355,18 @@ static void publish_unrated(struct signing *signing)
     act->outcome.id = last;
 }
 
-/* Only the last step publishes, and takes the drafts along. */
+/* Only the last step publishes, and takes the drafts along. The work is signed
+ * as it was, and its author has decided about the headline. */
 static void sign(struct signing *signing)
 {
+    static const struct store_act_choice keep = {.sort = STORE_KEEP_HEADLINE,
+                                                 .chosen = STORE_CHOSEN_KEEP};
     const struct store_fallen *piece = signing->piece;
     struct store_act *act = signing->act;
     const bool publishes = act->publishes;
     const bool judges = has(&piece->verdict) && !has(&piece->from);
 
+    act->choosing = (struct store_choosing){&keep, 1, nullptr};
     act->publishes = false;
     store_again_guard(act, piece);
     find_claim(signing);

@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wordings.h"
 
-#include "../fact_check/wordings.h"
+#include "../fact_check/whole.h"
 #include "../public/cover.h"
 #include "../publish/edited.h"
 #include "../publish/reach.h"
 #include "edit.h"
 #include "merge.h"
+#include "old_words.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/same_words.h"
 #include "publish.h"
+
+#include <stdlib.h>
 
 static struct assay_id put_claim(struct store_act *act,
                                  struct store_draft *draft,
@@ -220,9 +223,9 @@ void store_act_claim(struct store_act *act, const struct assay_claim *claim)
     act->outcome.id = put_claim(act, &draft, claim);
 }
 
-void store_act_reword(struct store_act *act, const struct assay_id *claim,
-                      const struct assay_claim *wording,
-                      struct assay_bytes note)
+void store_act_reword_alone(struct store_act *act, const struct assay_id *claim,
+                            const struct assay_claim *wording,
+                            struct assay_bytes note)
 {
     const bool is_minor = check_rewording(act, claim, wording) && note.len == 0;
 
@@ -230,6 +233,17 @@ void store_act_reword(struct store_act *act, const struct assay_id *claim,
         act, &(struct store_rewording){*claim, wording, note, is_minor, NULL});
     store_act_publish_new(act, &act->outcome.id);
     act->outcome.subject = *claim;
+}
+
+void store_act_reword(struct store_act *act, const struct assay_id *claim,
+                      const struct assay_claim *wording,
+                      struct assay_bytes note)
+{
+    const struct store_edit edit = {
+        .claim = *claim, .wording = wording, .note = note};
+
+    store_act_correct_parts(act, &edit, true);
+    store_act_reword_alone(act, claim, wording, note);
 }
 
 void store_act_carry_on(struct store_act *act, const struct assay_id *theirs,
@@ -247,6 +261,37 @@ void store_act_carry_on(struct store_act *act, const struct assay_id *theirs,
         put_link(act, &act->outcome.id, ASSAY_REL_REPLACES, theirs,
                  ASSAY_BYTES_NONE);
     }
+}
+
+/* Whether the team has a part with that text, in its newest wording. */
+static bool find_part(struct store_act *act, const struct assay_id *whole,
+                      struct assay_bytes text, struct assay_id *part_out)
+{
+    const struct store_part_query query = {.team = act->by.team};
+    struct store_part_list parts;
+    struct store_wordings wordings;
+    struct store_target part;
+    struct assay_claim claim;
+    bool is_found = false;
+
+    (void)store_act_ok(act, store_whole_list_parts(store_act_view(act), &query,
+                                                   whole, &parts));
+    for (size_t i = 0; !is_found && i < parts.count; i++) {
+        is_found =
+            !parts.items[i].is_foreign &&
+            store_act_ok(act, store_wordings_find(store_act_view(act),
+                                                  &parts.items[i].id,
+                                                  STORE_FOR_DESK, &wordings)) &&
+            store_act_find(act, &wordings.current, 0, &part) &&
+            store_item_is_live(&part.item) &&
+            assay_claim_read(part.row.record.body, &claim, NULL) == ASSAY_OK &&
+            assay_same_words(claim.text, text);
+    }
+    if (is_found) {
+        *part_out = wordings.current;
+    }
+    free(parts.items);
+    return is_found;
 }
 
 void store_act_split(struct store_act *act, const struct assay_id *whole,
@@ -267,6 +312,10 @@ void store_act_split(struct store_act *act, const struct assay_id *whole,
                                                             &act->by.team)),
                         STORE_REFUSAL_TEXT_MISSING, whole) ||
         !store_act_ok(act, assay_claim_read(row.record.body, &part, NULL))) {
+        return;
+    }
+    act->outcome.is_repeat = find_part(act, whole, text, &act->outcome.id);
+    if (act->outcome.is_repeat) {
         return;
     }
     part.text = text;

@@ -24,4 +24,9 @@ bool store_act_may_reword(struct store_act *act,
 struct assay_id store_act_put_wording(struct store_act *act,
                                       const struct store_rewording *rewording);
 
+/* As store_act_reword, but the claim's parts keep their speaker. */
+void store_act_reword_alone(struct store_act *act, const struct assay_id *claim,
+                            const struct assay_claim *wording,
+                            struct assay_bytes note);
+
 #endif

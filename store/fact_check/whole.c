@@ -464,28 +464,3 @@ bool store_whole_speaker(struct store_view *view, const struct assay_id *claim,
     *speaker_out = fields.speaker;
     return true;
 }
-
-enum assay_err store_whole_list_said_by(struct store_view *view,
-                                        const struct assay_id *team,
-                                        const struct assay_id *claim,
-                                        struct assay_bytes speaker,
-                                        struct store_part_list *parts_out)
-{
-    const struct store_part_query query = {.team = *team};
-    const enum assay_err err =
-        store_whole_list_parts(view, &query, claim, parts_out);
-    struct assay_bytes own;
-    size_t count = 0;
-
-    for (size_t i = 0; speaker.len > 0 && i < parts_out->count; i++) {
-        const struct store_part *part = &parts_out->items[i];
-
-        if (!part->is_foreign &&
-            store_whole_speaker(view, &part->id, STORE_FOR_DESK, &own) &&
-            assay_bytes_equal(own, speaker)) {
-            parts_out->items[count++] = *part;
-        }
-    }
-    parts_out->count = count;
-    return err;
-}

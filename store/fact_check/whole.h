@@ -73,15 +73,6 @@ bool store_whole_speaker(struct store_view *view, const struct assay_id *claim,
                          enum store_scope reader,
                          struct assay_bytes *speaker_out);
 
-/* Lists the team's parts whose newest wording has a speaker. For none, there
- * are no parts. Errors and freeing are as above. */
-ASSAY_MUST_CHECK
-enum assay_err store_whole_list_said_by(struct store_view *view,
-                                        const struct assay_id *team,
-                                        const struct assay_id *claim,
-                                        struct assay_bytes speaker,
-                                        struct store_part_list *parts_out);
-
 /* Whether an act on the whole may take a part along. */
 static inline bool store_part_goes_along(const struct store_part *part)
 {

@@ -65,7 +65,5 @@ web_effect_rest_of_checks(struct web_comparison *comparison,
                           const struct store_parts *parts);
 ASSAY_MUST_CHECK enum assay_err
 web_effect_lost_files(struct web_comparison *comparison);
-ASSAY_MUST_CHECK enum assay_err
-web_effect_old_headlines(struct web_comparison *comparison);
 
 #endif

@@ -155,9 +155,6 @@ static enum assay_err compare(struct web_comparison *comparison)
             json_object_get(comparison->effect, "warnings"));
     }
     if (err == ASSAY_OK) {
-        err = web_effect_old_headlines(comparison);
-    }
-    if (err == ASSAY_OK) {
         err = put_digest(comparison, &parts);
     }
     store_parts_clear(&parts);

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The parts and versions that a batch leaves of the checks that it removes, and
- * the parts that keep a speaker whom it corrects. */
+/* The parts and versions that a batch leaves of the checks that it removes. */
 #include "comparison.h"
 #include "store/chain/version.h"
 #include "store/fact_check/whole.h"
@@ -167,33 +166,6 @@ static void list_rest(struct rest *rest, uint64_t lsn, bool is_signed)
     }
 }
 
-static void list_old_speakers(struct rest *rest, uint64_t lsn,
-                              enum store_scope reader)
-{
-    struct store_view *before = rest->comparison->before.view;
-    struct store_walk *walk = &rest->walk;
-    struct store_part_list parts = {NULL, 0};
-    struct assay_bytes old;
-    struct assay_bytes next;
-    struct store_item item;
-    struct store_row row;
-
-    if (store_walk_ok(walk, store_view_by_lsn(walk->view, lsn, &row)) &&
-        store_whole_speaker(before, &row.record.id, reader, &old) &&
-        store_whole_speaker(walk->view, &row.record.id, reader, &next) &&
-        !assay_bytes_equal(old, next)) {
-        store_walk_ok(walk,
-                      store_whole_list_said_by(walk->view, &rest->team,
-                                               &row.record.id, old, &parts));
-    }
-    for (size_t i = 0; i < parts.count; i++) {
-        if (find(rest, &parts.items[i].id, &row, &item)) {
-            list(rest, "speaker", &item);
-        }
-    }
-    free(parts.items);
-}
-
 enum assay_err web_effect_rest_of_checks(struct web_comparison *comparison,
                                          const struct store_parts *parts)
 {
@@ -229,10 +201,6 @@ enum assay_err web_effect_rest_of_checks(struct web_comparison *comparison,
     }
     for (size_t i = 0; i < comparison->removed.count; i++) {
         list_rest(&rest, comparison->removed.list[i], is_signed);
-    }
-    for (size_t i = 0; is_signed && i < comparison->claims.count; i++) {
-        list_old_speakers(&rest, comparison->claims.list[i], STORE_FOR_DESK);
-        list_old_speakers(&rest, comparison->claims.list[i], STORE_FOR_PUBLIC);
     }
     store_lsn_set_clear(&rest.compared);
     store_lsn_set_clear(&listed);

@@ -252,20 +252,39 @@ struct news {
     bool is_of_finding; /* It has more for the verdict than its fields. */
     bool is_unrated;
     bool has_layout;
-    bool has_stale_headline;
 };
+
+/* If the check keeps a rating of another side, it keeps its reasons, too. */
+static void drop_stale_headline(struct import_job *job,
+                                struct import_entry *entry, unsigned taken)
+{
+    const struct fmt_check *held = &job->held.check;
+
+    if (entry->stale_headline.len == 0 ||
+        ((taken & IMPORT_RATING) == 0 &&
+         assay_rating_side(import_reasons_rating(job, entry)) !=
+             assay_rating_side(held->rating))) {
+        return;
+    }
+    import_reasons_drop_stale_headline(job, entry);
+    if (assay_bytes_equal(entry->stale_headline,
+                          held->texts[FMT_CHECK_HEADLINE])) {
+        import_entry_add_remark(
+            job, entry, "The rating changes sides, so the old headline goes.");
+    }
+}
 
 static struct news merge(struct import_job *job, struct import_entry *entry)
 {
     const struct import_change *change = entry->change;
     const unsigned taken = change->changed & ~change->withheld;
+
+    drop_stale_headline(job, entry, taken);
     struct news news = {
         .is_unrated = rates_new_text(job, entry),
         .has_layout = (change->old & IMPORT_REASONS) == 0 &&
                       change->withheld == 0 && change->written == 0 &&
                       import_reasons_have_new_layout(job, entry),
-        .has_stale_headline = (taken & IMPORT_RATING) != 0 &&
-                              import_reasons_have_stale_headline(job, entry),
         .is_of_finding =
             (entry->check.is_verdict && !entry->known->is_verdict) ||
             has_new_source(job, &entry->check)};
@@ -371,11 +390,6 @@ static bool stop(struct import_job *job, struct import_entry *entry,
             entry, IMPORT_ROW_STATUS_KEPT_OUT,
             "The verdict is under review. To keep it for the new text, "
             "end the review first.");
-    } else if (news->has_stale_headline && !job->is_forced) {
-        import_entry_refuse(
-            entry, "The rating and the rationale are new, but assay-headline "
-                   "is the old one. Change or empty that cell. If the headline "
-                   "still holds, use --force.");
     }
     entry->has_left_out = entry->status == IMPORT_ROW_STATUS_KEPT_OUT;
     return entry->status != IMPORT_ROW_STATUS_NEW;
@@ -422,6 +436,7 @@ void import_compare_begin(struct import_job *job, struct import_entry *entry)
     entry->record = job->held.row.record.id;
     entry->claim = job->held.claim_id;
     entry->first = import_known_first_version(job);
+    import_reasons_find_stale_headline(job, entry);
     import_last_signed_find(job, entry);
     struct import_change *change = entry->change;
 

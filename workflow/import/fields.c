@@ -133,6 +133,14 @@ unsigned import_fields_agreeing(struct import_job *job,
     const struct fmt_check *held = &job->held.check;
     unsigned fields = agreeing_reasons(job, entry, is_strict);
 
+    /* An import has signed the row without that headline. */
+    if (entry->stale_headline.len > 0 &&
+        held->texts[FMT_CHECK_HEADLINE].len == 0) {
+        struct import_entry as_signed = *entry;
+
+        import_reasons_drop_stale_headline(job, &as_signed);
+        fields |= agreeing_reasons(job, &as_signed, is_strict);
+    }
     for (enum fmt_check_text text = 0; text < FMT_CHECK_RATIONALE; text++) {
         if (text != FMT_CHECK_WORD &&
             text_agrees(job, text, check->texts[text])) {

@@ -219,6 +219,7 @@ struct import_entry {
     bool is_unrelated; /* Its words have little to do with the known ones. */
     bool is_wording_asked;
     bool has_other_speaker;
+    struct assay_bytes stale_headline; /* See reasons.h. */
     bool rewrites; /* It takes something away that readers have. */
 };
 

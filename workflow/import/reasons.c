@@ -5,6 +5,7 @@
 #include "fields.h"
 #include "formats/input/reasons.h"
 #include "identity.h"
+#include "known_checks.h"
 #include "protocol/reading/ascii.h"
 #include "titles.h"
 
@@ -232,21 +233,15 @@ static bool has_held_reasons(struct import_job *job,
                                held_rationale(job)));
 }
 
-/* A title that did not lead may say what an earlier rating said, and so does an
- * old headline above a rating of the other side. */
+/* A title that did not lead may say what an earlier rating said. */
 static bool has_stale_title(const struct import_job *job,
                             const struct import_entry *entry)
 {
-    const struct fmt_check *held = &job->held.check;
-    const struct assay_bytes headline = held->texts[FMT_CHECK_HEADLINE];
+    const struct assay_bytes *held = job->held.check.texts;
 
-    if (headline.len == 0) {
-        return assay_bytes_equal(entry->title,
-                                 first_line(held->texts[FMT_CHECK_RATIONALE]));
-    }
-    return assay_bytes_equal(entry->title, headline) &&
-           assay_rating_side(entry->check.rating) !=
-               assay_rating_side(held->rating);
+    return held[FMT_CHECK_HEADLINE].len == 0 &&
+           assay_bytes_equal(entry->title,
+                             first_line(held[FMT_CHECK_RATIONALE]));
 }
 
 /* The same words keep the layout and the marks that they have. */
@@ -467,16 +462,66 @@ bool import_reasons_have_new_layout(struct import_job *job,
            !has_held_text(job, entry, FMT_CHECK_FORMAT);
 }
 
-bool import_reasons_have_stale_headline(struct import_job *job,
-                                        const struct import_entry *entry)
+/* Whether the row leads with a text, in any of the places that a headline has.
+ */
+static bool leads_with(const struct import_entry *entry,
+                       struct assay_bytes text)
+{
+    return is_first_paragraph(text, entry->headline) ||
+           is_first_paragraph(text, entry->title) ||
+           is_first_paragraph(text, entry->body);
+}
+
+/* The source still has the headline at the next import, so all versions count.
+ * If one of the row's side has it, somebody has kept it. */
+void import_reasons_find_stale_headline(struct import_job *job,
+                                        struct import_entry *entry)
 {
     const enum assay_rating rating = import_reasons_rating(job, entry);
+    const struct assay_bytes *held = job->held.check.texts;
+    struct import_versions versions = import_known_versions(job);
+    struct assay_bytes stale = ASSAY_BYTES_NONE;
+    bool is_kept = false;
 
-    return entry->check.texts[FMT_CHECK_HEADLINE].len > 0 &&
-           has_held_text(job, entry, FMT_CHECK_HEADLINE) &&
-           !has_held_text(job, entry, FMT_CHECK_RATIONALE) &&
-           assay_rating_side(rating) !=
-               assay_rating_side(job->held.check.rating);
+    if (rating == 0 || !entry->check.is_verdict) {
+        return;
+    }
+    do {
+        const bool leads = leads_with(entry, held[FMT_CHECK_HEADLINE]);
+
+        if (assay_rating_side(job->held.check.rating) ==
+            assay_rating_side(rating)) {
+            is_kept = leads || import_reasons_have_title(job, entry->title);
+        } else if (leads) {
+            stale = import_job_keep(job, held[FMT_CHECK_HEADLINE]);
+        }
+    } while (!is_kept && import_known_step_back(job, &versions, &job->held));
+    if (versions.count > 0) {
+        (void)import_known_read(job, entry->known);
+    }
+    entry->stale_headline = is_kept ? ASSAY_BYTES_NONE : stale;
+}
+
+void import_reasons_drop_stale_headline(struct import_job *job,
+                                        struct import_entry *entry)
+{
+    const struct assay_bytes stale = entry->stale_headline;
+
+    if (stale.len == 0) {
+        return;
+    }
+    if (assay_bytes_equal(stale, entry->headline)) {
+        entry->headline = ASSAY_BYTES_NONE;
+    }
+    if (assay_bytes_equal(stale, entry->title)) {
+        entry->title = ASSAY_BYTES_NONE;
+    }
+    if (is_first_paragraph(stale, entry->body)) {
+        entry->body = assay_ascii_slice(
+            entry->body, stale.len + strlen(EMPTY_LINE), entry->body.len);
+    }
+    import_reasons_make(job, entry);
+    entry->states_headline |= entry->title.len == 0;
 }
 
 void import_reasons_merge(struct import_job *job, struct import_entry *entry)
@@ -515,14 +560,12 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
         take_held(job, entry, FMT_CHECK_RATIONALE);
     }
     entry->keeps_layout = has_held_text(job, entry, FMT_CHECK_RATIONALE) ||
-                          (headline.len == 0 && has_stale_title(job, entry));
+                          has_stale_title(job, entry);
     if (entry->states_headline || headline.len == 0) {
         return;
     }
     if (keeps_reasons) {
         take_held(job, entry, FMT_CHECK_HEADLINE);
-    } else if (has_stale_title(job, entry)) {
-        entry->keeps_layout = true;
     } else {
         find_headline(job, entry);
     }

@@ -71,11 +71,14 @@ bool import_reasons_are_new(struct import_job *job,
 bool import_reasons_have_new_layout(struct import_job *job,
                                     const struct import_entry *entry);
 
-/* Whether the rating has changed sides, with another rationale but the same
- * headline. Its column is far to the right, where an editor easily misses it.
- */
-bool import_reasons_have_stale_headline(struct import_job *job,
-                                        const struct import_entry *entry);
+/* Notes a headline of the row that was written for a rating of another side.
+ * entry->known is in job->held before and afterwards. */
+void import_reasons_find_stale_headline(struct import_job *job,
+                                        struct import_entry *entry);
+
+/* Takes it out of the row, if there is one. */
+void import_reasons_drop_stale_headline(struct import_job *job,
+                                        struct import_entry *entry);
 
 /* Takes from the held check what the row doesn't state. */
 void import_reasons_merge(struct import_job *job, struct import_entry *entry);

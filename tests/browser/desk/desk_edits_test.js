@@ -331,21 +331,25 @@ await step("readers learn who drafted what an editor has mended, and can verify 
   await reader.close();
 });
 
-await step("author and approver are asked about the headline of a reversed rating", async () => {
+await step("the author decides about the headline of a reversed rating", async () => {
   await ben.sees("share");
   await ben.press("check.correct");
   await rate(ben, "true");
   await ben.press("judge.cause.error");
   await ben.fill({ "judge.what": "We misread the gauge." });
   await ben.press("judge.send");
-  await ben.sees("error.old-headline");
-  await ben.press("judge.send");
+  await ben.sees("choice.headline.keep");
+  await ben.press("decide.do");
+  await ben.sees("error.unchosen");
+  await ben.press("choice.headline.take");
+  await ben.confirm("decide");
   await ben.sees("check.waiting");
   await ann.open(`claim=${claim}`);
-  await ann.sees("judge.old-headline");
   await ann.press("approve.last");
-  await ann.reads(/the headline stays: .*It stands firm/);
   await ann.confirm("publish");
+  const page = await (await fetch(`${harbor.node.url}claim/${claim}/`)).text();
+  assert.match(page, /<title>True/);
+  assert.doesNotMatch(page.split("History")[0], /It stands firm/);
 });
 
 await step("an editor's form takes in what the author has sent, and shows a conflict", async () => {

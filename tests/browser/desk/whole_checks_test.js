@@ -187,7 +187,7 @@ await step("an erasure takes only the ticked parts, and names the others", async
   await hasRows(0);
 });
 
-await step("a corrected speaker is offered to the parts that have the old one", async () => {
+await step("a corrected speaker goes to the parts that have the old one", async () => {
   const [whole, fare, pier, quay] = inParts("The fare is up, and the pier and quay are shut.",
     "The fare is up.", "The pier is shut.", ["The quay is shut.", "Eva Moss"]);
   await ann.open(`judge=${whole}`);
@@ -195,12 +195,12 @@ await step("a corrected speaker is offered to the parts that have the old one", 
   await ann.press("judge.cause.error");
   await ann.fill({ "judge.what": "We named the wrong man." });
   await ann.page.locator(".step-bar .primary").click();
-  await ann.sees("publish.speaker");
-  await ann.confirm("publish");
-  await box("The pier is shut.").uncheck();
-  assert.equal(await ann.front.getByRole("checkbox").count(), 2);
+  await ann.front.getByRole("group", { name: "The pier is shut." })
+    .getByLabel(ann.t("choice.speaker.keep")).check();
+  assert.equal(await ann.front.getByRole("radio").count(), 4);
   await look("speaker");
-  await ann.confirm("speaker");
+  await ann.confirm("decide");
+  await ann.confirm("publish");
   const speakerOf = (id) => {
     const { claim, replaced_by: next } = harbor.ledger.json("chain", id);
     return next ? speakerOf(next) : claim.speaker;
@@ -209,6 +209,32 @@ await step("a corrected speaker is offered to the parts that have the old one", 
     ["Tim Read", "Tim Read", "Tom Reed", "Eva Moss"]);
   assert.match(await title(fare), /^False/);
   assert.match(await pageOf(fare), /We named the wrong man/);
+});
+
+await step("a check that is rated only in parts is shared, and not split twice", async () => {
+  const whole = asDan("claim", "add", "--text=The dock and the gate are new.");
+  asDan("link", rated("The dock is new."), "part-of", whole);
+  asDan("publish", whole);
+  await ann.open(`claim=${whole}`);
+  await ann.press("share");
+  await ann.reads(new RegExp(ann.t("share.card")));
+  assert.ok((await ann.front.getByLabel(ann.t("share.link")).inputValue()).includes(whole));
+  await ann.press("dialog.close");
+  for (let round = 0; round < 2; round++) {
+    await ann.press("split");
+    await ann.fill({ "split.parts": "The gate is new.\nThe dock is new." });
+    await ann.confirm("split");
+    assert.equal(harbor.ledger.json("chain", whole).parts.length, 2);
+  }
+});
+
+await step("a whole that is a draft has a takedown for its published parts", async () => {
+  const whole = asDan("claim", "add", "--text=The mole and the buoy are red.");
+  const part = rated("The mole is red.");
+  asDan("link", part, "part-of", whole);
+  await begin(whole, "takedown.do");
+  await ann.confirm("takedown");
+  assert.doesNotMatch(await pageOf(part), /The mole is red/);
 });
 
 await step("a verdict after a retraction takes a note", async () => {

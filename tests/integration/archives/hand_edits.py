@@ -65,7 +65,7 @@ def a_hand_edit_neither_blocks_another_field_nor_is_undone(folder, _):
         desk, claim = imported(folder, by_hand + in_sheet)
         words, edited, _ = FIELDS[by_hand]
         row = {**FIRST, **FIELDS[in_sheet][2]}
-        desk.run("edit", claim, *words)
+        desk.run("edit", claim, *words, "--keep-headline")
         same(quietly(desk, FIRST), "")
         imports(desk, row, changed=1)
         has(desk, {**row, **edited})
@@ -78,7 +78,7 @@ def a_hand_edit_neither_blocks_another_field_nor_is_undone(folder, _):
 def the_sheet_changes_a_field_after_a_hand_edit_of_it(folder, _):
     for name, (words, _, changed) in FIELDS.items():
         desk, claim = imported(folder, name)
-        desk.run("edit", claim, *words)
+        desk.run("edit", claim, *words, "--keep-headline")
         same(quietly(desk, {**FIRST, **changed}), "")
         has(desk, {**FIRST, **changed})
 
@@ -135,7 +135,7 @@ def a_rating_does_not_move_to_another_number_or_a_denial(folder, _):
             (["--text=The pier cost 30 million."], FIELDS["finding"][2]),
             (["--text=The pier never cost 20 million."], FIELDS["finding"][2]))):
         desk, claim = imported(folder, f"desk{index}", first)
-        desk.run("edit", claim, *words, "--correction=We erred.")
+        desk.run("edit", claim, *words, "--keep-headline", "--correction=We erred.")
         before = exported_rows(desk)
         same(quietly(desk, first), "")
         row = {**first, **change}
@@ -151,7 +151,7 @@ def a_sheet_that_has_caught_up_can_go_back(folder, _):
             ("topic", ["--topic=sea"], {"topics": "sea"}),
             *((name, *FIELDS[name][:2]) for name in ("claim", "speaker"))):
         desk, claim = imported(folder, name)
-        desk.run("edit", claim, *words)
+        desk.run("edit", claim, *words, "--keep-headline")
         same(quietly(desk, {**FIRST, **cells}), "")
         quietly(desk, FIRST, name="stale")
         has(desk, {**FIRST, **cells})
@@ -162,7 +162,7 @@ def a_sheet_that_has_caught_up_can_go_back(folder, _):
 def a_cell_that_catches_up_too_late_is_asked_about(folder, _):
     desk, claim = imported(folder)
     for rating in "true", "mixed":
-        desk.run("edit", claim, "--rating", rating, "--correction=We erred.")
+        desk.run("edit", claim, "--rating", rating, "--keep-headline", "--correction=We erred.")
     row = {**FIRST, "rating": "True"}
     key = imports(desk, row, waiting=1)["questions"][0]["key"]
     imports(desk, row, f"--answer={key}=skip", unchanged=1)
@@ -180,7 +180,7 @@ def a_bare_rating_does_not_drop_reasons_that_were_written_here(folder, _):
     row["speaker"] = "Ben Ito"
     check("corrected here" in quietly(desk, row, code=5), "no report")
     has(desk, {**row, **ours, "rating": "False"})
-    desk.run("edit", claim, "--rating=true", "--correction=We erred.")
+    desk.run("edit", claim, "--rating=true", "--keep-headline", "--correction=We erred.")
     same(quietly(desk, row), "")
     row["rating"] = "False"
     check("corrected here" in quietly(desk, row, code=5), "no refusal")

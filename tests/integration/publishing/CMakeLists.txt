@@ -48,6 +48,8 @@ assay_script_test(NAME publishing_missing_bodies
   COMMAND "${ASSAY_PYTHON3}" -B missing_bodies.py)
 assay_script_test(NAME publishing_whole_acts
   COMMAND "${ASSAY_PYTHON3}" -B whole_acts.py)
+assay_script_test(NAME publishing_speakers
+  COMMAND "${ASSAY_PYTHON3}" -B speakers.py)
 assay_script_test(NAME publishing_waiting
   COMMAND "${ASSAY_PYTHON3}" -B waiting.py)
 assay_script_test(NAME publishing_frozen

@@ -299,23 +299,6 @@ def a_checker_cannot_withdraw_a_colleagues_version(folder, _):
     same(ratings(desk), ["false", "true"])
 
 
-def a_corrected_speaker_is_offered_to_the_parts(folder, _):
-    for name, words in (("edit", ("edit", "--correction")), ("claim", ("claim", "correct", "--note"))):
-        for option in (), ("--publish",):
-            desk, whole, first, second = split(folder, name + "".join(option))
-            other = add_part(desk, whole, "zzthird", "--speaker", "Ash")
-            command = *words[:-1], whole, "--speaker", "Elm", words[-1], "It was zzelm.", *option
-            script = desk.copy(desk.path.name + "-script")
-            script.run(*command)
-            same([part[:14] in script.said for part in (first, second, other)], [True, True, False])
-            seen = typing(desk, "2\ny\ny\n", *command)
-            same(seen.count("Correct them, too"), 1)
-            same([desk.run("chain", claim).count("Elm") > 0 for claim in (whole, first, second)],
-                 [True, False, True])
-            text = desk.run("chain", second)
-            check("zzelm" in text and "FALSE" in text, text)
-
-
 def a_reworded_or_unlinked_part_returns_with_its_whole(folder, _):
     for way in HIDING_WAYS:
         desk, whole, first, _ = split(folder, way)
@@ -436,7 +419,6 @@ main([parts_go_and_return_with_their_whole,
       all_versions_are_on_all_wordings_but_no_drafts,
       a_retraction_cancels_the_update_that_is_scheduled,
       a_checker_cannot_withdraw_a_colleagues_version,
-      a_corrected_speaker_is_offered_to_the_parts,
       a_reworded_or_unlinked_part_returns_with_its_whole,
       undoing_names_the_part_that_stays_hidden,
       a_draft_is_no_other_whole_and_no_part_that_goes,

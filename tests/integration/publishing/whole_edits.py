@@ -2,6 +2,8 @@
 """An edit is whole: its sources, its headline, what it may call minor, and who
 drafted it."""
 
+import json
+
 from driver import check, main, new_desk, same
 from integration.publishing.corrections import URL, entered, page, rows, says, text_of
 from integration.publishing.drafts import staffed_desk, write_claim, write_verdict
@@ -146,35 +148,58 @@ def with_headline(folder):
     return desk, ("edit", claim, "--correction=We erred.")
 
 
-def a_script_is_warned_of_the_old_headline(folder, _):
+def findings(desk):
+    return [(row["assay-rating"], row["assay-headline"]) for row in rows(desk)]
+
+
+def a_script_decides_about_the_old_headline(folder, _):
     desk, edit = with_headline(folder)
-    for words in (("--rating=mostly-false",), ("--rating=true", "--headline=It did"),
-                  ("--rating=true", "--headline", HEADLINE)):
+    for words in ("--rating=mostly-false",), ("--rating=true", "--headline=It did"):
         desk.by("ben", *edit, *words, "--dry-run")
-        check("Warning" not in desk.said, desk.said)
     desk.by("ben", *edit, "--rating=true", "--clear=headline", "--dry-run")
     says(desk, f"headline, before: {HEADLINE} headline, after: (none)")
-    check("Warning" not in desk.said, desk.said)
-    for words in ("--dry-run",), ():
-        draft = desk.by("ben", *edit, "--rating=true", *words)
-        says(desk, f'headline stays: "{HEADLINE}"')
-        same(" ".join(desk.said.split()).count("--clear headline"), 1)
-    same(desk.json("endorse", draft, "--dry-run", by="cyd")["warnings"],
-         [{"sort": "old-headline", "kind": "verdict", "words": HEADLINE}])
-    desk.by("cyd", "endorse", draft)
-    says(desk, f'headline stays: "{HEADLINE}"')
-    same([(row["assay-rating"], row["assay-headline"]) for row in rows(desk)],
-         [("true", HEADLINE)])
+    anew = "verdict", "add", edit[1], "--rating=true", "--rationale=Yes.", "--headline", HEADLINE
+    for words in (*edit, "--rating=mixed"), (*edit, "--rating=true", "--yes"), anew:
+        desk.by("ben", *words, code=3)
+        for advice in HEADLINE, "--headline TEXT", "--clear headline", "--keep-headline":
+            says(desk, advice)
+    desk.run("list", "waiting", code=1)
+    desk.by("ben", *anew, "--keep-headline", "--dry-run")
+    desk.by("ben", *edit, "--rating=true", "--keep-headline")
+    desk.by("cyd", "endorse", desk.by("ben", *edit, "--rationale=It is kept once."))
+    same(findings(desk), [("true", HEADLINE)])
+
+
+def a_draft_does_not_hide_the_old_headline(folder, _):
+    desk, edit = with_headline(folder)
+    desk.by("ben", *edit, "--rating=true", "--headline=It did")
+    desk.by("ben", *edit, "--headline", HEADLINE, code=3)
+    says(desk, "--keep-headline")
+
+
+def a_manifest_decides_about_the_old_headline(folder, _):
+    desk = new_desk(folder)
+    verdict = {"rationale": "We asked.", "headline": HEADLINE}
+    path = desk.write("checks.json", json.dumps({
+        "format": "assay-manifest/1", "claims": [{"text": "The town paid.", "verdicts": [
+            {**verdict, "key": "a", "rating": "false"},
+            {**verdict, "rating": "true", "supersedes": ["a"]}]}]}))
+    desk.refuses("--keep-headline", "load", path, code=3)
+    desk.run("list", "claims", code=1)
+    desk.run("load", path, "--keep-headline")
+    same(findings(desk), [("true", HEADLINE)])
 
 
 def a_terminal_asks_about_the_old_headline(folder, _):
     desk, edit = with_headline(folder)
     words = "--as=harbor", *edit, "--rating=true", "--publish"
-    seen = desk.on_terminal(*words, typed=b"n\n", code=1)
-    check(HEADLINE in " ".join(seen.split()) and "still hold" in seen, seen)
-    same([row["assay-rating"] for row in rows(desk)], ["false"])
-    same(desk.on_terminal(*words, typed=b"y\ny\n").count("still hold"), 1)
-    same([row["assay-rating"] for row in rows(desk)], ["true"])
+    seen = desk.on_terminal(*words, typed=b"\n\x04", code=1)
+    check(HEADLINE in " ".join(seen.split()) and seen.count("Drop the headline") == 2, seen)
+    same(findings(desk), [("false", HEADLINE)])
+    for answer, headline in (b"n", HEADLINE), (b"y", ""):
+        copy = desk.copy(answer.decode())
+        same(copy.on_terminal(*words, typed=answer + b"\ny\n").count("Drop the headline"), 1)
+        same(findings(copy), [("true", headline)])
 
 
 def a_denial_or_a_number_in_words_is_not_minor(folder, _):
@@ -245,7 +270,7 @@ def readers_learn_who_drafted_a_check_that_an_editor_has_mended(folder, _):
         claim = write_claim(desk, "The pier sinks.")
         write_verdict(desk, claim, "false", "Divers mesured it, Numbat.")
         for edit in edits:
-            verdict = desk.by("harbor", "edit", claim, edit)
+            verdict = desk.by("harbor", "edit", claim, edit, "--keep-headline")
         desk.by("harbor", "publish", verdict)
         claim = desk.json("show", verdict)["about"][0]["id"]
         desk.by("harbor", "edit", claim, "--lang=en-GB", "--minor", "--publish")
@@ -270,7 +295,9 @@ if __name__ == "__main__":
         a_verdict_that_is_written_anew_leaves_the_sources_of_a_draft,
         an_edit_of_a_draft_takes_its_sources,
         a_retraction_names_the_sources_that_it_discards,
-        a_script_is_warned_of_the_old_headline,
+        a_script_decides_about_the_old_headline,
+        a_draft_does_not_hide_the_old_headline,
+        a_manifest_decides_about_the_old_headline,
         a_terminal_asks_about_the_old_headline,
         a_denial_or_a_number_in_words_is_not_minor,
         each_text_of_a_check_is_compared,

@@ -117,7 +117,7 @@ def a_claim_that_is_written_anew_keeps_an_edited_speaker(story):
 
 def a_withdrawal_shows_the_published_rating(story):
     story.desk.by("ben", "edit", story.newest("claims"), "--rating=true", f"--rationale={SECRET}",
-                  "--correction=We erred.")
+                  "--keep-headline", "--correction=We erred.")
     story.row["status"] = "Retracted"
     story.desk.keep(story.row, BYSTANDER)
     said = [story.desk.imports("--json") for _ in range(2)][-1]
@@ -191,13 +191,13 @@ def a_declined_removal_does_not_wait_for_a_draft(story):
     plan = story.desk.programs.document(story.cron(code=5).stdout)
     story.cron(words=[f"--answer={plan['questions'][0]['key']}=skip"])
     story.desk.by("ben", "edit", story.newest("claims"), "--rating=true", "--rationale=It is.",
-                  "--correction=We erred.")
+                  "--keep-headline", "--correction=We erred.")
     story.change()
 
 
 def a_rating_that_waits_teaches_the_map_nothing(story):
     story.act("edit", story.newest("claims"), "--rating=true", "--rationale=It is so.",
-              "--correction=We erred.", "--publish")
+              "--keep-headline", "--correction=We erred.", "--publish")
     story.change(code=5, rating="misleading", **{"new link": model.LINKS["new link"]})
     check("= true" not in story.desk.map.read_text(), story.desk.map.read_text())
     story.cron(code=5)

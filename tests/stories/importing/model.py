@@ -6,6 +6,7 @@ import re
 NAME, BAR = "Quorn", "█████"
 CLAIM_WORD, TITLE_WORD = "Zobiton", "Zobiland"  # No id has these letters.
 RATINGS = "true misleading mostly-true unproven mostly-false outdated mixed satire".split()
+AGAINST = "false", "mostly-false", "misleading"  # The first headline holds for these.
 LINKS = {"old link": "https://port.example/bill", "new link": "https://port.example/audit"}
 FIRST = {"claim": f"The new bridge at {CLAIM_WORD} has cost the town 400 milion euros.",
          "rating": "false", "headline": f"What the accounts of {TITLE_WORD} show",
@@ -60,6 +61,7 @@ class Check:
         self.removal = None  # The act that has removed the check.
         self.is_down = self.is_barred = self.was_pulled = self.waits = False
         self.unapproved, self.removed_words = set(), set()
+        self.has_kept_headline = False  # An edit gives it to a rating of any side.
         self.turn = 0
 
     def barred(self, text):
@@ -135,6 +137,7 @@ class Check:
 
     def publish(self, fields):
         self.ours |= {name: self.barred(text) for name, text in fields.items()}
+        self.has_kept_headline |= "headline" in fields
         self.overruled |= set(fields)
         self.optional -= set(fields)
         self.unapproved = {word for word in self.unapproved if word not in str(fields)}
@@ -254,6 +257,12 @@ class Check:
 
     def judge_row(self, row):
         due = self.owed() - self.overruled
+        if not row["headline"]:
+            expect(row["rating"] not in AGAINST, "the headline is lost", row)
+            row = row | {"headline": FIRST["headline"]}
+        else:
+            expect(row["rating"] in AGAINST or self.has_kept_headline,
+                   "the headline has outlasted its rating", row)
         for name, text in row.items():
             is_sources = text == self.barred(self.source[name])
             if text != self.ours[name]:

@@ -60,8 +60,8 @@ class Desk(Newsdesk):
     def records(self, kind):
         """Of the check, the newest first."""
         found = json.loads(self.run("--json", "list", kind))["records"]
-        return [each for each in found
-                if any(mark in str(each["body"]) for mark in (model.CLAIM_WORD, model.TITLE_WORD))]
+        return [each for each in found if each["body"]
+                and not any(BYSTANDER[name] in str(each["body"]) for name in ("claim", "reasons"))]
 
     def draft(self, meant):
         found = [each for each in self.records("verdicts") if each["state"]["is_waiting"]
@@ -81,7 +81,7 @@ class Desk(Newsdesk):
             return ["retract", verdict, "--versions", "--reason=We erred."]
         fields = [f"--{name.replace('reasons', 'rationale')}={text}"
                   for name, text in meant.typed(act).items()]
-        edit = ["edit", *fields, "--correction=We erred."]
+        edit = ["edit", *fields, "--keep-headline", "--correction=We erred."]
         return [*{"edit": [*edit, "--publish"], "rename": [*edit, "--publish"], "draft": edit,
                   "takedown": ["takedown", "--reason=A lawyer wrote."],
                   "undo": ["takedown", "--undo"], "blackout": ["blackout", "--words", model.NAME],
@@ -90,8 +90,6 @@ class Desk(Newsdesk):
 
     def row_of(self, cells):
         row = {name: cells[column].replace(self.site.url, "") for name, column in COLUMNS.items()}
-        if not row["headline"]:  # An old title stands above the new reasons of a reversal.
-            row["headline"], _, row["reasons"] = row["reasons"].partition("\n\n")
         return row | {name: link if link in cells["sources"] else ""
                       for name, link in model.LINKS.items()}
 

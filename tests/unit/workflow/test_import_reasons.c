@@ -85,7 +85,7 @@ static void an_edited_old_export_keeps_headline_and_format(void **state)
     assert_string_equal(
         desk_import(desk, OLD "mixed,\"Not free\n\nTwo *euros*.\"\n", ""),
         "changed");
-    assert_string_equal(reasons(desk), "Not free|Two *euros*.|markdown");
+    assert_string_equal(reasons(desk), "|Two *euros*.|markdown");
 }
 
 static void a_headline_is_changed_removed_and_added_in_its_cell(void **state)
@@ -205,15 +205,15 @@ static void a_reversed_verdict_does_not_lead_with_its_old_title(void **state)
                         "It costs,Nobody pays.\n",
                     "own = yes"),
         "changed");
-    assert_string_equal(reasons(desk), "|It costs\n\nNobody pays.|plain");
-    ASSERT_CONTAINS(desk->import.job->entries[0].remark, "loses its headline");
+    assert_string_equal(reasons(desk), "|Nobody pays.|plain");
+    ASSERT_CONTAINS(desk->import.job->entries[0].remark, "old headline");
     assert_string_equal(
         desk_import(desk,
                     OWN "\nThe ferry is free.,True,https://harbor.example/1,"
                         "It costs,Nobody ever pays.\n",
                     "own = yes"),
         "changed");
-    assert_string_equal(reasons(desk), "|It costs\n\nNobody ever pays.|plain");
+    assert_string_equal(reasons(desk), "|Nobody ever pays.|plain");
 }
 
 static void a_title_that_was_a_first_paragraph_stays_one(void **state)
@@ -316,22 +316,28 @@ static void cutting_its_column_does_not_remove_a_headline(void **state)
     ASSERT_CONTAINS(desk->import.job->entries[0].remark, "loses its headline");
 }
 
-static void a_reversed_verdict_keeps_its_headline_only_by_force(void **state)
+static void a_reversed_verdict_loses_its_headline(void **state)
 {
     struct desk *desk = *state;
 
     assert_string_equal(desk_import(desk, new_sheet, ""), "new");
-    assert_string_equal(desk_import(desk, NEW "true,,It costs,plain\n", ""),
-                        "refused");
-    assert_string_equal(desk_import(desk, NEW "true,Yes.,It costs,plain\n", ""),
-                        "refused");
-    ASSERT_CONTAINS(desk->import.job->entries[0].remark, "assay-headline");
     assert_string_equal(
         desk_import(desk, NEW "mostly-false,Most pay.,It costs,plain\n", ""),
         "changed");
+    assert_string_equal(reasons(desk), "It costs|Most pay.|plain");
+    assert_string_equal(
+        desk_import(desk, NEW "true,Most pay.,It costs,plain\n", ""),
+        "changed");
+    ASSERT_CONTAINS(desk->import.job->entries[0].remark, "old headline");
+    assert_string_equal(reasons(desk), "|Most pay.|plain");
+    assert_string_equal(
+        desk_import(desk, NEW "true,Most pay.,It costs,plain\n", ""), "here");
     desk->is_forced = true;
     assert_string_equal(desk_import(desk, NEW "true,Yes.,It costs,plain\n", ""),
                         "changed");
+    assert_string_equal(reasons(desk), "|Yes.|plain");
+    assert_string_equal(
+        desk_import(desk, OLD "true,\"It costs\n\nYes.\"\n", ""), "here");
 }
 
 static void a_title_does_not_repeat_the_headline(void **state)
@@ -405,7 +411,7 @@ int main(void)
         DESK_TEST(an_unknown_format_refuses_the_row),
         DESK_TEST(an_old_export_may_be_edited_in_both_parts),
         DESK_TEST(cutting_its_column_does_not_remove_a_headline),
-        DESK_TEST(a_reversed_verdict_keeps_its_headline_only_by_force),
+        DESK_TEST(a_reversed_verdict_loses_its_headline),
         DESK_TEST(a_title_does_not_repeat_the_headline),
         DESK_TEST(a_further_paragraph_makes_no_headline),
         DESK_TEST(a_guessed_rating_reverses_nothing),

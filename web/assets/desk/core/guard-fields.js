@@ -8,7 +8,7 @@ import { toHex } from "../../verify/bytes.js";
 import { KIND, RATINGS, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { checkSeen } from "./bundle.js";
-import { fieldsOf } from "./drafts.js";
+import { VERDICT_FIELDS, fieldsOf } from "./drafts.js";
 import { expect, need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { waits } from "./holding.js";
@@ -28,6 +28,7 @@ import { endsOf, isLive, ownParts, sameBranch } from "./wordings.js";
 const { on, capture, cites, supersedes, restsOn, editOf, minorEditOf, saw } =
   RELATION;
 const [RATING, LABEL, PUBLISHED] = [1, 2, 6];
+const [HEADLINE] = VERDICT_FIELDS.headline;
 const [TOPICS, PLACES] = [5, 6];
 // A verdict has no room to name many more that wait.
 const OPEN_MAX = 16;
@@ -380,8 +381,11 @@ async function filledKeys(plan, planned, old) {
   const isDated = isEdit && !cause && !fields?.[PUBLISHED] &&
     planned[PUBLISHED] && (await plan.ownVerdicts())
     .some((it) => it.public_since?.slice(0, 10) === planned[PUBLISHED]);
+  const isDropped = !planned[HEADLINE] &&
+    plan.keeps("headline", ...old.map(({ id }) => id)) === false;
 
-  return [...keys, ...isEdit ? [CHANGE] : [], ...isDated ? [PUBLISHED] : []];
+  return [...keys, ...isEdit ? [CHANGE] : [], ...isDated ? [PUBLISHED] : [],
+    ...isDropped ? [HEADLINE] : []];
 }
 
 /**

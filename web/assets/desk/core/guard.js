@@ -16,6 +16,7 @@ import {
   CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
 } from "./guard-fields.js";
 import { checkMarks } from "./guard-marks.js";
+import { splitByCheck } from "./guard-speaker.js";
 import { checkKept, checkTakedown } from "./guard-takedown.js";
 import { checkReach, checkWithdrawn } from "./guard-withdrawal.js";
 import { hex } from "./input.js";
@@ -78,7 +79,7 @@ const countTwins = ({ records }, record) =>
  * Whether a record is planned, and may be the next version of another.
  * @type {(plan: Plan, id: string, oldId: string) => boolean}
  */
-const mayFollow = ({ records }, id, oldId) => records.some((it) =>
+const mayFollow = ({ all }, id, oldId) => all.some((it) =>
   it.id === id &&
   (it.kind !== KIND.source || named(it, editOf).includes(oldId)));
 
@@ -262,24 +263,13 @@ async function withKeptHour(whole, at) {
   return { ...wish, at, publishes: true };
 }
 
-/**
- * Throws "node-lies", or "changed" if a plan has words that the member hasn't
- * seen.
- * @param {Batch} batch
- * @param {SignedRecord[]} all
- * @param {Wish} asked
- * @param {{id: string, scheduled_on?: string, at?: number}} outcome
- */
-export async function checkPlan(batch, all, asked, outcome) {
-  const whole = new Plan(batch.member, all, asked);
-  const records = await checkCancellations(batch, whole);
-  const wish = await withKeptHour(whole, outcome.at);
-  const plan = new Plan(batch.member, records, wish);
+/** @type {(batch: Batch, plan: Plan) => Promise<void>} */
+async function checkRecords(batch, plan) {
+  const { records, wish } = plan;
   /** @param {number} kind */
   const count = (kind) => records.filter((it) => it.kind === kind).length;
 
   plan.choices = batch.choices;
-  expect(plan.has(hex(outcome.id)));
   expect(count(KIND.claim) <= (wish.parts?.length ?? 1));
   expect(count(KIND.verdict) <= 1);
   if (wish.again) return checkFallen(plan, wish.again);
@@ -297,5 +287,24 @@ export async function checkPlan(batch, all, asked, outcome) {
   if (wish.withdraws) await checkReach(plan);
   if (wish.applies) await checkNothingLost(plan);
   await checkReleases(plan);
-  if (wish.at !== undefined) await checkSchedule(plan, outcome.scheduled_on);
+}
+
+/**
+ * Throws "node-lies", or "changed" if a plan has words that the member hasn't
+ * seen.
+ * @param {Batch} batch
+ * @param {SignedRecord[]} all
+ * @param {Wish} asked
+ * @param {{id: string, scheduled_on?: string, at?: number}} outcome
+ */
+export async function checkPlan(batch, all, asked, outcome) {
+  const whole = new Plan(batch.member, all, asked);
+  const records = await checkCancellations(batch, whole);
+  const wish = await withKeptHour(whole, outcome.at);
+  const plans = await splitByCheck(new Plan(batch.member, records, wish));
+  const own = plans[plans.length - 1];
+
+  expect(own.has(hex(outcome.id)));
+  for (const plan of plans) await checkRecords(batch, plan);
+  if (wish.at !== undefined) await checkSchedule(own, outcome.scheduled_on);
 }

@@ -52,8 +52,10 @@ export class Plan {
    * @param {Member} member
    * @param {SignedRecord[]} records
    * @param {Wish} wish
+   * @param {SignedRecord[]} all With those that are planned for other checks.
    */
-  constructor(member, records, wish) {
+  constructor(member, records, wish, all = records) {
+    this.all = all;
     this.member = member;
     this.records = records;
     this.wish = wish;
@@ -77,9 +79,14 @@ export class Plan {
       given.find(({ id }) => !id))?.is_kept;
   }
 
+  /** @param {string} id */
+  planned(id) {
+    return this.all.find((record) => record.id === id);
+  }
+
   /** @param {string[]} ids Of planned and of stored records. */
   async find(ids) {
-    const left = ids.filter((id) => !this.has(id) && !this.entries.has(id));
+    const left = ids.filter((id) => !this.planned(id) && !this.entries.has(id));
 
     while (left.length > 0) {
       const part = left.splice(0, LIST_MAX).map((id) => formatId("record", id));
@@ -88,9 +95,7 @@ export class Plan {
         this.entries.set(hex(entry.id), entry);
       }
     }
-    return ids.map((id) =>
-      this.records.find((record) => record.id === id) ??
-      recordOf(this.entries.get(id)));
+    return ids.map((id) => this.planned(id) ?? recordOf(this.entries.get(id)));
   }
 
   /** @type {(record: SignedRecord, by: number) => Promise<SignedRecord[]>} */
@@ -106,7 +111,7 @@ export class Plan {
 
   /** @param {string} id Of a planned record, or of one that was found. */
   waits(id) {
-    const planned = this.records.find((record) => record.id === id);
+    const planned = this.planned(id);
 
     return planned ? isDraft(planned) : waits(this.entries.get(id));
   }

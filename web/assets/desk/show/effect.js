@@ -174,10 +174,11 @@ export async function preview({ howOf, tryOut, draw }, first, ...controls) {
   async function trialOf(values) {
     const [how, answers] = [howOf(newest = values), answersOf(values)];
     const key = JSON.stringify([how, answers]);
-    const trial = trials.get(key) ?? await tryOut(how, answers).catch((error) => {
-      if (hasCode(error, "undecided")) show(values, error);
-      throw error;
-    });
+    const trial = trials.get(key) ??
+      await tryOut(how, answers).catch((error) => {
+        if (hasCode(error, "undecided")) show(values, error);
+        throw error;
+      });
 
     trials.set(key, trial);
     show(values, trial, draw(trial.effect, how));
@@ -193,20 +194,6 @@ export async function preview({ howOf, tryOut, draw }, first, ...controls) {
   await trialOf(first).catch(ifUndecided);
   return { view, trialOf };
 }
-
-/**
- * A box for each part of a claim. Its name is the part's id.
- * @type {(key: string, parts: Json[]) => unknown}
- */
-export const partBoxes = (key, parts) =>
-  parts.length > 0 &&
-  h("fieldset", "boxes", h("legend", "", t(key)), parts.map((part) =>
-    h("label", "tick", h("input", { type: "checkbox", name: part.id }),
-      said(wordsOf(part)))));
-
-/** @param {Json[]} parts The values of these boxes if all are ticked. */
-export const allTicked = (parts) =>
-  Object.fromEntries(parts.map(({ id }) => [id, true]));
 
 /** @param {Json} warning */
 export const warningView = ({ sort, kind, words, form }) =>
@@ -235,8 +222,6 @@ export function publicationView(desk, { effect, page }) {
   return [
     effect.warnings.length > 0 &&
       h("div", "effect", effect.warnings.map(warningView)),
-    effect.stays.some((/** @type {Json} */ it) => it.reason === "speaker") &&
-      h("p", "notice", t("publish.speaker")),
     effect.schedules.length > 0 && h("div", "effect", schedulesView(effect)),
     page ? pageFrame(desk, page) : h("p", "notice", t("publish.no-page")),
     h(

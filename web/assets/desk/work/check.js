@@ -194,3 +194,7 @@ export function draftsBehind(check, verdict) {
     .filter(({ record }) => record.state.is_waiting)
     .filter(({ record }) => record.key !== verdict.record.key);
 }
+
+/** @param {Check} check */
+export const hasPublishedPart = ({ chain }) => chain.parts
+  .some((/** @type {Json} */ { claim }) => !claim.record.state.is_waiting);

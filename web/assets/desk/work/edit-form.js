@@ -18,18 +18,18 @@ import {
   askToApprove, leadingEntry, ruleButton, unpublishedEdit,
 } from "./approve.js";
 import { mayReword } from "./check.js";
+import { decide } from "./decide.js";
 import { Draft } from "./draft.js";
 import { EditBase, newestValues, newestVerdict } from "./edit-base.js";
 import { causeFields } from "./edit-cause.js";
 import {
   borrowedSources, citesOf, claimEditOf, editOf, hasReaders, isReworded,
 } from "./edit-request.js";
-import { claimFields, keepsHeadline } from "./form-values.js";
+import { claimFields } from "./form-values.js";
 import {
   askToPublish, earlierHour, publishMinorEdit, showPage,
 } from "./publish.js";
 import { reasonsField } from "./reasons.js";
-import { offerSpeaker } from "./speaker.js";
 import { versionsButton } from "./versions.js";
 
 /** @import { Edit } from "../core/editing.js" */
@@ -109,17 +109,6 @@ function fields(team, live) {
   ];
 }
 
-/** @type {(check: Check, values: Json) => void} */
-function warnOfLeftovers(check, values) {
-  const { headline, rationale, lang } = values;
-  const earlier = [check.published[0], newestVerdict(check)];
-
-  if (earlier.some((it) => keepsHeadline(it, values))) {
-    warnOnce("old-headline", "headline", `${values.rating} ${headline}`);
-  }
-  warnOfLanguage(rationale, lang);
-}
-
 /**
  * The form has all drafts, so sending it names those of a discarded edit, too.
  * @param {Check} check
@@ -136,36 +125,39 @@ function warnOfDiscarded({ ours, published, sources, chain }) {
 }
 
 /**
- * Gives the edit as it was signed, unless the member cancels.
- * @type {(editing: Editing, edit: Edit) => Promise<Edit | false>}
+ * Gives false if the member cancels, as does the next one.
+ * @type {(editing: Editing, edit: Edit) => Promise<boolean>}
  */
 async function publish(editing, edit) {
-  const { session, live: { data: check } } = editing;
+  const check = editing.live.data;
   const earlier = earlierHour(leadingEntry(check));
-  let last = edit;
   /** @type {Act} */
-  function act(acts, at) {
-    last = { ...edit, at, publish: !at };
-    return acts.edit(last);
-  }
+  const act = (acts, at) => acts.edit({ ...edit, at, publish: !at });
   const isMinor = sendingKey(editing) === "judge.cause.minor.do" && !earlier;
+  const session = await decide(editing.session, act);
 
-  return await (isMinor
+  return session && (isMinor
     ? publishMinorEdit(session, act, check)
-    : askToPublish(session, act, check, earlier)) && last;
+    : askToPublish(session, act, check, earlier));
 }
 
-/** @type {(editing: Editing, edit: Edit) => Promise<Edit>} */
-const save = ({ session }, edit) => session.desk.edit(edit).then(() => edit);
+/** @type {(editing: Editing, edit: Edit) => Promise<boolean>} */
+async function save(editing, edit) {
+  const session = await decide(editing.session, (acts) => acts.edit(edit));
+
+  return session && Boolean(await session.desk.edit(edit));
+}
 
 /** @type {(editing: Editing, values: Json) => Promise<void>} */
-function preview({ session, live, base }, values) {
+async function preview({ session, live, base }, values) {
   if (!values.rating || !values.rationale) throw problem("no-verdict");
   const edit = editOf(live.data, base, values);
   const isOut = session.overview.me.signoffs === 0;
   /** @type {Act} */
   const act = (acts) => acts.edit({ ...edit, publish: isOut });
-  return showPage(session, act, live.data);
+  const decided = await decide(session, act);
+
+  if (decided) await showPage(decided, act, live.data);
 }
 
 /**
@@ -183,17 +175,17 @@ const isUnchanged = ({ live: { data: check }, base }, values) =>
   citesOf(check, base, values)
     .every((id) => check.drafts[0].cites.includes(id));
 
-/** @type {(editing: Editing, values: Json) => Promise<Edit | false>} */
+/** @type {(editing: Editing, values: Json) => Promise<boolean>} */
 async function sendVerdict(editing, values) {
   const { session, live: { data: check }, base } = editing;
   const edit = editOf(check, base, values);
   const entry = approvable(check);
 
-  warnOfLeftovers(check, values);
+  warnOfLanguage(values.rationale, values.lang);
   warnOfDiscarded(check);
   // Without a change, the editor approves it and its author stays the same.
   if (entry && isUnchanged(editing, values)) {
-    return await askToApprove(session, entry) && edit;
+    return askToApprove(session, entry);
   }
   return (session.overview.me.signoffs === 0 ? publish : save)(editing, edit);
 }
@@ -203,13 +195,12 @@ async function sendVerdict(editing, values) {
  * @type {(editing: Editing, values: Json) => Promise<void>}
  */
 async function saveClaim(editing, values) {
-  const { session, live: { data: check }, base } = editing;
+  const { live: { data: check }, base } = editing;
   const edit = claimEditOf(check, base, values);
   const sign = publishesClaim(editing) ? publish : save;
   const signed = await sign(editing, edit);
 
   await refresh();
-  if (signed) await offerSpeaker(session, check, signed);
   if (signed && hasReaders(check)) go(`claim=${check.id}`);
 }
 
@@ -307,12 +298,8 @@ function borrowedView(live, box) {
 async function send(editing, values) {
   if (isOvertaken(editing)) throw problem("newer-verdict");
   if (values.only === "claim") return saveClaim(editing, values);
-  const before = editing.live.data;
-  const signed = await sendVerdict(editing, values);
-
-  if (!signed) return;
+  if (!await sendVerdict(editing, values)) return;
   editing.draft.finish();
-  await offerSpeaker(editing.session, before, signed);
   go(`claim=${editing.live.data.id}`);
 }
 

@@ -3,7 +3,7 @@
 // Turns the values of a check's form into an edit (core/editing.js).
 import { pick } from "../page/form.js";
 import { problem } from "../page/words.js";
-import { citedBy, publicWording } from "./check.js";
+import { citedBy, hasPublishedPart, publicWording } from "./check.js";
 import { newestVerdict } from "./edit-base.js";
 import { checkSaid } from "./form-values.js";
 import { isNewSource } from "./new-sources.js";
@@ -41,11 +41,13 @@ export const isReworded = (check, base, values) =>
   (publicWording(check) ?? check.chain.claim) !== check.chain.claim;
 
 /**
- * A first verdict changes nothing that readers have.
+ * A first verdict changes nothing that readers have. A new speaker goes to the
+ * parts, which may be published.
  * @type {(check: Check, base: EditBase, values: Json) => boolean}
  */
 export const asksForCause = (check, base, values) =>
-  check.wasRated || (hasReaders(check) && isReworded(check, base, values));
+  check.wasRated || (hasReaders(check) && isReworded(check, base, values)) ||
+  ("speaker" in changedWording(base, values) && hasPublishedPart(check));
 
 /**
  * A verdict that rests on another desk's cites that desk's sources, too.

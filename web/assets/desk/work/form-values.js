@@ -32,10 +32,6 @@ export function checkSaid({ said = "" }) {
 export const callsItselfMinor = ({ record }) =>
   Boolean(record) && named(recordOf(record), RELATION.minorEditOf).length > 0;
 
-/** @type {(old: Json | undefined, next: Json) => boolean} */
-export const keepsHeadline = (old, { headline, rating }) =>
-  Boolean(headline) && old?.headline === headline && old?.rating !== rating;
-
 /** @param {Json} verdict Of a chain. */
 export const formValues = (verdict = {}) => ({
   rating: verdict.rating,

@@ -15,6 +15,7 @@ import { problem, t, when } from "../page/words.js";
 import { authorOf, excerpt } from "../show/finding.js";
 import { changesView, verdictView, wordingChanges } from "../show/verdict.js";
 import { loadCheck, replacedBy, wordingOf } from "./check.js";
+import { decide } from "./decide.js";
 import { formValues } from "./form-values.js";
 import { askToPublish, earlierHour } from "./publish.js";
 
@@ -115,14 +116,20 @@ async function applyAgain(session, item) {
   }
   /** @type {Json} */
   let answers = {};
+  let decided = session;
   /** @param {Json} values */
-  const send = async (values) => (asksForHour
-    ? void (answers = values)
-    : apply(session.desk, values, { publish }));
+  async function send(values) {
+    answers = values;
+    const next = await decide(session, (it) => apply(it, values, { publish }));
+
+    if (!next) throw problem("undecided");
+    decided = next;
+    if (!asksForHour) await apply(decided.desk, values, { publish });
+  }
   const fields = [view, needsCause && causeFields(restores)];
 
   if (!await ask("again", { send }, fields)) return;
-  if (asksForHour && !await askToPublish(session,
+  if (asksForHour && !await askToPublish(decided,
     (acts, at) => apply(acts, answers, { publish: !at, at }), undefined,
     earlierHour(item))) return;
   announce(t(news));

@@ -17,7 +17,7 @@ import {
 import { bothVersions } from "./both-versions.js";
 import { citedBy, replacedBy, wordingOf } from "./check.js";
 import { begunSources, sharedDraft } from "./draft.js";
-import { callsItselfMinor, keepsHeadline } from "./form-values.js";
+import { callsItselfMinor } from "./form-values.js";
 import { isDiscarded, isNewSource } from "./new-sources.js";
 import { credits } from "./verdicts.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
@@ -93,8 +93,6 @@ export function waitingVerdictView({ desk }, check, verdict) {
     check.carried.length > 0 && h("p", "notice", t("carry-on.waiting")),
     alsoGoesOut(check, verdict),
     isMinor && h("p", "notice", t("judge.cause.minor.waits")),
-    [before, check.published[0]].some((it) => keepsHeadline(it, verdict)) &&
-      h("p", "notice", t("judge.old-headline")),
     bothVersions(check, before, claim, verdict),
     claim === check.chain.claim && rewordingNotes(check),
   );
