@@ -14,7 +14,7 @@ enum cli_exit {
     CLI_USAGE = 2,         /* The command line is wrong. */
     CLI_REFUSED = 3,       /* The input is refused. */
     CLI_ENVIRONMENT = 4,   /* No ledger, no space, no permission. */
-    CLI_WAITING = 5,       /* Rows of an import, or a request to join, wait. */
+    CLI_WAITING = 5,       /* Rows of an import, a request or a sending wait. */
     CLI_INTERRUPTED = 130, /* As the shell says it: interrupt.h. */
     CLI_UNREAD = 141,      /* The same: whoever read the output has gone. */
     CLI_TRIED = 256 /* Never an exit code: a dry run has reached its write. */

@@ -59,7 +59,8 @@ struct cli_effect {
     struct assay_buffer choices; /* That the planner has met in its last run. */
     size_t option_answers_len;   /* Options gave the answers up to here. */
     bool keeps_all_work;         /* Of a member who leaves. */
-    struct assay_buffer nodes;   /* Owned; see write/key_nodes.h. */
+    struct assay_id team;        /* Whose nodes the choices are about. */
+    struct assay_buffer unreached; /* Owned keys; see partners/desk_sync.h. */
 };
 
 struct cli_context {

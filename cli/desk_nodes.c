@@ -4,6 +4,7 @@
 #include "client.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
+#include "report.h"
 #include "run_assayd.h"
 #include "store/acts/admit.h"
 #include "store/keys/node_key.h"
@@ -122,6 +123,56 @@ void cli_desk_node_describe(struct store_ledger *ledger,
     } else {
         (void)snprintf(label, CLI_NODE_LABEL_SIZE, "the node %.20s", id);
     }
+}
+
+struct cli_desk_node cli_desk_node_of(const struct cli_context *context,
+                                      const struct assay_id *key)
+{
+    struct cli_desk_node node = {.label = "a node"};
+    struct store_view *view = NULL;
+    struct assay_key bytes;
+
+    memcpy(bytes.bytes, key->hash, ASSAY_KEY_SIZE);
+    if (store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK) {
+        cli_desk_node_describe(context->ledger, view, &context->effect.team,
+                               &bytes, &node);
+    }
+    store_view_end(view);
+    return node;
+}
+
+enum cli_exit cli_desk_node_named(struct cli_context *context, const char *text,
+                                  struct cli_desk_node *node_out)
+{
+    struct assay_buffer list = {};
+    struct store_view *view = NULL;
+    char id[ASSAY_ID_TEXT_MAX];
+    size_t count = 0;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        cli_desk_nodes_list(context->ledger, view, &context->effect.team,
+                            &list);
+    }
+    const struct cli_desk_node *nodes = system_array_items(&list);
+
+    for (size_t i = 0; i < list.len / sizeof(*nodes); i++) {
+        assay_id_format(ASSAY_ID_NODE, nodes[i].key.bytes, id);
+        if (strlen(text) > strlen("node1") &&
+            strncmp(id, text, strlen(text)) == 0) {
+            *node_out = nodes[i];
+            count++;
+        }
+    }
+    if (code == CLI_DONE && count != 1) {
+        cli_report(
+            "\"%s\" is not one of the desk's nodes. See: assay desk list",
+            text);
+        code = CLI_USAGE;
+    }
+    store_view_end(view);
+    assay_buffer_clear(&list);
+    return code;
 }
 
 void cli_desk_nodes_list(struct store_ledger *ledger, struct store_view *view,

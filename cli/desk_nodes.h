@@ -29,6 +29,15 @@ void cli_desk_node_describe(struct store_ledger *ledger,
                             const struct assay_key *key,
                             struct cli_desk_node *node_out);
 
+/* The same for the node of a choice, as the ledger is without any batch. */
+struct cli_desk_node cli_desk_node_of(const struct cli_context *context,
+                                      const struct assay_id *key);
+
+/* The node of that desk whose id begins with a text. CLI_USAGE, which is said,
+ * unless there is one. */
+enum cli_exit cli_desk_node_named(struct cli_context *context, const char *text,
+                                  struct cli_desk_node *node_out);
+
 /* Adds each node of a team's desk once, as struct cli_desk_node. */
 void cli_desk_nodes_list(struct store_ledger *ledger, struct store_view *view,
                          const struct assay_id *team,

@@ -148,6 +148,19 @@ static const struct {
     [STORE_REFUSAL_BLACKED_OUT] =
         {"edits-removed", "This draft may bring back words that were blacked "
                           "out. Make its changes by hand."},
+    [STORE_REFUSAL_NO_MEMBER] = {"already", "This key is not a member."},
+    [STORE_REFUSAL_IS_ROOT] = {"invalid", "This is the team's root key."},
+    [STORE_REFUSAL_NEEDS_LAST] = {"invalid", "Name the last good record."},
+    [STORE_REFUSAL_NOT_THEIR_RECORD] =
+        {"invalid",
+         "A last good record was not signed under a grant that ends."},
+    [STORE_REFUSAL_TOO_MANY_SCHEDULES] =
+        {"too-long",
+         "This key has more schedules than can be kept. Cancel some first."},
+    [STORE_REFUSAL_UNREACHED] =
+        {"unreached", "Let the desk's other nodes sync, and then try again."},
+    [STORE_REFUSAL_SAME_WORD] = {"same-word",
+                                 "Two ratings can't have the same word."},
     [STORE_REFUSAL_UNDECIDED] = {"undecided", "Choose what stays."},
     [STORE_REFUSAL_NO_WAY_BACK] =
         {"invalid", "There is no earlier version that readers would get."},

@@ -244,6 +244,12 @@ static enum cli_exit run_leave(struct cli_context *context,
     struct assay_buffer desks = {0};
     enum cli_exit code = find_desks(context, &desks);
 
+    if (code == CLI_DONE && cli_confirm_asks(args)) {
+        cli_note("This leaves %s, in a public record. You and its members then "
+                 "no longer count each other's verdicts.",
+                 cli_args_positional(args, 0));
+        code = cli_confirm_ask();
+    }
     if (code == CLI_DONE) {
         code =
             leave_all(context, cli_args_positional(args, 0), &desks, &leaving);
@@ -256,7 +262,7 @@ static enum cli_exit run_leave(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option no_options[] = {{0}};
+static const struct cli_option leave_options[] = {CLI_YES_OPTION, {0}};
 static const struct cli_option join_options[] = {CLI_LINK_ASK_OPTIONS, {0}};
 
 const struct cli_command cli_cmd_alliance_join = {
@@ -285,7 +291,7 @@ const struct cli_command cli_cmd_alliance_leave = {
     .arguments = "NAME",
     .positional_min = 1,
     .positional_max = 1,
-    .options = no_options,
+    .options = leave_options,
     .details = "All desks of this ledger leave the alliance, or only the one "
                "that --team names. The members' records stay. If an editor's "
                "key is here, the command signs a public record that the desk "

@@ -233,6 +233,15 @@ static enum cli_exit run_remove(struct cli_context *context,
     enum cli_exit code =
         find_entry(context, args, find_partner_or_request, &entry);
 
+    if (code == CLI_DONE && cli_confirm_asks(args)) {
+        cli_note(
+            entry.sort == STORE_PARTNER
+                ? "This ends the partnership with %s, in a public record. Its "
+                  "verdicts no longer count here, and your nodes stop syncing."
+                : "This declines the request of %s.",
+            cli_args_positional(args, 0));
+        code = cli_confirm_ask();
+    }
     if (code == CLI_DONE) {
         code = end_entry(context, &entry);
     }
@@ -253,6 +262,7 @@ static enum cli_exit run_remove(struct cli_context *context,
 }
 
 static const struct cli_option no_options[] = {{0}};
+static const struct cli_option remove_options[] = {CLI_YES_OPTION, {0}};
 static const struct cli_option show_options[] = {CLI_LINK_OPTION, {0}};
 static const struct cli_option add_options[] = {CLI_LINK_ASK_OPTIONS, {0}};
 
@@ -316,7 +326,7 @@ const struct cli_command cli_cmd_partner_remove = {
     .arguments = "NAME",
     .positional_min = 1,
     .positional_max = 1,
-    .options = no_options,
+    .options = remove_options,
     .details = "If an editor's key is here, the command signs a public record "
                "that the partnership has ended, so restoring a backup doesn't "
                "undo it. The desk's records stay in this ledger. To delete "

@@ -2,10 +2,9 @@
 #include <string.h>
 
 #include "../report.h"
-#include "../write/admission.h"
 #include "../write/profile.h"
 #include "../write/site.h"
-#include "../write/team.h"
+#include "../write/team_act.h"
 #include "../write/team_texts.h"
 
 /* Reads one --word RATING=WORD. */
@@ -18,13 +17,17 @@ static bool take_word(const char *text, struct assay_profile *profile)
         rating = assay_rating_by_name(
             (struct assay_bytes){(const uint8_t *)text, (size_t)(sign - text)});
     }
-    if (rating == 0 || sign[1] == '\0') {
+    if (rating == 0) {
         cli_report("--word must be a rating and your word for it, as in --word "
                    "mostly-false=\"Pants on fire\", not: %s",
                    text);
         return false;
     }
-    profile->words[rating] = assay_bytes_of(sign + 1);
+    if (sign[1] == '\0') {
+        profile->unset |= (uint32_t)ASSAY_UNSET_CONTACT << rating;
+    } else {
+        profile->words[rating] = assay_bytes_of(sign + 1);
+    }
     return true;
 }
 
@@ -41,88 +44,73 @@ static bool take_words(const struct cli_args *args,
     return true;
 }
 
-static bool has_details(const struct cli_args *args)
-{
-    static const char *const fields[] = {"name", "url",  "contact", "lang",
-                                         "word", "hold", "signoffs"};
-
-    for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
-        if (cli_args_has(args, fields[i])) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool is_change(const struct cli_args *args)
 {
-    if (has_details(args) || cli_site_is_given(args) ||
-        cli_team_texts_are_given(args)) {
-        return true;
+    static const char *const fields[] = {"name", "url",  "contact",  "lang",
+                                         "word", "hold", "signoffs", "unset"};
+    bool is_given = cli_site_is_given(args) || cli_team_texts_are_given(args);
+
+    for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
+        is_given |= cli_args_has(args, fields[i]);
     }
-    cli_report("nothing to change. Use --name, --url, --contact, --lang, "
-               "--word, --hold, --signoffs, --about, --method, --corrections, "
-               "--site-name, --colour or --logo.");
-    return false;
+    if (!is_given) {
+        cli_report(
+            "nothing to change. Use --name, --url, --contact, --lang, "
+            "--word, --hold, --signoffs, --about, --method, --corrections, "
+            "--site-name, --colour or --logo.");
+    }
+    return is_given;
 }
 
-static enum cli_exit tell_of_rule(struct cli_context *context,
-                                  const struct cli_signer *signer,
-                                  const struct assay_profile *profile)
+static void plan(void *request, struct store_act *act,
+                 const struct store_nodes_seen *seen)
 {
-    struct store_view *view = NULL;
-    const enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+    store_act_change_profile(act, seen, request);
+}
 
-    if (code == CLI_DONE && !profile->has_hold) {
-        cli_team_warn_if_drafts_end(context, view, signer);
+/* The site borrows from the builder, and not from the ledger. */
+static enum cli_exit read_site(const struct cli_team_act *act,
+                               struct cli_builder *builder,
+                               struct assay_profile *details)
+{
+    struct assay_profile said = {};
+    enum cli_exit code =
+        cli_site_draft(act->context, act->args, &act->signer.team, builder);
+
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            act->context, assay_profile_read(builder->store.body, &said, NULL));
     }
-    store_view_end(view);
-    return code == CLI_DONE
-               ? cli_admission_tell_unbound(context, signer, profile->signoffs)
-               : code;
+    details->has_site = true;
+    details->site = said.site;
+    return code;
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct cli_signer signer = {.secret = NULL};
-    struct assay_profile profile = {0};
-    struct assay_team_texts texts;
-    struct cli_builder builder;
+    struct store_profile_change change = {};
+    struct cli_team_act act = {
+        .context = context, .args = args, .plan = plan, .request = &change};
     struct cli_builder site;
     enum cli_exit code = CLI_USAGE;
 
-    if (is_change(args) && take_words(args, &profile)) {
-        code = cli_signer_choose(context, true, &signer);
+    if (is_change(args) && take_words(args, &change.details)) {
+        code = cli_signer_choose(context, true, &act.signer);
     }
     if (code == CLI_DONE) {
-        code = cli_profile_options(args, &profile);
+        code = cli_profile_options(args, &change.details);
     }
     if (code == CLI_DONE) {
-        code = cli_team_texts_read(args, &texts);
-    }
-    if (code == CLI_DONE) {
-        code = cli_team_draft(&profile, ASSAY_KIND_PROFILE, &builder);
+        code = cli_team_texts_read(args, &change.texts);
     }
     if (code == CLI_DONE && cli_site_is_given(args)) {
-        code = cli_site_draft(context, args, &signer.team, &site);
+        code = read_site(&act, &site, &change.details);
     }
     if (code == CLI_DONE) {
-        code = cli_signer_unlock(context, &signer);
+        code = cli_team_act_run(&act);
     }
-    if (code == CLI_DONE && has_details(args)) {
-        code = cli_signer_write(context, &signer, &builder.store, NULL);
-    }
-    if (code == CLI_DONE && cli_site_is_given(args)) {
-        code = cli_signer_write(context, &signer, &site.store, NULL);
-    }
-    if (code == CLI_DONE) {
-        code = cli_team_texts_write(context, &signer, &texts);
-    }
-    if (code == CLI_DONE && profile.has_signoffs) {
-        code = tell_of_rule(context, &signer, &profile);
-    }
-    cli_signer_clear(&signer);
+    cli_signer_clear(&act.signer);
     return code;
 }
 
@@ -137,7 +125,8 @@ static const struct cli_option options[] = {
      "keep checks in the desk until they are published (default: if verdicts "
      "need sign-offs)",
      false, false},
-    {"signoffs", "K", "sign-offs that a new member's verdicts need", false,
+    {"signoffs", "K",
+     "sign-offs that the verdicts of checkers and new members need", false,
      false},
     {"about", "TEXT", "who you are and who pays you (- reads standard input)",
      false, false},
@@ -148,8 +137,11 @@ static const struct cli_option options[] = {
     {"colour", "RRGGBB", "the room's colour, such as 1f4e79", false, false},
     {"logo", "FILE", "the room's logo: a PNG file of at most 24 KiB", false,
      false},
-    {"unset", "OPTION", "remove the site-name, colour or logo (repeatable)",
-     false, true},
+    {"unset", "OPTION",
+     "remove the url, contact, site-name, colour or logo (repeatable)", false,
+     true},
+    CLI_UNREACHED_OPTION,
+    CLI_YES_OPTION,
     {0},
 };
 
@@ -160,10 +152,11 @@ const struct cli_command cli_cmd_team_profile = {
     .summary = "Change your team's name, contact or other details.",
     .arguments = "",
     .options = options,
-    .details = "Details that you leave out stay as they are. The team's root "
-               "key must sign. --signoffs applies to members who are added "
-               "later. The command names the current members whom it doesn't "
-               "bind, each with the command that binds them. The root key "
+    .details = "Details that you leave out stay as they are, and an empty "
+               "WORD is removed. The team's root "
+               "key must sign. --signoffs gives the desk's checkers new terms, "
+               "as \"assay team member\" does, and applies to members who are "
+               "added later. Editors keep their terms, and the root key "
                "never needs a sign-off. --about, --method and --corrections "
                "are shown on the team's page. Each is CommonMark of at most "
                "16,384 bytes, and an empty one removes the text. To give a "

@@ -1,193 +1,202 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include <stdlib.h>
-
+#include "../desk_nodes.h"
 #include "../partners/desk_sync.h"
 #include "../report.h"
-#include "../terminal/lines.h"
 #include "../write/confirm.h"
-#include "../write/endings.h"
-#include "../write/key_nodes.h"
-#include "../write/statement.h"
 #include "../write/team.h"
-#include "store/acts/admit.h"
+#include "../write/team_act.h"
+#include "store/view_rules.h"
+#include "system/array.h"
 
 struct revoking {
-    struct cli_context *context;
-    const struct cli_args *args;
-    struct cli_signer signer;
-    struct cli_endings endings;
-    enum cli_knowledge knowledge;
+    struct cli_team_act act;
+    struct store_revocation request;
+    struct assay_id grant;
+    struct cli_ids lasts;
+    bool may_be_stolen;
 };
 
-static void tell_of_kept(const struct store_log *log)
+static void plan(void *request, struct store_act *act,
+                 const struct store_nodes_seen *seen)
 {
-    char grant[ASSAY_ID_TEXT_MAX];
-
-    if (log->head_count > 0) {
-        assay_id_format(ASSAY_ID_RECORD, log->grant.hash, grant);
-        cli_note("What the key signed under its earlier terms stays valid. If "
-                 "some of that is not good, run this command with %s in place "
-                 "of the key.",
-                 grant);
-    }
+    store_act_revoke(act, seen, request);
 }
 
-static enum cli_exit put_ending(const struct revoking *revoking,
-                                struct store_batch *batch,
-                                struct cli_ending *ending, const char *note,
-                                struct assay_id *id_out)
+/* The argument is a key, or the member record of one of its grants. */
+static enum cli_exit read_target(struct revoking *revoking,
+                                 struct store_view *view)
 {
-    struct cli_context *context = revoking->context;
-    struct store_draft draft = {.kind = ASSAY_KIND_REVOKE,
-                                .grant = &ending->grant};
-    struct store_act act;
+    const char *text = cli_args_positional(revoking->act.args, 0);
+    struct assay_id_prefix prefix;
+    struct store_log log = {};
 
-    cli_act_begin(context, batch, &revoking->signer, &act);
-    if (revoking->endings.stays) {
-        store_act_keep_nodes(&act, &ending->grant);
+    if (assay_id_parse(assay_bytes_of(text), &prefix, nullptr) != ASSAY_OK ||
+        prefix.type == ASSAY_ID_KEY) {
+        return cli_team_read_key(revoking->act.context, view,
+                                 &revoking->act.signer.team, text,
+                                 &revoking->request.key);
     }
-    const enum cli_exit code = cli_act_check(context, &act, NULL);
+    const enum cli_exit code =
+        cli_context_record(view, text, 0, &revoking->grant);
 
-    return code == CLI_DONE
-               ? cli_team_put_ending(context, batch, &revoking->signer, &draft,
-                                     note, id_out)
-               : code;
-}
-
-/* All endings in one batch: a stolen key loses every grant at once. */
-static enum cli_exit write_all(struct revoking *revoking, const char *note)
-{
-    struct cli_context *context = revoking->context;
-    const struct cli_signer *signer = &revoking->signer;
-    const struct cli_endings *endings = &revoking->endings;
-    struct store_batch *batch = NULL;
-    struct assay_id ids[CLI_ENDINGS_MAX];
-    enum cli_exit code = cli_context_batch(context, &batch);
-
-    for (size_t i = 0; code == CLI_DONE && i < endings->count; i++) {
-        if (!endings->items[i].is_kept) {
-            code =
-                put_ending(revoking, batch, &endings->items[i], note, &ids[i]);
-        }
-    }
-    if (code == CLI_DONE) {
-        code = cli_key_nodes_apply(context, batch, signer);
-    }
-    if (code == CLI_DONE) {
-        cli_team_warn_if_drafts_end(context, store_batch_view(batch), signer);
-    }
-    code = cli_context_batch_end(context, batch, code);
-    if (code != CLI_DONE) {
-        return code;
-    }
-    for (size_t i = 0; i < endings->count; i++) {
-        if (!endings->items[i].is_kept) {
-            cli_print_id(assay_id_type_of_kind(ASSAY_KIND_REVOKE), ids[i].hash);
-        } else if (revoking->knowledge != CLI_ALL_IS_GOOD) {
-            tell_of_kept(&endings->items[i].log);
-        }
-    }
-    return cli_key_nodes_tell(context, &signer->team, signer->key.name);
-}
-
-static bool has_signed(const struct cli_endings *endings)
-{
-    for (size_t i = 0; i < endings->count; i++) {
-        if (!endings->items[i].is_earlier &&
-            endings->items[i].log.head_count > 0) {
-            return true;
-        }
-    }
-    return false;
+    (void)!store_log_find(view, &revoking->grant, &log);
+    revoking->request.key = log.key;
+    revoking->request.grant = &revoking->grant;
+    revoking->act.name = "grant";
+    return code;
 }
 
 /* A thief's node must neither be waited for, nor get the newest drafts. */
 static enum cli_exit prepare_leaving(struct revoking *revoking)
 {
-    struct cli_context *context = revoking->context;
-    const struct assay_id *team = &revoking->signer.team;
-    const bool asks = cli_confirm_asks(revoking->args) &&
-                      (has_signed(&revoking->endings) ||
-                       cli_desk_has_other_nodes(context, team));
-    bool is_whole = false;
+    struct cli_context *context = revoking->act.context;
     enum cli_exit code = CLI_DONE;
 
-    if (asks) {
+    if (cli_confirm_asks(revoking->act.args)) {
         cli_note("If the member is only leaving, all of their work stays. If "
                  "somebody else may have their key, answer no.");
         code = cli_confirm_choose("Is all of the work genuine",
                                   &context->effect.keeps_all_work);
+        revoking->may_be_stolen = !context->effect.keeps_all_work;
     }
-    if (code != CLI_DONE || (asks && !context->effect.keeps_all_work)) {
-        revoking->knowledge = CLI_IS_STOLEN;
-        return code;
-    }
-    code = cli_desk_sync(context, revoking->args, team, &is_whole);
-    revoking->knowledge = is_whole ? CLI_SYNCED : CLI_NOT_SYNCED;
-    return code == CLI_DONE ? cli_endings_find(context, revoking->args, team,
-                                               &revoking->endings)
-                            : code;
-}
-
-static enum cli_exit choose_nodes(struct revoking *revoking)
-{
-    struct cli_context *context = revoking->context;
-    const struct assay_id *team = &revoking->signer.team;
-    const struct assay_key *key = &revoking->endings.items[0].log.key;
-
-    if (cli_args_has(revoking->args, "last") &&
-        cli_endings_keep_a_head(&revoking->endings)) {
-        context->effect.has_shown |= cli_desk_warn_unsynced(
-            context, team, "Without --last, the command syncs first.");
-    }
-    return revoking->endings.stays
-               ? cli_key_nodes_watch(context, team, key)
-               : cli_key_nodes_choose(context, revoking->args, team, key);
+    return code == CLI_DONE && !revoking->may_be_stolen
+               ? cli_desk_sync(context, revoking->act.args,
+                               &revoking->act.signer.team)
+               : code;
 }
 
 /* On a terminal the command runs twice, and syncs and asks only the first time.
  */
 static enum cli_exit read_request(struct revoking *revoking)
 {
-    struct cli_context *context = revoking->context;
-    const struct cli_args *args = revoking->args;
-    const bool is_first = context->effect.agreed == NULL;
-    enum cli_exit code = cli_endings_find(context, args, &revoking->signer.team,
-                                          &revoking->endings);
+    struct cli_context *context = revoking->act.context;
+    const struct cli_args *args = revoking->act.args;
+    const bool voids = cli_args_has(args, "nothing-good");
+    struct store_view *view = nullptr;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
-    if (code == CLI_DONE && is_first && !cli_args_has(args, "last") &&
-        !cli_args_has(args, "nothing-good") && !cli_args_has(args, "dry-run")) {
-        code = prepare_leaving(revoking);
-    }
-    if (context->effect.keeps_all_work) {
-        revoking->knowledge = CLI_ALL_IS_GOOD;
+    if (code == CLI_DONE) {
+        code = read_target(revoking, view);
     }
     if (code == CLI_DONE) {
-        code = cli_endings_cut(context, args, revoking->knowledge,
-                               &revoking->endings);
+        code = cli_team_act_lasts(&revoking->act, view, &revoking->lasts);
     }
-    return code == CLI_DONE && is_first ? choose_nodes(revoking) : code;
+    store_view_end(view);
+    revoking->request.last = cli_ids_of(&revoking->lasts);
+    revoking->may_be_stolen = voids || revoking->lasts.count > 0;
+    if (code == CLI_DONE && context->effect.agreed == nullptr &&
+        !revoking->may_be_stolen && !cli_args_has(args, "dry-run")) {
+        code = prepare_leaving(revoking);
+    }
+    if (voids || context->effect.keeps_all_work) {
+        revoking->request.rest = voids ? STORE_REST_VOID : STORE_REST_GOOD;
+    }
+    return code;
+}
+
+static void list_heads(const struct revoking *revoking, struct store_view *view)
+{
+    const struct store_log_query query = {&revoking->act.signer.team,
+                                          &revoking->request.key};
+    const struct assay_authority *by = nullptr;
+    char id[ASSAY_ID_TEXT_MAX];
+    struct store_log log;
+    uint64_t after = 0;
+
+    while (store_view_next_signer(view, &query, &after, &by) == ASSAY_OK &&
+           store_log_find(view, &by->grant, &log) == ASSAY_OK) {
+        const bool ends = revoking->request.grant == nullptr
+                              ? !log.is_root
+                              : assay_id_equal(&log.grant, &revoking->grant);
+
+        for (size_t i = 0; ends && i < log.head_count; i++) {
+            assay_id_format(ASSAY_ID_RECORD, log.heads[i].id.hash, id);
+            cli_note("  --last %s", id);
+        }
+    }
+}
+
+/* No hint may offer a thief's work. */
+static void advise(const struct revoking *revoking)
+{
+    struct cli_context *context = revoking->act.context;
+    const struct assay_id *nodes =
+        system_array_items(&context->effect.unreached);
+    const size_t count = context->effect.unreached.len / sizeof(*nodes);
+    struct store_view *view = nullptr;
+    char key[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_KEY, revoking->request.key.bytes, key);
+    cli_report("give the last good record of each of the key's grants after "
+               "--last, because everything after it becomes invalid. To see "
+               "what the key signed: assay log %s",
+               key);
+    for (size_t i = 0; i < count; i++) {
+        cli_note("Assay could not sync with %s.",
+                 cli_desk_node_of(context, &nodes[i]).label);
+    }
+    if (!revoking->may_be_stolen &&
+        cli_context_view(context, STORE_NOW, &view) == CLI_DONE) {
+        cli_note("To keep as much as this ledger has, add:");
+        list_heads(revoking, view);
+    }
+    store_view_end(view);
+    cli_note("To keep none of it, add: --nothing-good");
+}
+
+/* An id ends one grant, and the key may have others. */
+static void tell_of_other_terms(const struct revoking *revoking)
+{
+    const struct store_log_query query = {&revoking->act.signer.team,
+                                          &revoking->request.key};
+    const struct assay_authority *other = nullptr;
+    struct store_view *view = nullptr;
+    char id[ASSAY_ID_TEXT_MAX];
+    uint64_t after = 0;
+
+    (void)cli_context_view(revoking->act.context, STORE_NOW, &view);
+    while (view != nullptr &&
+           store_view_next_signer(view, &query, &after, &other) == ASSAY_OK) {
+        assay_id_format(ASSAY_ID_RECORD, other->grant.hash, id);
+        cli_note("The key goes on signing as %s, under the grant %s",
+                 assay_role_name(other->role), id);
+    }
+    store_view_end(view);
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct revoking revoking = {.context = context, .args = args};
+    struct revoking revoking = {.act = {.context = context,
+                                        .args = args,
+                                        .plan = plan,
+                                        .request = &revoking.request}};
     struct cli_text note = {.option = "note"};
-    enum cli_exit code = cli_signer_choose(context, true, &revoking.signer);
+    enum cli_exit code = cli_signer_choose(context, true, &revoking.act.signer);
 
     if (code == CLI_DONE) {
         code = read_request(&revoking);
     }
     if (code == CLI_DONE) {
-        code = cli_statement_read(context, &revoking.signer, args, &note);
+        code = cli_team_act_prepare(&revoking.act);
+    }
+    if (revoking.act.refusal == STORE_REFUSAL_NEEDS_LAST) {
+        advise(&revoking);
     }
     if (code == CLI_DONE) {
-        code = write_all(&revoking, note.value);
+        code = cli_statement_read(context, &revoking.act.signer, args, &note);
     }
-    free(revoking.endings.items);
-    cli_signer_clear(&revoking.signer);
-    return cli_input_text_end(&note, code);
+    if (code == CLI_DONE) {
+        revoking.request.note = assay_bytes_of(note.value);
+        code = cli_team_act_sign(&revoking.act);
+    }
+    cli_signer_clear(&revoking.act.signer);
+    code = cli_input_text_end(&note, code);
+    if (code == CLI_DONE) {
+        tell_of_other_terms(&revoking);
+        code = cli_team_act_send(&revoking.act);
+    }
+    return code;
 }
 
 static const struct cli_option options[] = {
@@ -197,6 +206,8 @@ static const struct cli_option options[] = {
      "invalidate everything that the key signed, except records up to a --last",
      false, false},
     {"note", "TEXT", "the reason, which everyone can read", false, false},
+    CLI_NODES_OPTIONS,
+    CLI_UNREACHED_OPTION,
     CLI_EFFECT_OPTIONS,
     {0},
 };
@@ -216,7 +227,7 @@ const struct cli_command cli_cmd_team_revoke = {
         "roles, give the id of that member record. This cannot be undone; "
         "--dry-run shows which checks would change.\n\n"
         "For a member who leaves, give no --last. The command first syncs with "
-        "the desk's other nodes, and names those that it could not reach. A "
+        "the desk's other nodes. A "
         "terminal then keeps all of the member's work, and a script is told "
         "the --last that does so.\n\n"
         "For a stolen key, give --last or --nothing-good; the command then "
@@ -226,8 +237,13 @@ const struct cli_command cli_cmd_team_revoke = {
         "terms. Records that one command wrote stay valid together, and so do "
         "a scheduled publication and its check. The inbox lists the invalid "
         "work.\n\n"
-        "The nodes that the member has added leave the desk. A terminal asks "
-        "which of them stay, and a script gets the command for each.",
+        "A laptop that the member has added leaves the desk, and this ledger's "
+        "node stays. If a node may be the desk's server, a terminal asks, and "
+        "a "
+        "script needs an option.\n\n"
+        "The command sends the revocation to the desk's other nodes. If none "
+        "takes it and no node runs here, it is stored all the same, and the "
+        "exit code is 5.",
     .example = "assay team revoke ben --last verdict1qxyz9k2m",
     .run = run,
 };

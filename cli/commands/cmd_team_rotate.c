@@ -11,15 +11,13 @@
 
 #include "../partners/desk_sync.h"
 #include "../report.h"
-#include "../terminal/lines.h"
 #include "../write/confirm.h"
-#include "../write/key_nodes.h"
 #include "../write/record_builder.h"
 #include "../write/root_keys.h"
-#include "../write/statement.h"
-#include "../write/team.h"
+#include "../write/team_act.h"
 #include "protocol/key.h"
 #include "store/log.h"
+#include "store/teams/profile.h"
 #include "store/teams/restored.h"
 #include "store/view_rules.h"
 
@@ -32,7 +30,7 @@ struct rotation {
     size_t held_count;          /* Those whose spare key is here. */
     char base[CLI_KEY_NAME_SIZE];
     bool may_lack; /* The ledger has not caught up since a restore. */
-    bool does_team_hold;
+    struct cli_ids lasts;
 };
 
 /* The key here that a root's grant committed to; NULL if it is not here. */
@@ -182,92 +180,16 @@ static enum cli_exit find(struct cli_context *context, struct store_view *view,
     return code;
 }
 
-/* The last good records of the root that ends, where they are given. */
-static enum cli_exit take_lasts(struct store_view *view,
-                                const struct cli_args *args,
-                                const struct store_log *root,
-                                struct assay_grant *grant)
+static void plan(void *request, struct store_act *act,
+                 const struct store_nodes_seen *seen)
 {
-    size_t count = cli_args_count(args, "last");
-
-    if (count > ASSAY_LAST_MAX) {
-        return cli_report_err("--last", ASSAY_E_LIMIT, NULL);
-    }
-    for (size_t i = 0; i < count; i++) {
-        const char *text = cli_args_value_at(args, "last", i);
-        struct store_row row;
-        enum cli_exit code = cli_context_row(view, text, 0, &row);
-
-        if (code != CLI_DONE) {
-            return code;
-        }
-        grant->last[i] = row.record.id;
-        if (!assay_id_equal(assay_record_log(&row.record), &root->grant)) {
-            cli_report("%s was not signed by the old root key.", text);
-            return CLI_REFUSED;
-        }
-    }
-    grant->last_count = count;
-    return CLI_DONE;
+    store_act_rotate(act, seen, request);
 }
 
-/* Without --last all that the root has signed stands. */
-static enum assay_err take_heads(struct store_batch *batch,
-                                 const struct assay_id *root,
-                                 struct assay_grant *grant)
+static enum cli_exit prepare(struct cli_team_act *act,
+                             struct rotation *rotation)
 {
-    struct store_log log;
-    enum assay_err err;
-
-    if (grant->last_count > 0) {
-        return ASSAY_OK;
-    }
-    err = store_log_find(store_batch_view(batch), root, &log);
-    if (err == ASSAY_OK) {
-        for (size_t i = 0; i < log.head_count; i++) {
-            grant->last[i] = log.heads[i].id;
-        }
-        grant->last_count = log.head_count;
-    }
-    return err;
-}
-
-static enum cli_exit write_rotate(struct cli_context *context,
-                                  const struct cli_signer *signer,
-                                  struct assay_grant *grant, const char *note)
-{
-    struct store_draft draft = {.kind = ASSAY_KIND_ROTATE, .grant = grant};
-    struct store_batch *batch = NULL;
-    struct assay_id id;
-    enum cli_exit code = cli_context_batch(context, &batch);
-
-    if (code == CLI_DONE) {
-        code =
-            cli_context_err(context, take_heads(batch, &signer->grant, grant));
-    }
-    if (code == CLI_DONE) {
-        code = cli_team_put_ending(context, batch, signer, &draft, note, &id);
-    }
-    if (code == CLI_DONE) {
-        struct cli_signer root = *signer;
-
-        root.grant = id;
-        code = cli_key_nodes_apply(context, batch, &root);
-        cli_team_warn_if_drafts_end(context, store_batch_view(batch), &root);
-    }
-    code = cli_context_batch_end(context, batch, code);
-    if (code != CLI_DONE) {
-        return code;
-    }
-    cli_print_id(assay_id_type_of_kind(ASSAY_KIND_ROTATE), id.hash);
-    return CLI_DONE;
-}
-
-static enum cli_exit prepare(struct cli_context *context,
-                             const struct cli_args *args,
-                             struct rotation *rotation,
-                             struct assay_grant *grant)
-{
+    struct cli_context *context = act->context;
     struct store_view *view = NULL;
     enum cli_exit code = cli_builder_view(context, &view);
 
@@ -278,12 +200,15 @@ static enum cli_exit prepare(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         rotation->may_lack = store_restored_may_lack(view);
+        act->signer = (struct cli_signer){.key = rotation->next,
+                                          .grant = rotation->root.grant,
+                                          .team = rotation->root.team};
         code = cli_context_err(context,
                                store_team_holds(view, &rotation->root.team,
-                                                &rotation->does_team_hold));
+                                                &act->signer.does_team_hold));
     }
     if (code == CLI_DONE) {
-        code = take_lasts(view, args, &rotation->root, grant);
+        code = cli_team_act_lasts(act, view, &rotation->lasts);
     }
     store_view_end(view);
     return code;
@@ -304,18 +229,15 @@ static void advise(const struct store_log *root)
 }
 
 /* Without --last all is good, but nothing that the user can't have seen. */
-static enum cli_exit sync_first(struct cli_context *context,
-                                const struct cli_args *args,
-                                struct rotation *rotation,
-                                struct assay_grant *grant)
+static enum cli_exit sync_first(struct cli_team_act *act,
+                                struct rotation *rotation)
 {
     const struct store_log before = rotation->root;
     bool is_planned = true;
-    bool is_whole = false;
     enum cli_exit code = CLI_DONE;
 
-    if (cli_confirm_asks(args) &&
-        cli_desk_has_other_nodes(context, &before.team)) {
+    if (cli_confirm_asks(act->args) &&
+        cli_desk_has_other_nodes(act->context, &before.team)) {
         code = cli_confirm_choose(
             "Are you sure that nobody else has the old key", &is_planned);
     }
@@ -326,10 +248,10 @@ static enum cli_exit sync_first(struct cli_context *context,
         return CLI_USAGE;
     }
     if (code == CLI_DONE) {
-        code = cli_desk_sync(context, args, &before.team, &is_whole);
+        code = cli_desk_sync(act->context, act->args, &before.team);
     }
     if (code == CLI_DONE) {
-        code = prepare(context, args, rotation, grant);
+        code = prepare(act, rotation);
     }
     if (code == CLI_DONE &&
         rotation->root.record_count != before.record_count) {
@@ -344,18 +266,16 @@ static enum cli_exit sync_first(struct cli_context *context,
 
 /* On a terminal the command runs twice, and syncs and asks only the first time.
  */
-static enum cli_exit read_request(struct cli_context *context,
-                                  const struct cli_args *args,
-                                  struct rotation *rotation,
-                                  struct assay_grant *grant)
+static enum cli_exit read_request(struct cli_team_act *act,
+                                  struct rotation *rotation)
 {
-    const bool has_last = cli_args_has(args, "last");
-    enum cli_exit code = prepare(context, args, rotation, grant);
+    const enum cli_exit code = prepare(act, rotation);
 
-    if (code != CLI_DONE || context->effect.agreed != NULL) {
+    if (code != CLI_DONE || act->context->effect.agreed != NULL ||
+        rotation->lasts.count > 0) {
         return code;
     }
-    if (!has_last && rotation->may_lack) {
+    if (rotation->may_lack) {
         cli_report("this ledger has not caught up since its restore, and later "
                    "work of the old key would become invalid. Let its node "
                    "reach the others; assay status names them. If none has "
@@ -363,59 +283,40 @@ static enum cli_exit read_request(struct cli_context *context,
         advise(&rotation->root);
         return CLI_REFUSED;
     }
-    if (!has_last && cli_args_has(args, "dry-run")) {
-        (void)cli_desk_warn_unsynced(context, &rotation->root.team,
-                                     "The real run syncs first.");
-    } else if (!has_last) {
-        code = sync_first(context, args, rotation, grant);
-    }
-    return code == CLI_DONE
-               ? cli_key_nodes_choose(context, args, &rotation->root.team, NULL)
-               : code;
-}
-
-/* The new root key has taken the old one's name, unless that was in use. */
-static enum cli_exit tell_of_nodes(struct cli_context *context,
-                                   struct rotation *rotation)
-{
-    free(rotation->keys);
-    rotation->keys = NULL;
-    if (store_keyring_list(context->ledger, &rotation->keys,
-                           &rotation->key_count) != ASSAY_OK) {
-        rotation->key_count = 0;
-    }
-    const struct store_key_info *root = find_key(rotation, &rotation->next.key);
-
-    return cli_key_nodes_tell(context, &rotation->root.team,
-                              root != NULL ? root->name : NULL);
+    return cli_args_has(act->args, "dry-run") ? CLI_DONE
+                                              : sync_first(act, rotation);
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct rotation rotation = {.keys = NULL};
-    struct cli_signer signer = {.secret = NULL};
-    struct assay_grant grant = {.last_count = 0};
+    struct store_rotation request = {};
+    struct cli_team_act act = {.context = context,
+                               .args = args,
+                               .plan = plan,
+                               .request = &request,
+                               .name = "rotate"};
     struct store_key_info after = {0};
     struct cli_text note = {.option = "note"};
-    enum cli_exit code = read_request(context, args, &rotation, &grant);
+    enum cli_exit code = read_request(&act, &rotation);
 
+    request.spare = rotation.next.key;
+    request.last = cli_ids_of(&rotation.lasts);
     if (code == CLI_DONE) {
-        code = cli_signer_key(context, rotation.next.name, &signer);
+        code = cli_team_act_prepare(&act);
     }
     if (code == CLI_DONE) {
-        code = cli_statement_read(context, &signer, args, &note);
+        code = cli_statement_read(context, &act.signer, args, &note);
     }
     if (code == CLI_DONE && !context->effect.is_dry_run) {
         code = cli_root_keys_make(context, args, rotation.base, &after);
     }
     if (code == CLI_DONE) {
         assay_hash((struct assay_bytes){after.key.bytes, ASSAY_KEY_SIZE},
-                   grant.next_key_hash);
-        signer.grant = rotation.root.grant;
-        signer.team = rotation.root.team;
-        signer.does_team_hold = rotation.does_team_hold;
-        code = write_rotate(context, &signer, &grant, note.value);
+                   request.next_key_hash);
+        request.note = assay_bytes_of(note.value);
+        code = cli_team_act_sign(&act);
     }
     /* The record is durable by now: names are a convenience from here on. */
     if (code == CLI_DONE) {
@@ -423,11 +324,11 @@ static enum cli_exit run(struct cli_context *context,
                               rotation.next.name);
         cli_root_keys_keep(context, rotation.base, &rotation.root.team,
                            after.name);
-        code = tell_of_nodes(context, &rotation);
     }
-    cli_signer_clear(&signer);
+    cli_signer_clear(&act.signer);
     free(rotation.keys);
-    return cli_input_text_end(&note, code);
+    code = cli_input_text_end(&note, code);
+    return code == CLI_DONE ? cli_team_act_send(&act) : code;
 }
 
 static const struct cli_option options[] = {
@@ -436,6 +337,8 @@ static const struct cli_option options[] = {
      "good)",
      false, true},
     {"note", "TEXT", "the reason, which everyone can read", false, false},
+    CLI_NODES_OPTIONS,
+    CLI_UNREACHED_OPTION,
     CLI_ROOT_KEYS_OPTION,
     CLI_EFFECT_OPTIONS,
     {0},
@@ -460,9 +363,10 @@ const struct cli_command cli_cmd_team_rotate = {
         "if that brings records of the old key. "
         "A restored ledger has to catch up first, unless you run \"assay "
         "resume\".\n\n"
-        "The nodes that the old key has added stay in the desk, even a lost "
-        "laptop. A terminal asks about each, and a script gets the command "
-        "that removes it.",
+        "If the root key has added other nodes than this ledger's, one of them "
+        "may be a lost laptop. A terminal asks which stay, and a script needs "
+        "--keep-nodes, --keep-node or --remove-nodes. The command sends the "
+        "rotation as \"assay team revoke\" sends a revocation.",
     .example = "assay team rotate --note \"The key has a new holder.\"",
     .run = run,
 };

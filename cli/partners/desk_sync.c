@@ -4,7 +4,8 @@
 #include "../desk_nodes.h"
 #include "../report.h"
 #include "../terminal/term.h"
-#include "../write/confirm.h"
+#include "store/keys/node_key.h"
+#include "store/teams/peer_state.h"
 #include "store/teams/restored.h"
 #include "system/array.h"
 
@@ -28,7 +29,7 @@ static void add_unanswered(struct store_ledger *ledger, struct store_view *view,
 }
 
 static enum cli_exit list_others(struct cli_context *context,
-                                 const struct assay_id *team,
+                                 const struct assay_id *team, bool with_missed,
                                  struct assay_buffer *list)
 {
     struct store_view *view = NULL;
@@ -36,7 +37,9 @@ static enum cli_exit list_others(struct cli_context *context,
 
     if (code == CLI_DONE) {
         cli_desk_nodes_list(context->ledger, view, team, list);
-        add_unanswered(context->ledger, view, team, list);
+        if (with_missed) {
+            add_unanswered(context->ledger, view, team, list);
+        }
         cli_desk_nodes_strike(list, &(struct assay_key){{0}});
         code = cli_context_err(
             context, list->has_failed ? ASSAY_E_NOMEM : store_view_err(view));
@@ -45,18 +48,22 @@ static enum cli_exit list_others(struct cli_context *context,
     return code;
 }
 
-static void warn(const struct assay_buffer *list, const char *opening,
-                 const char *advice)
+static void note_unreached(struct cli_context *context,
+                           const struct assay_key *node)
 {
-    const struct cli_desk_node *nodes = system_array_items(list);
+    assay_buffer_add(&context->effect.unreached,
+                     (struct assay_bytes){node->bytes, ASSAY_KEY_SIZE});
+}
 
-    cli_note("Warning: %s", opening);
-    for (size_t i = 0; i < list->len / sizeof(*nodes); i++) {
-        cli_note("  %s", nodes[i].label);
-    }
-    cli_note("Work of this key that is only there becomes invalid, and has to "
-             "be signed again from the inbox. %s",
-             advice);
+static bool is_node_running(const struct cli_context *context)
+{
+    struct store_peer_states states = {};
+    const bool is_running =
+        store_peer_states_read(context->ledger, &states) == ASSAY_OK &&
+        states.is_running;
+
+    store_peer_states_clear(&states);
+    return is_running;
 }
 
 bool cli_desk_has_other_nodes(struct cli_context *context,
@@ -64,7 +71,7 @@ bool cli_desk_has_other_nodes(struct cli_context *context,
 {
     struct assay_buffer list = {0};
     const bool has =
-        list_others(context, team, &list) != CLI_DONE || list.len > 0;
+        list_others(context, team, true, &list) != CLI_DONE || list.len > 0;
 
     assay_buffer_clear(&list);
     return has;
@@ -72,10 +79,11 @@ bool cli_desk_has_other_nodes(struct cli_context *context,
 
 enum cli_exit cli_desk_sync(struct cli_context *context,
                             const struct cli_args *args,
-                            const struct assay_id *team, bool *is_whole_out)
+                            const struct assay_id *team)
 {
     struct assay_buffer left = {0};
-    enum cli_exit code = list_others(context, team, &left);
+    struct store_key_info own;
+    enum cli_exit code = list_others(context, team, true, &left);
 
     if (code == CLI_DONE && left.len > 0) {
         if (cli_is_terminal(stderr)) {
@@ -83,35 +91,49 @@ enum cli_exit cli_desk_sync(struct cli_context *context,
         }
         code = cli_desk_nodes_sync(context, args, &left);
     }
-    const bool is_behind =
-        code == CLI_DONE && store_restored_is_behind(context->ledger);
+    const struct cli_desk_node *nodes = system_array_items(&left);
 
-    *is_whole_out = left.len == 0 && !is_behind;
-    if (code == CLI_DONE && left.len > 0) {
-        warn(&left, "Assay could not sync with:",
-             "To avoid that, let them sync first.");
+    for (size_t i = 0; i < left.len / sizeof(*nodes); i++) {
+        note_unreached(context, &nodes[i].key);
     }
-    if (is_behind) {
-        cli_note("Warning: this ledger is from a backup, and may lack later "
-                 "work of this key, which then becomes invalid. Its node "
-                 "catches up when it runs.");
+    if (code == CLI_DONE && store_restored_is_behind(context->ledger) &&
+        store_node_key_find(context->ledger, &own) == ASSAY_OK) {
+        cli_note(
+            "This ledger is from a backup, and its node has not caught up.");
+        note_unreached(context, &own.key);
     }
     assay_buffer_clear(&left);
-    return code == CLI_DONE && !*is_whole_out && cli_confirm_asks(args)
-               ? cli_confirm_ask_that("Go on all the same")
+    return code == CLI_DONE
+               ? cli_context_err(context,
+                                 assay_buffer_err(&context->effect.unreached))
                : code;
 }
 
-bool cli_desk_warn_unsynced(struct cli_context *context,
-                            const struct assay_id *team, const char *advice)
+enum cli_exit cli_desk_send(struct cli_context *context,
+                            const struct cli_args *args,
+                            const struct assay_id *team)
 {
-    struct assay_buffer list = {0};
-    const bool has =
-        list_others(context, team, &list) == CLI_DONE && list.len > 0;
+    struct assay_buffer left = {0};
+    enum cli_exit code = list_others(context, team, false, &left);
+    const size_t all_len = left.len;
 
-    if (has) {
-        warn(&list, "this command has not synced with:", advice);
+    if (code == CLI_DONE && all_len > 0) {
+        code = cli_desk_nodes_sync(context, args, &left);
     }
-    assay_buffer_clear(&list);
-    return has;
+    const struct cli_desk_node *nodes = system_array_items(&left);
+
+    if (code == CLI_DONE && all_len > 0 && left.len == all_len &&
+        !is_node_running(context)) {
+        cli_report(
+            "this is saved here, but no other node of the desk has taken "
+            "it. Until they do, the old grant still works on:");
+        for (size_t i = 0; i < left.len / sizeof(*nodes); i++) {
+            cli_note("  %s", nodes[i].label);
+        }
+        cli_note(
+            "Start assayd, or sync with one of them. See: assay help sync");
+        code = CLI_WAITING;
+    }
+    assay_buffer_clear(&left);
+    return code;
 }

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * desk_sync.h - syncs with a desk's other nodes before a grant ends. The work
- * of that grant which this ledger lacks then becomes invalid for good
- * (RECORDS 8.4).
+ * desk_sync.h - syncs with a desk's other nodes before and after a grant ends.
  *
  * After a restore, the nodes that have not answered since count among them,
  * since a partner may have the desk's later work. The ledger must be open for
@@ -16,15 +14,15 @@
 bool cli_desk_has_other_nodes(struct cli_context *context,
                               const struct assay_id *team);
 
-/* Names the nodes that it could not sync with, and then asks on a terminal
- * whether to go on. */
+/* Notes the nodes that it could not sync with in the context's effect. */
 enum cli_exit cli_desk_sync(struct cli_context *context,
                             const struct cli_args *args,
-                            const struct assay_id *team, bool *is_whole_out);
+                            const struct assay_id *team);
 
-/* Only warns that the other nodes were not asked, and returns whether there are
- * any. The advice is a sentence. */
-bool cli_desk_warn_unsynced(struct cli_context *context,
-                            const struct assay_id *team, const char *advice);
+/* CLI_WAITING if the desk has other nodes, none has synced, and no node runs
+ * here. */
+enum cli_exit cli_desk_send(struct cli_context *context,
+                            const struct cli_args *args,
+                            const struct assay_id *team);
 
 #endif

@@ -105,11 +105,18 @@ static enum cli_exit find_terms(struct cli_context *context,
 }
 
 static enum cli_exit admit(struct cli_context *context, struct cli_signer *root,
-                           const struct request *request)
+                           struct request *request)
 {
-    const struct store_admission *admission = &request->admission;
-    const enum cli_exit code = cli_admission_write(context, root, admission);
+    struct store_admission *admission = &request->admission;
+    enum cli_exit code = cli_signer_unlock(context, root);
 
+    if (code == CLI_DONE) {
+        code =
+            cli_team_act_sign(&(struct cli_team_act){.context = context,
+                                                     .signer = *root,
+                                                     .plan = cli_admission_plan,
+                                                     .request = admission});
+    }
     if (code == CLI_DONE) {
         cli_note("%s is admitted as %s, and their verdicts need %s. "
                  "Keep your node running, so that their drafts reach you.",
@@ -141,7 +148,7 @@ static enum cli_exit decline(struct cli_context *context,
 /* Either answer uses up the link, so it has to be a clear one. */
 static enum cli_exit take_answer(struct cli_context *context,
                                  struct cli_signer *root,
-                                 const struct request *request)
+                                 struct request *request)
 {
     char line[64];
 

@@ -8,7 +8,6 @@
 #include "store/view_rules.h"
 
 #include <stdlib.h>
-#include <unistd.h>
 
 static bool is_editor(struct store_view *view, const struct assay_id *desk,
                       const struct assay_key *key, struct assay_id *grant_out)
@@ -26,17 +25,7 @@ static bool is_editor(struct store_view *view, const struct assay_id *desk,
     return false;
 }
 
-/* A script that never needed a passphrase must not fail for lack of one. */
-static bool is_at_hand(const struct cli_context *context,
-                       const struct store_key_info *key)
-{
-    if (context->as_option != NULL) {
-        return strcmp(context->as_option, key->name) == 0;
-    }
-    return !key->is_encrypted || getenv("ASSAY_PASSPHRASE_FILE") != NULL ||
-           isatty(STDIN_FILENO);
-}
-
+/* A key without a passphrase comes first. */
 static bool find_editor(struct cli_context *context,
                         const struct assay_id *desk,
                         struct store_key_info *key_out,
@@ -49,10 +38,15 @@ static bool find_editor(struct cli_context *context,
 
     if (store_keyring_list(context->ledger, &keys, &count) == ASSAY_OK &&
         store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK) {
-        for (size_t i = 0; i < count && !is_found; i++) {
-            *key_out = keys[i];
-            is_found = is_at_hand(context, &keys[i]) &&
-                       is_editor(view, desk, &keys[i].key, grant_out);
+        for (size_t i = 0; i < count && (!is_found || key_out->is_encrypted);
+             i++) {
+            if ((context->as_option == NULL ||
+                 strcmp(context->as_option, keys[i].name) == 0) &&
+                (!is_found || !keys[i].is_encrypted) &&
+                is_editor(view, desk, &keys[i].key, grant_out)) {
+                *key_out = keys[i];
+                is_found = true;
+            }
         }
     }
     store_view_end(view);
@@ -60,19 +54,20 @@ static bool find_editor(struct cli_context *context,
     return is_found;
 }
 
-static bool unlock_editor(struct cli_context *context,
-                          const struct assay_id *desk,
-                          struct cli_signer *signer)
+/* CLI_NO, in silence, if no editor's key is here. */
+static enum cli_exit unlock_editor(struct cli_context *context,
+                                   const struct assay_id *desk,
+                                   struct cli_signer *signer)
 {
-    struct store_key_info key;
+    struct store_key_info key = {};
     struct assay_id grant;
+    const enum cli_exit code =
+        find_editor(context, desk, &key, &grant)
+            ? cli_signer_of_grant(context, &grant, signer)
+            : CLI_NO;
 
-    if (!find_editor(context, desk, &key, &grant) ||
-        cli_signer_of_grant(context, &grant, signer) != CLI_DONE) {
-        return false;
-    }
     signer->key = key;
-    return cli_signer_unlock(context, signer) == CLI_DONE;
+    return code == CLI_DONE ? cli_signer_unlock(context, signer) : code;
 }
 
 static enum cli_exit put_retractions(struct cli_context *context,
@@ -114,14 +109,15 @@ enum cli_exit cli_separation_sign(struct cli_context *context,
     struct cli_signer signer = {.secret = NULL};
     struct store_batch *batch = NULL;
     struct assay_id id;
+    enum cli_exit code = unlock_editor(context, &tie->desk, &signer);
 
-    if (!unlock_editor(context, &tie->desk, &signer)) {
-        cli_note("No editor's key is at hand, so this is not signed. Restoring "
+    if (code == CLI_NO) {
+        cli_note("No editor's key is here, so this is not signed. Restoring "
                  "an older backup may undo it.");
-        return CLI_NO;
     }
-    enum cli_exit code = cli_context_batch(context, &batch);
-
+    if (code == CLI_DONE) {
+        code = cli_context_batch(context, &batch);
+    }
     if (code == CLI_DONE) {
         code = cli_team_put_note(context, batch, &signer, &draft, NULL, &id);
     }
@@ -143,7 +139,7 @@ enum cli_exit cli_separation_retract(struct cli_context *context,
     if (!is_ended) {
         return code;
     }
-    if (!may_sign || !unlock_editor(context, &tie->desk, &signer)) {
+    if (!may_sign || unlock_editor(context, &tie->desk, &signer) != CLI_DONE) {
         cli_report("an editor has signed the end of this %s, and no editor's "
                    "key is at hand to undo that. An editor can undo it under "
                    "Partners in the desk app.",

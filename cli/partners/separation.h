@@ -12,8 +12,8 @@
 #include "../context.h"
 #include "store/teams/partners.h"
 
-/* CLI_NO, and a note, if no editor's key is at hand: the caller then ends the
- * tie without a signature. */
+/* CLI_NO, and a note, if no editor's key is here: the caller then ends the tie
+ * without a signature. A key that stays locked is a failure. */
 enum cli_exit cli_separation_sign(struct cli_context *context,
                                   const struct store_partner *tie);
 

@@ -3,71 +3,9 @@
 
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "act.h"
 #include "formats/text/display.h"
-#include "store/teams/grants.h"
 #include "store/teams/profile.h"
-#include "store/view_rules.h"
 #include "workflow/partners/joining.h"
-
-/* The rule that a profile has just set. */
-struct rule {
-    struct cli_context *context;
-    struct store_view *view;
-    const struct cli_signer *root;
-    uint32_t signoffs;
-};
-
-static struct store_admission under_rule(const struct rule *rule,
-                                         const struct store_team_grant *grant)
-{
-    return (struct store_admission){.key = grant->log.key,
-                                    .role = grant->log.role,
-                                    .signoffs = rule->signoffs};
-}
-
-/* One command binds all grants of a role, so only the newest is listed. */
-static bool is_unbound(const struct rule *rule,
-                       const struct store_team_grant *grant)
-{
-    const struct store_admission admission = under_rule(rule, grant);
-    const struct store_log_query query = {&rule->root->team, &admission.key};
-    const struct assay_authority *later = NULL;
-    uint64_t after = grant->log.log_lsn;
-
-    if (!store_admission_replaces(rule->view, &admission, grant->authority)) {
-        return false;
-    }
-    while (store_view_next_signer(rule->view, &query, &after, &later) ==
-           ASSAY_OK) {
-        if (store_admission_replaces(rule->view, &admission, later)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static enum cli_exit tell_member(const struct rule *rule,
-                                 const struct store_team_grant *grant)
-{
-    const char *role = assay_role_name(grant->log.role);
-    struct store_admission admission = under_rule(rule, grant);
-    struct store_row row;
-
-    admission.name =
-        grant->name.data != NULL ? grant->name : assay_bytes_of(role);
-    admission.is_name_public =
-        store_view_by_id(rule->view, &grant->log.grant, &row) == ASSAY_OK &&
-        !assay_holding_is_marked(&row.record);
-    cli_note("The rule doesn't bind %.*s (%s), whose verdicts need %s. %s",
-             (int)admission.name.len, (const char *)admission.name.data, role,
-             cli_admission_needs(grant->log.signoffs).text,
-             grant->log.signoffs < rule->signoffs
-                 ? "Let them sync first, since work that this ledger lacks "
-                   "has to be signed again. Then apply the rule:"
-                 : "To apply it:");
-    return cli_admission_suggest(rule->context, &rule->root->team, &admission);
-}
 
 struct cli_needs cli_admission_needs(uint32_t signoffs)
 {
@@ -132,59 +70,12 @@ enum assay_err cli_admission_signoffs(struct store_view *view,
     return err;
 }
 
-enum cli_exit cli_admission_write(struct cli_context *context,
-                                  struct cli_signer *root,
-                                  const struct store_admission *admission)
+void cli_admission_plan(void *admission, struct store_act *act,
+                        const struct store_nodes_seen *seen)
 {
-    struct store_batch *batch = NULL;
-    struct store_act act;
-    enum cli_exit code = cli_signer_unlock(context, root);
+    const struct store_admission *request = admission;
 
-    if (code == CLI_DONE) {
-        code = cli_context_batch(context, &batch);
-    }
-    if (code != CLI_DONE) {
-        return code;
-    }
-    cli_act_begin(context, batch, root, &act);
-    store_act_admit(&act, admission);
-    /* Names and notes stay in the desk, but wait for no publication. */
-    act.outcome.draft_count = 0;
-    code = cli_act_check(context, &act, NULL);
-    if (code == CLI_DONE) {
-        code = cli_context_err(
-            context, partners_join_close(batch, &root->team, &admission->key));
-    }
-    code = cli_context_batch_end(context, batch, code);
-    if (code == CLI_DONE) {
-        cli_print_id(ASSAY_ID_RECORD, act.outcome.id.hash);
-        (void)fflush(stdout);
-    }
-    return code;
-}
-
-enum cli_exit cli_admission_tell_unbound(struct cli_context *context,
-                                         const struct cli_signer *root,
-                                         uint32_t signoffs)
-{
-    struct rule rule = {.context = context, .root = root, .signoffs = signoffs};
-    struct store_team_grant grant;
-    uint64_t after = 0;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &rule.view);
-    enum assay_err err = ASSAY_OK;
-
-    if (code != CLI_DONE) {
-        return code;
-    }
-    while (code == CLI_DONE &&
-           (err = store_team_grants_next(rule.view, &root->team, &after,
-                                         &grant)) == ASSAY_OK) {
-        if (is_unbound(&rule, &grant)) {
-            code = tell_member(&rule, &grant);
-        }
-    }
-    store_view_end(rule.view);
-    return code == CLI_DONE
-               ? cli_context_err(context, assay_allow_not_found(err))
-               : code;
+    store_act_admit(act, seen, request);
+    (void)store_act_ok(
+        act, partners_join_close(act->batch, &act->by.team, &request->key));
 }

@@ -6,8 +6,7 @@
 #ifndef ASSAY_CLI_WRITE_ADMISSION_H
 #define ASSAY_CLI_WRITE_ADMISSION_H
 
-#include "signer.h"
-#include "store/acts/admit.h"
+#include "team_act.h"
 
 struct cli_needs {
     char text[24];
@@ -31,16 +30,8 @@ enum assay_err cli_admission_signoffs(struct store_view *view,
                                       const struct assay_id *team,
                                       uint32_t *signoffs_out);
 
-/* Unlocks the root key, signs, closes the key's request to join, and prints the
- * id of the membership. */
-enum cli_exit cli_admission_write(struct cli_context *context,
-                                  struct cli_signer *root,
-                                  const struct store_admission *admission);
-
-/* Names the members whose sign-offs differ from the team's new rule, each with
- * the command that applies the rule to them. */
-enum cli_exit cli_admission_tell_unbound(struct cli_context *context,
-                                         const struct cli_signer *root,
-                                         uint32_t signoffs);
+/* A plan for team_act.h, which also closes the key's request to join. */
+void cli_admission_plan(void *admission, struct store_act *act,
+                        const struct store_nodes_seen *seen);
 
 #endif

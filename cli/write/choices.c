@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "choices.h"
 
+#include "../desk_nodes.h"
 #include "../interrupt.h"
 #include "../render/record_text.h"
 #include "../report.h"
 #include "confirm.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
+#include "store/acts/choose.h"
 #include "store/fact_check/wordings.h"
 #include "system/array.h"
 
@@ -52,6 +54,25 @@ static const struct form {
                    "edit: --clear headline). If the old one still holds, add "
                    "--keep-headline.",
          .keep_all = "keep-headline"},
+    [STORE_KEEP_NODE] =
+        {.heading = "The key has added these nodes, which get your drafts:",
+         .question = "Remove from the desk",
+         .advice =
+             "Add --keep-nodes if the desk still has all of them, "
+             "--remove-nodes if it has none, or --keep-node NODE for each "
+             "one that stays.",
+         .keep_one = "keep-node",
+         .keep_all = "keep-nodes",
+         .take_all = "remove-nodes"},
+    [STORE_KEEP_OWN_NODE] = {.heading = "The key has added this node, too:",
+                             .question = "Remove it from the desk"},
+    [STORE_KEEP_UNREACHED] =
+        {.heading =
+             "Assay could not sync with these nodes. Work of the key that "
+             "is only there becomes invalid:",
+         .question = "Go on all the same",
+         .advice = "Let them sync first, or add --skip-unreached.",
+         .take_all = "skip-unreached"},
 };
 
 struct list {
@@ -99,6 +120,21 @@ static enum cli_exit read_kept(struct cli_context *context,
     return code;
 }
 
+/* The short form that lists show is enough. This ledger's node stays anyway. */
+static enum cli_exit read_kept_node(struct cli_context *context,
+                                    enum store_keep sort, const char *text)
+{
+    struct cli_desk_node node;
+    struct assay_id id;
+    const enum cli_exit code = cli_desk_node_named(context, text, &node);
+
+    if (code == CLI_DONE && !node.is_here) {
+        memcpy(id.hash, node.key.bytes, ASSAY_ID_SIZE);
+        answer(context, sort, id, STORE_CHOSEN_KEEP);
+    }
+    return code;
+}
+
 static enum cli_exit read_options(struct cli_context *context,
                                   const struct cli_args *args,
                                   enum store_keep sort)
@@ -117,8 +153,8 @@ static enum cli_exit read_options(struct cli_context *context,
     for (size_t i = 0; keeps_one && code == CLI_DONE &&
                        i < cli_args_count(args, form->keep_one);
          i++) {
-        code = read_kept(context, sort,
-                         cli_args_value_at(args, form->keep_one, i));
+        code = (store_keep_is_of_node(sort) ? read_kept_node : read_kept)(
+            context, sort, cli_args_value_at(args, form->keep_one, i));
     }
     if (keeps_one || keeps_all || takes_all) {
         answer(context, sort, (struct assay_id){},
@@ -156,7 +192,8 @@ static void put_headline(struct cli_term *term, const struct store_row *row)
     }
 }
 
-static void show(struct store_view *view, struct list open)
+static void show(const struct cli_context *context, struct store_view *view,
+                 struct list open)
 {
     struct store_item item;
     struct store_row row;
@@ -168,7 +205,12 @@ static void show(struct store_view *view, struct list open)
         if (open.count > 1) {
             cli_putf(&term, CLI_PLAIN, "%zu. ", i + 1);
         }
-        if (store_item_find(view, &open.items[i].id, &row, &item) == ASSAY_OK) {
+        if (store_keep_is_of_node(open.items[i].sort)) {
+            cli_putf(&term, CLI_PLAIN, "%s",
+                     cli_desk_node_of(context, &open.items[i].id).label);
+            cli_end(&term);
+        } else if (store_item_find(view, &open.items[i].id, &row, &item) ==
+                   ASSAY_OK) {
             if (open.items[i].sort == STORE_KEEP_HEADLINE) {
                 put_headline(&term, &row);
             }
@@ -271,7 +313,7 @@ static enum cli_exit ask_all(struct cli_context *context,
         plan(request, batch);
         open = keep_open(context, true);
         if (open.count > 0) {
-            show(store_batch_view(batch), open);
+            show(context, store_batch_view(batch), open);
         }
         store_batch_abort(batch);
         code = open.count > 0 ? ask(context, open) : CLI_DONE;
@@ -335,10 +377,15 @@ enum cli_exit cli_choices_check(struct cli_context *context,
 
     for (size_t i = 0; i < given; i++) {
         if (!was_met(list_of(&context->effect.choices), &answers.items[i])) {
-            fmt_id_short(ASSAY_ID_CLAIM, answers.items[i].id.hash, 0, id);
-            cli_report("--%s: %s is no part that this would change. See: assay "
-                       "chain CLAIM",
-                       forms[answers.items[i].sort].keep_one, id);
+            const bool is_node = store_keep_is_of_node(answers.items[i].sort);
+
+            fmt_id_short(is_node ? ASSAY_ID_NODE : ASSAY_ID_CLAIM,
+                         answers.items[i].id.hash, 0, id);
+            cli_report(
+                "--%s: %s is no %s that this would change. See: assay %s",
+                forms[answers.items[i].sort].keep_one, id,
+                is_node ? "node" : "part",
+                is_node ? "desk list" : "chain CLAIM");
             return CLI_USAGE;
         }
     }
@@ -347,7 +394,7 @@ enum cli_exit cli_choices_check(struct cli_context *context,
     if (open.count == 0) {
         return CLI_DONE;
     }
-    show(view, open);
+    show(context, view, open);
     cli_report("nothing was saved. %s", forms[open.items[0].sort].advice);
     return CLI_REFUSED;
 }

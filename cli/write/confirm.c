@@ -182,7 +182,7 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
     }
     assay_buffer_clear(&context->effect.answers);
     assay_buffer_clear(&context->effect.choices);
-    assay_buffer_clear(&context->effect.nodes);
+    assay_buffer_clear(&context->effect.unreached);
     json_decref(context->effect.agreed);
     json_decref(context->effect.found);
     context->effect = (struct cli_effect){0};

@@ -19,12 +19,24 @@ static enum cli_exit take_hold(const struct cli_args *args,
     return CLI_DONE;
 }
 
+uint32_t cli_profile_unset_bit(const char *option)
+{
+    if (strcmp(option, "url") == 0) {
+        return ASSAY_UNSET_URL;
+    }
+    return strcmp(option, "contact") == 0 ? ASSAY_UNSET_CONTACT : 0;
+}
+
 enum cli_exit cli_profile_options(const struct cli_args *args,
                                   struct assay_profile *profile)
 {
     enum cli_exit code =
         cli_builder_option(args, "name", FMT_TEXT_NAME, &profile->name);
 
+    for (size_t i = 0; i < cli_args_count(args, "unset"); i++) {
+        profile->unset |=
+            cli_profile_unset_bit(cli_args_value_at(args, "unset", i));
+    }
     if (code == CLI_DONE) {
         code = cli_builder_option(args, "url", FMT_TEXT_URL, &profile->url);
     }

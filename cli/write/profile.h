@@ -11,6 +11,9 @@
 
 #include "protocol/kinds/team.h"
 
+/* The bit of a profile's unset for a value of --unset; 0 for any other. */
+uint32_t cli_profile_unset_bit(const char *option);
+
 /* Fills a profile, all zeros before, from --name, --url, --contact, --lang and
  * --signoffs; its texts borrow from args. CLI_USAGE, with the option named on
  * standard error, where one has not its form. */

@@ -301,6 +301,17 @@ static const struct row {
     {STORE_REFUSAL_TOO_MANY_MINOR_EDITS, CLI_REFUSED, NULL,
      "this check has had too many edits for another minor one. Use --update "
      "TEXT or --correction TEXT."},
+    {STORE_REFUSAL_NO_MEMBER, CLI_NO, NULL,
+     "that is not a member of this team. See: assay team show TEAM"},
+    {STORE_REFUSAL_IS_ROOT, CLI_REFUSED, NULL,
+     "that is the team's root key. To replace it: assay team rotate"},
+    {STORE_REFUSAL_NOT_THEIR_RECORD, CLI_REFUSED, "rotate",
+     "a --last was not signed by the old root key."},
+    {STORE_REFUSAL_NOT_THEIR_RECORD, CLI_REFUSED, "grant",
+     "a --last was not signed under that grant. To end all of a member's "
+     "grants, give their key."},
+    {STORE_REFUSAL_NOT_THEIR_RECORD, CLI_REFUSED, NULL,
+     "a --last was not signed by this member."},
     {STORE_REFUSAL_TOO_MANY_WORDINGS, CLI_REFUSED, NULL,
      "this claim has too many wordings for another one. Enter the new one as a "
      "claim of its own: assay claim add"},

@@ -2,6 +2,7 @@
 #include "site.h"
 
 #include "../report.h"
+#include "profile.h"
 #include "store/teams/site.h"
 #include "system/files.h"
 #include "team.h"
@@ -19,8 +20,9 @@ static bool take_unset(const struct cli_args *args, struct assay_site *site)
             site->has_colour = false;
         } else if (strcmp(name, "logo") == 0) {
             site->logo = ASSAY_BYTES_NONE;
-        } else {
-            cli_report("--unset must be site-name, colour or logo, not: %s",
+        } else if (cli_profile_unset_bit(name) == 0) {
+            cli_report("--unset must be url, contact, site-name, colour or "
+                       "logo, not: %s",
                        name);
             return false;
         }
@@ -92,8 +94,14 @@ static enum cli_exit take_options(const struct cli_args *args,
 
 bool cli_site_is_given(const struct cli_args *args)
 {
-    return cli_args_has(args, "site-name") || cli_args_has(args, "colour") ||
-           cli_args_has(args, "logo") || cli_args_has(args, "unset");
+    bool is_given = cli_args_has(args, "site-name") ||
+                    cli_args_has(args, "colour") || cli_args_has(args, "logo");
+
+    for (size_t i = 0; i < cli_args_count(args, "unset"); i++) {
+        is_given |=
+            cli_profile_unset_bit(cli_args_value_at(args, "unset", i)) == 0;
+    }
+    return is_given;
 }
 
 enum cli_exit cli_site_draft(struct cli_context *context,

@@ -8,6 +8,7 @@
 #include "formats/text/display.h"
 #include "input.h"
 #include "schedules.h"
+#include "store/acts/admit.h"
 #include "store/acts/publish.h"
 
 #include "protocol/rules/holding.h"
@@ -219,6 +220,11 @@ static enum cli_exit sign(struct cli_statement *statement,
     struct store_batch *batch = NULL;
     enum cli_exit code = cli_context_batch(context, &batch);
 
+    if (code == CLI_DONE) {
+        cli_act_begin(context, batch, &statement->signer, &attempt->act);
+        store_act_keep_byline(&attempt->act);
+        code = cli_context_err(context, attempt->act.err);
+    }
     if (code == CLI_DONE && statement->new_post != NULL) {
         statement->new_post->capture = statement->thread;
         code = cli_post_put(context, batch, &statement->signer,

@@ -1,15 +1,36 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "team.h"
 
+#include "../report.h"
 #include "store/teams/grants.h"
 #include "store/view_rules.h"
-#include <stdlib.h>
 
-#include "../report.h"
-#include "store/desk/last_good.h"
+#include <stdlib.h>
 
 /* A note's body: a salt, a text and their heads. */
 #define NOTE_MAX (ASSAY_TEXT_MAX + 64)
+
+/* False unless one member has that name. */
+static bool find_member(struct store_view *view, const struct assay_id *team,
+                        const char *name, struct assay_key *key_out)
+{
+    struct store_team_grant grant;
+    uint64_t after = 0;
+    bool is_found = false;
+
+    while (store_team_grants_next(view, team, &after, &grant) == ASSAY_OK) {
+        if (!store_authority_may_sign(grant.authority) ||
+            !assay_bytes_equal(grant.name, assay_bytes_of(name))) {
+            continue;
+        }
+        if (is_found && !assay_key_equal(key_out, &grant.log.key)) {
+            return false;
+        }
+        *key_out = grant.log.key;
+        is_found = true;
+    }
+    return is_found;
+}
 
 bool cli_team_signoffs(const struct cli_args *args, bool *is_given_out,
                        uint32_t *signoffs_out)
@@ -92,58 +113,22 @@ enum cli_exit cli_team_write_note(struct cli_context *context,
     return code;
 }
 
-enum cli_exit cli_team_put_ending(struct cli_context *context,
-                                  struct store_batch *batch,
-                                  const struct cli_signer *signer,
-                                  struct store_draft *draft, const char *text,
-                                  struct assay_id *id_out)
+enum cli_exit cli_team_read_key(struct cli_context *context,
+                                struct store_view *view,
+                                const struct assay_id *team, const char *text,
+                                struct assay_key *key_out)
 {
-    const enum assay_err err =
-        store_last_good_complete(store_batch_view(batch), draft->grant);
+    struct assay_id_prefix prefix;
+    struct store_key_info info = {};
+    enum cli_exit code = CLI_DONE;
 
-    if (err == ASSAY_E_LIMIT) {
-        cli_report("this key has set more hours than can be kept, %d at most. "
-                   "Cancel some first. See: assay list waiting",
-                   ASSAY_LAST_MAX - 1);
-        return CLI_REFUSED;
+    if (assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK &&
+        prefix.type == ASSAY_ID_KEY && prefix.bit_count == 8 * ASSAY_KEY_SIZE) {
+        memcpy(key_out->bytes, prefix.bytes, ASSAY_KEY_SIZE);
+    } else if (store_keyring_find(context->ledger, text, &info) == ASSAY_OK ||
+               !find_member(view, team, text, key_out)) {
+        code = cli_context_key(context, text, &info);
+        *key_out = info.key;
     }
-    return err == ASSAY_OK
-               ? cli_team_put_note(context, batch, signer, draft, text, id_out)
-               : cli_report_err("--last", err, NULL);
-}
-
-void cli_team_warn_if_drafts_end(const struct cli_context *context,
-                                 struct store_view *view,
-                                 const struct cli_signer *root)
-{
-    bool holds = true;
-
-    if (root->does_team_hold && context->effect.agreed == NULL &&
-        store_team_holds(view, &root->team, &holds) == ASSAY_OK && !holds) {
-        cli_note(
-            "Warning: after this change nobody needs a sign-off, so the "
-            "desk keeps no more drafts: new claims and verdicts are public "
-            "at once. To keep drafts: assay team profile --hold yes");
-    }
-}
-
-bool cli_team_find_member(struct store_view *view, const struct assay_id *team,
-                          const char *name, struct assay_key *key_out)
-{
-    struct store_team_grant grant;
-    uint64_t after = 0;
-    bool is_found = false;
-
-    while (store_team_grants_next(view, team, &after, &grant) == ASSAY_OK) {
-        if (!store_authority_may_sign(grant.authority) ||
-            !assay_bytes_equal(grant.name, assay_bytes_of(name))) {
-            continue;
-        }
-        if (is_found && !assay_key_equal(key_out, &grant.log.key)) {
-            return false;
-        }
-        *key_out = grant.log.key;
-        is_found = true;
-    }
-    return is_found;
+    return code;
 }

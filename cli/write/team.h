@@ -34,22 +34,11 @@ enum cli_exit cli_team_put_note(struct cli_context *context,
                                 struct store_draft *draft, const char *text,
                                 struct assay_id *id_out);
 
-/* The same for a revocation or rotation, whose last good records it completes
- * (store/desk/last_good.h). */
-enum cli_exit cli_team_put_ending(struct cli_context *context,
-                                  struct store_batch *batch,
-                                  const struct cli_signer *signer,
-                                  struct store_draft *draft, const char *text,
-                                  struct assay_id *id_out);
-
-/* Warns if a team that has kept drafts keeps none in the view, which is so once
- * nobody needs a sign-off, unless its profile says otherwise. */
-void cli_team_warn_if_drafts_end(const struct cli_context *context,
-                                 struct store_view *view,
-                                 const struct cli_signer *root);
-
-/* False unless one member has that name. */
-bool cli_team_find_member(struct store_view *view, const struct assay_id *team,
-                          const char *name, struct assay_key *key_out);
+/* Reads a whole key1..., or the name of a key that is held here, or else that
+ * of a member. */
+enum cli_exit cli_team_read_key(struct cli_context *context,
+                                struct store_view *view,
+                                const struct assay_id *team, const char *text,
+                                struct assay_key *key_out);
 
 #endif

@@ -34,22 +34,6 @@ static enum cli_exit read_text(const struct cli_args *args, const char *name,
     return cli_builder_option(args, name, FMT_TEXT_LONG, text_out);
 }
 
-static enum cli_exit write_text(struct cli_context *context,
-                                const struct cli_signer *signer,
-                                enum assay_team_text which,
-                                struct assay_bytes text)
-{
-    struct cli_builder builder;
-
-    cli_builder_begin(&builder, ASSAY_KIND_PROFILE);
-    assay_team_text_write(which, text, builder.salt, &builder.writer);
-    const enum cli_exit code = cli_builder_end(&builder);
-
-    return code == CLI_DONE
-               ? cli_signer_write(context, signer, &builder.store, NULL)
-               : code;
-}
-
 bool cli_team_texts_are_given(const struct cli_args *args)
 {
     for (enum assay_team_text i = 0; i < ASSAY_TEAM_TEXT_COUNT; i++) {
@@ -68,21 +52,6 @@ enum cli_exit cli_team_texts_read(const struct cli_args *args,
     for (enum assay_team_text i = 0;
          code == CLI_DONE && i < ASSAY_TEAM_TEXT_COUNT; i++) {
         code = read_text(args, assay_team_text_name(i), &texts_out->items[i]);
-    }
-    return code;
-}
-
-enum cli_exit cli_team_texts_write(struct cli_context *context,
-                                   const struct cli_signer *signer,
-                                   const struct assay_team_texts *texts)
-{
-    enum cli_exit code = CLI_DONE;
-
-    for (enum assay_team_text i = 0;
-         code == CLI_DONE && i < ASSAY_TEAM_TEXT_COUNT; i++) {
-        if (texts->items[i].data != NULL) {
-            code = write_text(context, signer, i, texts->items[i]);
-        }
     }
     return code;
 }

@@ -14,9 +14,4 @@ bool cli_team_texts_are_given(const struct cli_args *args);
 enum cli_exit cli_team_texts_read(const struct cli_args *args,
                                   struct assay_team_texts *texts_out);
 
-/* Writes a profile record for each text that is given, and prints its id. */
-enum cli_exit cli_team_texts_write(struct cli_context *context,
-                                   const struct cli_signer *signer,
-                                   const struct assay_team_texts *texts);
-
 #endif

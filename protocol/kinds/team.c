@@ -13,7 +13,8 @@ enum {
     PROFILE_WORDS = 5,
     PROFILE_SIGNOFFS = 6,
     PROFILE_HOLD = 7,
-    PROFILE_SITE = 8
+    PROFILE_SITE = 8,
+    PROFILE_UNSET = 12
 };
 
 enum { SITE_NAME = 1, SITE_COLOUR = 2, SITE_LOGO = 3 };
@@ -61,6 +62,16 @@ static void read_hold(struct assay_cbor_reader *reader,
 
     profile->holds = assay_cbor_read_bool(&value);
     profile->has_hold = assay_field_is_right(&value);
+}
+
+static void read_unset(struct assay_cbor_reader *reader,
+                       struct assay_profile *profile)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+    const uint64_t bits =
+        assay_field_number(&value, UINT32_MAX, "unset has 32 bits");
+
+    profile->unset = assay_field_is_right(&value) ? (uint32_t)bits : 0;
 }
 
 static uint32_t big_endian(const uint8_t bytes[4])
@@ -172,6 +183,9 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
     case PROFILE_SITE:
         read_added_site(reader, profile);
         break;
+    case PROFILE_UNSET:
+        read_unset(reader, profile);
+        break;
     default:
         (void)assay_cbor_skip(reader);
         break;
@@ -260,7 +274,7 @@ void assay_profile_write(const struct assay_profile *profile,
             assay_field_given(profile->contact) +
             (count_words(profile) > 0 ? 1U : 0U) +
             (profile->has_signoffs ? 1U : 0U) + (profile->has_hold ? 1U : 0U) +
-            (profile->has_site ? 1U : 0U),
+            (profile->has_site ? 1U : 0U) + (profile->unset != 0 ? 1U : 0U),
         salt);
     assay_field_write_text(writer, PROFILE_NAME, profile->name);
     assay_field_write_text(writer, PROFILE_URL, profile->url);
@@ -277,6 +291,10 @@ void assay_profile_write(const struct assay_profile *profile,
     }
     if (profile->has_site) {
         write_site(writer, &profile->site);
+    }
+    if (profile->unset != 0) {
+        assay_cbor_write_uint(writer, PROFILE_UNSET);
+        assay_cbor_write_uint(writer, profile->unset);
     }
 }
 

@@ -25,7 +25,8 @@ struct assay_site {
  * field where it has one and leaves the others.
  *
  *   { 0: salt, ? 1: name, ? 2: url, ? 3: [* lang], ? 4: contact,
- *     ? 5: { * rating => word }, ? 6: signoffs, + 7: hold, + 8: site }
+ *     ? 5: { * rating => word }, ? 6: signoffs, + 7: hold, + 8: site,
+ *     + 12: unset }
  * A found record has a name.
  */
 struct assay_profile {
@@ -41,6 +42,12 @@ struct assay_profile {
     bool holds; /* New checks wait until they are published. */
     bool has_site;
     struct assay_site site;
+    uint32_t unset; /* The fields that it removes, as the bits below. */
+};
+
+enum {
+    ASSAY_UNSET_URL = 1,
+    ASSAY_UNSET_CONTACT = 2 /* Shifted left by a rating, that rating's word. */
 };
 
 /* member { 0: salt, 1: name }; revoke, rotate, vouch { 0: salt, ? 1: text }. */

@@ -59,6 +59,24 @@ static void lay_text(struct assay_bytes text, const struct place *place,
     }
 }
 
+static void lay_unset(uint32_t unset, const struct place *place,
+                      struct origins *origins, struct assay_profile *profile)
+{
+    if ((unset & ASSAY_UNSET_URL) != 0 && follows(place, &origins->url)) {
+        profile->url = ASSAY_BYTES_NONE;
+    }
+    if ((unset & ASSAY_UNSET_CONTACT) != 0 &&
+        follows(place, &origins->contact)) {
+        profile->contact = ASSAY_BYTES_NONE;
+    }
+    for (size_t i = 1; i <= ASSAY_RATING_COUNT; i++) {
+        if ((unset >> i & ASSAY_UNSET_CONTACT) != 0 &&
+            follows(place, &origins->words[i])) {
+            profile->words[i] = ASSAY_BYTES_NONE;
+        }
+    }
+}
+
 /* Lays what one record says over what was said before it. */
 static void lay_over(const struct assay_profile *said,
                      const struct place *place, struct origins *origins,
@@ -70,6 +88,7 @@ static void lay_over(const struct assay_profile *said,
     for (size_t i = 0; i <= ASSAY_RATING_COUNT; i++) {
         lay_text(said->words[i], place, &origins->words[i], &profile->words[i]);
     }
+    lay_unset(said->unset, place, origins, profile);
     if (said->langs.count > 0 && follows(place, &origins->langs)) {
         profile->langs = said->langs;
     }

@@ -11,7 +11,7 @@
 
 struct assay_profile_now {
     struct assay_profile profile;
-    /* The record that gives each of the profile's words. */
+    /* The record that gives or removes each of the words; else zeros. */
     struct assay_id word_from[ASSAY_RATING_COUNT + 1];
     struct assay_id url_from;  /* The same for its url. */
     struct assay_id site_from; /* The same for its site. */

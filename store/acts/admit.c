@@ -2,13 +2,15 @@
 #include "admit.h"
 
 #include "../desk/last_good.h"
+#include "../refs.h"
 #include "../teams/grants.h"
 #include "../view_rules.h"
-#include "planner.h"
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/ancestry.h"
+#include "protocol/rules/names.h"
 #include "successors.h"
 #include "system/array.h"
+#include "team.h"
 
 /* The records of one change of terms are signed within so many seconds. */
 #define ONE_WRITE_S 60
@@ -20,27 +22,46 @@ struct change {
     bool ends;
 };
 
+/* A name that is not here gives way to the role. */
+static void take_name(struct store_act *act, const struct assay_id *replaced,
+                      struct store_admission *admission)
+{
+    struct assay_note note = {assay_bytes_of(assay_role_name(admission->role))};
+    struct store_row row;
+
+    if (store_act_need(act, replaced != NULL, STORE_REFUSAL_NO_MEMBER, NULL) &&
+        store_act_ok(act,
+                     store_view_by_id(store_act_view(act), replaced, &row))) {
+        (void)!assay_note_read(ASSAY_KIND_MEMBER, row.record.body, &note, NULL);
+        admission->is_name_public = !assay_holding_is_marked(&row.record);
+    }
+    admission->name = note.text;
+}
+
 /* replaced may be NULL. */
 static struct assay_id put_grant(struct store_act *act,
-                                 const struct store_admission *admission,
+                                 struct store_admission admission,
                                  const struct assay_id *replaced)
 {
-    struct assay_grant grant = {.key = admission->key,
-                                .role = admission->role,
-                                .signoffs = admission->signoffs};
+    struct assay_grant grant = {.key = admission.key,
+                                .role = admission.role,
+                                .signoffs = admission.signoffs};
     struct store_draft draft = {.kind = ASSAY_KIND_MEMBER, .grant = &grant};
 
+    if (admission.name.data == NULL) {
+        take_name(act, replaced, &admission);
+    }
     if (replaced != NULL) {
         store_act_name(act, &draft, ASSAY_REL_SUCCEEDS, replaced);
     }
-    if (!admission->is_name_public) {
+    if (!admission.is_name_public) {
         store_act_name(act, &draft, ASSAY_REL_HELD_FOR, &act->by.team);
     }
     if (!assay_holding_may_release(&(struct assay_authority){
             .role = grant.role, .signoffs = grant.signoffs})) {
         store_act_name(act, &draft, ASSAY_REL_SUPERVISED_BY, &act->by.team);
     }
-    return store_act_put_note(act, &draft, admission->name);
+    return store_act_put_note(act, &draft, admission.name);
 }
 
 static bool is_good(struct store_act *act, const struct assay_grant *ending,
@@ -73,43 +94,15 @@ static void carry_nodes(struct store_act *act, const struct assay_grant *ending)
 
 static void end_grant(struct store_act *act, const struct assay_id *id)
 {
-    struct assay_grant grant = {.target = *id};
-    struct store_draft draft = {.kind = ASSAY_KIND_REVOKE, .grant = &grant};
+    struct assay_grant ending = {.target = *id};
     struct store_log old;
 
-    _Static_assert(ASSAY_HEADS_MAX <= ASSAY_LAST_MAX, "all heads are named");
-    if (!store_act_ok(act, store_log_find(store_act_view(act), id, &old))) {
-        return;
+    if (store_act_ok(act, store_log_find(store_act_view(act), id, &old))) {
+        store_ending_keep_all(&ending, &old);
+        carry_nodes(act, &ending);
+        (void)store_act_put_ending(act, ASSAY_KIND_REVOKE, &ending,
+                                   ASSAY_BYTES_NONE);
     }
-    for (size_t i = 0; i < old.head_count; i++) {
-        grant.last[grant.last_count++] = old.heads[i].id;
-    }
-    carry_nodes(act, &grant);
-    if (store_act_ok(act,
-                     store_last_good_complete(store_act_view(act), &grant))) {
-        (void)store_act_put_note(act, &draft, ASSAY_BYTES_NONE);
-    }
-}
-
-static bool was_promoted(struct store_view *view,
-                         const struct assay_authority *editor)
-{
-    const struct store_log_query query = {&editor->team, &editor->key};
-    const struct assay_authority *grant = NULL;
-    struct store_log log;
-    uint64_t after = 0;
-
-    while (store_log_next_of(view, &query, &after, &log) == ASSAY_OK &&
-           store_view_authority(view, &log.grant, &grant) == ASSAY_OK) {
-        const struct assay_authority *latest =
-            log.role == ASSAY_ROLE_CHECKER ? store_successor_latest(view, grant)
-                                           : NULL;
-
-        if (latest != NULL && assay_id_equal(&latest->grant, &editor->grant)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* A member can be an archivist and have another role. A new role replaces the
@@ -132,9 +125,7 @@ static bool changes_terms(struct store_view *view,
 
         return signer != NULL && assay_id_equal(&signer->grant, &old->grant);
     }
-    return admission->role == ASSAY_ROLE_EDITOR ||
-           (admission->role == ASSAY_ROLE_CHECKER &&
-            (admission->demotes || was_promoted(view, old)));
+    return admission->role != ASSAY_ROLE_ARCHIVIST;
 }
 
 static bool allows_more(const struct assay_authority *old, enum assay_role role,
@@ -155,9 +146,13 @@ static void list_changes(struct store_act *act,
 
     while (store_act_found(
         act, store_view_next_signer(view, &query, &after, &old))) {
+        const bool is_changed = changes_terms(view, admission, old);
         const struct change change = {
-            old->grant, store_admission_replaces(view, admission, old),
-            store_admission_ends(view, admission, old)};
+            old->grant, is_changed && store_successor_is_current(view, old),
+            is_changed &&
+                allows_more(old, admission->role, admission->signoffs) &&
+                (old->role != ASSAY_ROLE_ARCHIVIST ||
+                 old->role == admission->role)};
 
         SYSTEM_ARRAY_ADD(changes, change);
     }
@@ -211,32 +206,24 @@ static bool find_carried(struct store_view *view,
            has_named(view, ended_out, &node->key);
 }
 
-bool store_admission_replaces(struct store_view *view,
-                              const struct store_admission *admission,
-                              const struct assay_authority *old)
-{
-    return changes_terms(view, admission, old) &&
-           store_successor_is_current(view, old);
-}
-
-bool store_admission_ends(struct store_view *view,
-                          const struct store_admission *admission,
-                          const struct assay_authority *old)
-{
-    const bool is_higher =
-        old->role != admission->role && old->role != ASSAY_ROLE_EDITOR;
-
-    return allows_more(old, admission->role, admission->signoffs) &&
-           changes_terms(view, admission, old) &&
-           !(is_higher && store_successor_is_current(view, old));
-}
-
-void store_act_admit(struct store_act *act,
+void store_act_admit(struct store_act *act, const struct store_nodes_seen *seen,
                      const struct store_admission *admission)
+{
+    const bool has_ended = store_act_give_terms(act, admission);
+
+    store_act_keep_drafts(act);
+    if (has_ended) {
+        store_act_await_nodes(act, seen, NULL);
+    }
+}
+
+bool store_act_give_terms(struct store_act *act,
+                          const struct store_admission *admission)
 {
     struct assay_buffer list = {0};
     struct assay_id first = {{0}};
     size_t successor_count = 0;
+    bool has_ended = false;
 
     list_changes(act, admission, &list);
     const struct change *changes = system_array_items(&list);
@@ -246,31 +233,78 @@ void store_act_admit(struct store_act *act,
     for (size_t i = 0; i < count; i++) {
         if (changes[i].is_replaced) {
             const struct assay_id successor =
-                put_grant(act, admission, &changes[i].grant);
+                put_grant(act, *admission, &changes[i].grant);
 
             first = successor_count++ == 0 ? successor : first;
         }
     }
     if (successor_count == 0) {
-        first = put_grant(act, admission, NULL);
+        first = put_grant(act, *admission, NULL);
     }
     for (size_t i = 0; i < count; i++) {
         if (changes[i].ends) {
             end_grant(act, &changes[i].grant);
+            has_ended = true;
         }
     }
     act->outcome.id = first;
     assay_buffer_clear(&list);
+    return has_ended;
 }
 
-void store_act_add_node(struct store_act *act, const struct assay_key *node,
-                        struct assay_bytes address)
+void store_act_keep_byline(struct store_act *act)
 {
-    struct store_draft desk = store_draft_on(ASSAY_KIND_DESK, &act->by.team);
-    struct store_body body;
+    struct store_view *view = store_act_view(act);
+    struct store_draft draft =
+        store_draft_on(ASSAY_KIND_BYLINE, &act->by.grant);
+    struct assay_id grant = act->by.grant;
+    const struct assay_authority *earlier = NULL;
+    struct assay_validity *validity = NULL;
+    struct assay_note name;
+    struct store_row row;
 
-    assay_desk_write(node, address, body.salt, store_body_begin(&body));
-    act->outcome.id = store_act_put_body(act, &desk, &body);
+    while (store_refs_next(view, &grant, ASSAY_KIND_BYLINE, &(uint64_t){0},
+                           &row) != ASSAY_OK) {
+        if (store_view_by_id(view, &grant, &row) != ASSAY_OK ||
+            assay_record_about(&row.record, ASSAY_REL_SUCCEEDS) == NULL) {
+            return;
+        }
+        grant = *assay_record_about(&row.record, ASSAY_REL_SUCCEEDS);
+    }
+    if (!assay_id_equal(&grant, &act->by.grant) &&
+        store_view_authority(view, &grant, &earlier) == ASSAY_OK &&
+        earlier != NULL && store_view_validity(view, &validity) == ASSAY_OK &&
+        assay_names_byline(store_view_logs(view), validity, earlier,
+                           &row.record) == ASSAY_OK &&
+        assay_note_read(ASSAY_KIND_BYLINE, row.record.body, &name, NULL) ==
+            ASSAY_OK) {
+        (void)store_act_put_note(act, &draft, name.text);
+    }
+}
+
+void store_ending_keep_all(struct assay_grant *ending,
+                           const struct store_log *log)
+{
+    static_assert(ASSAY_HEADS_MAX <= ASSAY_LAST_MAX, "all heads are named");
+    for (size_t i = 0; i < log->head_count; i++) {
+        ending->last[i] = log->heads[i].id;
+    }
+    ending->last_count = log->head_count;
+}
+
+struct assay_id store_act_put_ending(struct store_act *act,
+                                     enum assay_kind kind,
+                                     struct assay_grant *ending,
+                                     struct assay_bytes note)
+{
+    struct store_draft draft = {.kind = kind, .grant = ending};
+    const enum assay_err err =
+        store_last_good_complete(store_act_view(act), ending);
+
+    (void)store_act_need(act, err != ASSAY_E_LIMIT,
+                         STORE_REFUSAL_TOO_MANY_SCHEDULES, NULL);
+    (void)store_act_ok(act, err);
+    return store_act_put_note(act, &draft, note);
 }
 
 /* Only a grant for a different role counts as the successor, since one for the

@@ -6,43 +6,46 @@
 #ifndef ASSAY_STORE_ACTS_ADMIT_H
 #define ASSAY_STORE_ACTS_ADMIT_H
 
-#include "begin.h"
+#include "../log.h"
 #include "protocol/rules/holding.h"
+#include "team_nodes.h"
 
 struct store_admission {
     struct assay_key key;
     enum assay_role role;
     uint32_t signoffs;
-    struct assay_bytes name;
+    struct assay_bytes name; /* None: as in the grant that it replaces. */
     bool is_name_public;
     bool is_for_device; /* It adds a grant, and replaces none. */
-    /* A checker's grant replaces any editor's, not only a promotion. */
-    bool demotes;
 };
 
-/* Whether an admission takes the place of a grant of the same key. */
-bool store_admission_replaces(struct store_view *view,
-                              const struct store_admission *admission,
-                              const struct assay_authority *old);
-
-/* Whether it ends a grant of the same key, which allows more than it does. A
- * promotion leaves the grant that it replaces. */
-bool store_admission_ends(struct store_view *view,
-                          const struct store_admission *admission,
-                          const struct assay_authority *old);
-
 /*
- * Signs a grant, whose id is the outcome's. The act must be the root's. Each
- * grant that it replaces gets a successor. Those that it ends do so after their
- * last records, and their nodes stay in the desk.
+ * Signs a grant, whose id is the outcome's. The act must be the root's. A new
+ * role replaces the old one, but the archivist's is added. Each grant that is
+ * replaced gets a successor. Those that allow more end after their last
+ * records, and their nodes stay in the desk.
  */
-void store_act_admit(struct store_act *act,
+void store_act_admit(struct store_act *act, const struct store_nodes_seen *seen,
                      const struct store_admission *admission);
 
-/* Signs a desk record. The address may be none, and may borrow from the view.
- */
-void store_act_add_node(struct store_act *act, const struct assay_key *node,
-                        struct assay_bytes address);
+/* The same as a step of another planner. Returns whether a grant has ended. */
+bool store_act_give_terms(struct store_act *act,
+                          const struct store_admission *admission);
+
+/* For the member: signs the byline of their earlier terms again, unless their
+ * grant has had one. */
+void store_act_keep_byline(struct store_act *act);
+
+/* Makes all of a log good. */
+void store_ending_keep_all(struct assay_grant *ending,
+                           const struct store_log *log);
+
+/* Signs a revocation or rotation, whose last good records it completes
+ * (../desk/last_good.h). */
+struct assay_id store_act_put_ending(struct store_act *act,
+                                     enum assay_kind kind,
+                                     struct assay_grant *ending,
+                                     struct assay_bytes note);
 
 /* Comes just before the revocation of one grant. If its member goes on with
  * other terms, the nodes that it has added in good records stay in the desk. */

@@ -7,10 +7,10 @@
 const char *store_keep_name(enum store_keep sort)
 {
     static const char *const names[STORE_KEEP_COUNT] = {
-        [STORE_KEEP_VERSION] = "version",
-        [STORE_KEEP_PART] = "part",
-        [STORE_KEEP_SPEAKER] = "speaker",
-        [STORE_KEEP_HEADLINE] = "headline"};
+        [STORE_KEEP_VERSION] = "version",    [STORE_KEEP_PART] = "part",
+        [STORE_KEEP_SPEAKER] = "speaker",    [STORE_KEEP_HEADLINE] = "headline",
+        [STORE_KEEP_NODE] = "node",          [STORE_KEEP_OWN_NODE] = "own-node",
+        [STORE_KEEP_UNREACHED] = "unreached"};
 
     return names[sort];
 }

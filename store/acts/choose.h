@@ -11,6 +11,12 @@
 /* A sort's word in the desk API, such as "part". Static. */
 const char *store_keep_name(enum store_keep sort);
 
+/* Whether the id of such a choice is a node's key, and no record's. */
+static inline bool store_keep_is_of_node(enum store_keep sort)
+{
+    return sort >= STORE_KEEP_NODE && sort <= STORE_KEEP_UNREACHED;
+}
+
 /* Notes a choice, and gives the member's answer, or else the proposal. */
 enum store_chosen store_choose(const struct store_choosing *choosing,
                                enum store_keep sort, const struct assay_id *id,

@@ -21,10 +21,13 @@ extern "C" {
 
 /* What may be kept. Later versions add sorts at the end. */
 enum store_keep {
-    STORE_KEEP_VERSION,  /* The earlier verdict, which then counts again. */
-    STORE_KEEP_PART,     /* A part of a claim that is removed. */
-    STORE_KEEP_SPEAKER,  /* The old speaker, on a part of a corrected claim. */
-    STORE_KEEP_HEADLINE, /* That of a verdict whose rating changes. */
+    STORE_KEEP_VERSION,   /* The earlier verdict, which then counts again. */
+    STORE_KEEP_PART,      /* A part of a claim that is removed. */
+    STORE_KEEP_SPEAKER,   /* The old speaker, on a part of a corrected claim. */
+    STORE_KEEP_HEADLINE,  /* That of a verdict whose rating changes. */
+    STORE_KEEP_NODE,      /* A desk node that an ending key has added. */
+    STORE_KEEP_OWN_NODE,  /* The same, if it is the ledger's own. */
+    STORE_KEEP_UNREACHED, /* A node's work that is not here: the act waits. */
     STORE_KEEP_COUNT
 };
 

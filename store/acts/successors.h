@@ -2,9 +2,9 @@
 /*
  * successors.h - which grant has taken the place of another when a member's
  * terms changed (RECORDS 8.4). The root says so in the new member record, or in
- * a note if that record was there before; web/assets/desk/core/regrant.js reads
- * both, too. The view lends the results, and keeps the
- * errors. Not installed.
+ * a note if that record was there before; web/assets/desk/core/successors.js
+ * reads both, too. The view lends the results, and keeps the errors. Not
+ * installed.
  */
 #ifndef ASSAY_STORE_ACTS_SUCCESSORS_H
 #define ASSAY_STORE_ACTS_SUCCESSORS_H

@@ -75,7 +75,7 @@ static enum assay_err add_words(struct maker *maker,
         store_view_logs(maker->view), maker->validity, team, time_s, &then);
 
     for (size_t i = 1; err == ASSAY_OK && i <= ASSAY_RATING_COUNT; i++) {
-        if (then.profile.words[i].data != NULL) {
+        if (!assay_id_equal(&then.word_from[i], &(struct assay_id){})) {
             err = add_id(maker, &then.word_from[i]);
         }
     }
@@ -324,7 +324,8 @@ static enum assay_err add_contact(struct maker *maker,
     err = team == NULL ? ASSAY_E_AUTH
                        : assay_profile_find_at(logs, maker->validity, team,
                                                UINT64_MAX, &now);
-    if (err == ASSAY_OK && now.profile.url.data != NULL) {
+    if (err == ASSAY_OK &&
+        !assay_id_equal(&now.url_from, &(struct assay_id){})) {
         err = add_id(maker, &now.url_from);
     }
     if (err == ASSAY_OK && assay_alliance_find(logs, maker->validity, team,

@@ -63,7 +63,10 @@ void web_choices_put(struct web_desk_call *call, const struct assay_buffer *met)
         json_t *choice = fmt_doc_object(doc);
 
         fmt_doc_put_word(doc, choice, "sort", store_keep_name(choices[i].sort));
-        fmt_doc_put_id(doc, choice, "id", ASSAY_ID_RECORD, choices[i].id.hash);
+        fmt_doc_put_id(doc, choice, "id",
+                       store_keep_is_of_node(choices[i].sort) ? ASSAY_ID_NODE
+                                                              : ASSAY_ID_RECORD,
+                       choices[i].id.hash);
         fmt_doc_put(doc, choice, "is_kept",
                     choices[i].chosen == STORE_CHOSEN_NOTHING
                         ? json_null()

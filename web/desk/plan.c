@@ -8,6 +8,8 @@
 #include "store/desk/stage.h"
 #include "store/log.h"
 #include "store/public/removal.h"
+#include "store/teams/grants.h"
+#include "store/teams/peer_state.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 
@@ -130,6 +132,9 @@ static void put_outcome(struct web_desk_call *call, struct store_act *act)
     struct store_target target;
     bool is_published = outcome->released_count > 0;
 
+    if (assay_id_equal(&outcome->id, &(struct assay_id){})) {
+        return;
+    }
     if (store_act_find(act, &outcome->id, 0, &target)) {
         fmt_doc_put_id(&call->doc, call->out, "id",
                        assay_id_type_of_kind(target.row.record.payload.kind),
@@ -168,6 +173,33 @@ static uint64_t time_of(const struct web_desk_call *call)
                : call->request->now_s;
 }
 
+/* This node has all work of the nodes that are connected to it. */
+static void run(struct web_desk_call *call, struct store_act *act)
+{
+    struct store_peer_states states = {};
+    struct assay_desk_node node = {};
+    struct assay_buffer unreached = {};
+
+    (void)store_act_ok(act,
+                       store_peer_states_read(call->desk->ledger, &states));
+    while (store_act_found(act, store_team_next_node(store_act_view(act),
+                                                     &call->me.team, &node))) {
+        if (!assay_key_equal(&node.key, &call->desk->node) &&
+            store_peer_states_get(&states, &node.key).reason !=
+                STORE_PEER_CONNECTED) {
+            SYSTEM_ARRAY_ADD(&unreached, node.key);
+        }
+    }
+    (void)store_act_ok(act, assay_buffer_err(&unreached));
+    web_plan_run(call->in,
+                 &(struct store_nodes_seen){call->desk->node,
+                                            {system_array_items(&unreached),
+                                             unreached.len / ASSAY_ID_SIZE}},
+                 act);
+    store_peer_states_clear(&states);
+    assay_buffer_clear(&unreached);
+}
+
 static enum assay_err plan(struct web_desk_call *call,
                            struct store_choosing choosing)
 {
@@ -176,7 +208,7 @@ static enum assay_err plan(struct web_desk_call *call,
 
     store_act_begin(&act, call->batch, &call->me.grant, NULL, time_of(call));
     act.choosing = choosing;
-    web_plan_run(call->in, &act);
+    run(call, &act);
     store_act_settle_schedules(&act);
     if (act.err == ASSAY_OK) {
         act.err = put_records(call, "records", before_lsn);

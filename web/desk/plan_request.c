@@ -2,8 +2,10 @@
 #include "plan_request.h"
 
 #include "search/similar/changed_sense.h"
+#include "store/acts/admit.h"
 #include "store/acts/edit_again.h"
 #include "store/acts/sign_again.h"
+#include "store/teams/grants.h"
 #include "system/arena.h"
 #include "workflow/blackout/warnings.h"
 #include "workflow/import/erasure_marks.h"
@@ -16,6 +18,7 @@
 struct reader {
     const json_t *in;
     struct store_act *act;
+    const struct store_nodes_seen *seen;
     struct system_arena *arena;
     struct assay_id id;
     struct assay_bytes text;
@@ -341,6 +344,95 @@ static void note(const struct reader *reader)
     act->outcome.id = store_act_put_note(act, &draft, reader->text);
 }
 
+/* Any member may plan for the root key, which only its holder can sign with. */
+static bool become_root(const struct reader *reader)
+{
+    struct store_act *act = reader->act;
+    const struct assay_authority *root = NULL;
+    size_t rotation_count = 0;
+
+    if (store_act_ok(act,
+                     store_team_grants_root(store_act_view(act), &act->by.team,
+                                            &root, &rotation_count))) {
+        act->by = *root;
+    }
+    return act->err == ASSAY_OK;
+}
+
+static bool read_key(const struct reader *reader, struct assay_key *key_out)
+{
+    return store_act_ok(
+        reader->act,
+        web_desk_id(json_object_get(reader->in, "key"), key_out->bytes));
+}
+
+static uint32_t read_signoffs(const struct reader *reader, const char *name)
+{
+    const json_int_t count =
+        json_integer_value(json_object_get(reader->in, name));
+
+    return is_right(reader, count >= 0 && count <= ASSAY_SIGNOFFS_MAX)
+               ? (uint32_t)count
+               : 0;
+}
+
+static void admit(const struct reader *reader)
+{
+    struct store_admission admission = {
+        .role = assay_role_by_name(fmt_doc_text(reader->in, "role")),
+        .signoffs = read_signoffs(reader, "signoffs"),
+        .name = reader->text};
+
+    if (is_right(reader, admission.role != 0) &&
+        read_key(reader, &admission.key) && become_root(reader)) {
+        store_act_admit(reader->act, reader->seen, &admission);
+    }
+}
+
+static void profile(const struct reader *reader)
+{
+    const uint32_t editors = read_signoffs(reader, "editor_signoffs");
+    struct store_profile_change change = {
+        .editor_signoffs =
+            has(reader->in, "editor_signoffs") ? &editors : NULL};
+
+    for (enum assay_team_text i = 0; i < ASSAY_TEAM_TEXT_COUNT; i++) {
+        change.texts.items[i] = assay_bytes_of(json_string_value(
+            json_object_get(reader->in, assay_team_text_name(i))));
+    }
+    if (is_right(reader,
+                 assay_profile_read(read_body(reader, reader->in, "profile"),
+                                    &change.details, NULL) == ASSAY_OK) &&
+        become_root(reader)) {
+        store_act_change_profile(reader->act, reader->seen, &change);
+    }
+}
+
+static void revoke_key(const struct reader *reader)
+{
+    struct store_revocation revocation = {.last = read_ids(reader, "ids"),
+                                          .rest = STORE_REST_GOOD,
+                                          .note = reader->text};
+
+    if (read_key(reader, &revocation.key) && become_root(reader)) {
+        store_act_revoke(reader->act, reader->seen, &revocation);
+    }
+}
+
+/* The browser signs the rotation itself. It plans this before, to learn the
+ * choices, and afterwards with the desk records that the old root had. */
+static void settle_nodes(const struct reader *reader)
+{
+    const struct store_ids records = read_ids(reader, "ids");
+
+    if (become_root(reader)) {
+        store_act_settle_roots_nodes(reader->act, reader->seen, records);
+    }
+    if (is_true(reader, "keeps_all_work")) {
+        store_act_await_nodes(reader->act, reader->seen, NULL);
+    }
+}
+
 /* Each has one of the three functions. */
 static const struct planner {
     const char *name;
@@ -349,6 +441,7 @@ static const struct planner {
                       struct assay_bytes text);
     void (*with_id)(struct store_act *act, const struct assay_id *id);
 } planners[] = {
+    {"admit", .read = admit},
     {"approve", .with_text = store_act_approve},
     {"carry", .with_text = store_act_carry},
     {"carry-on", .read = carry_on},
@@ -360,9 +453,12 @@ static const struct planner {
     {"let-out", .read = let_out},
     {"link", .read = link_records},
     {"note", .read = note},
+    {"profile", .read = profile},
     {"publish", .with_id = store_act_publish},
     {"review", .with_text = store_act_review},
+    {"revoke", .read = revoke_key},
     {"reword", .read = reword},
+    {"settle-nodes", .read = settle_nodes},
     {"show-again", .with_id = store_act_show_again},
     {"sign-again", .read = sign_again},
     {"source", .read = source},
@@ -382,13 +478,15 @@ static const struct planner *find_planner(struct assay_bytes name)
     return NULL;
 }
 
-void web_plan_run(const json_t *request, struct store_act *act)
+void web_plan_run(const json_t *request, const struct store_nodes_seen *seen,
+                  struct store_act *act)
 {
     const struct planner *planner = find_planner(fmt_doc_text(request, "act"));
     const json_int_t at_s = json_integer_value(json_object_get(request, "at"));
     struct system_arena arena = {0};
     struct reader reader = {.in = request,
                             .act = act,
+                            .seen = seen,
                             .arena = &arena,
                             .text = assay_bytes_of(json_string_value(
                                 json_object_get(request, "text")))};

@@ -6,9 +6,10 @@
 #define ASSAY_WEB_DESK_PLAN_REQUEST_H
 
 #include "call.h"
-#include "store/acts/planner.h"
+#include "store/acts/team.h"
 
 /* A request that is wrong fails the act with ASSAY_E_MALFORMED. */
-void web_plan_run(const json_t *request, struct store_act *act);
+void web_plan_run(const json_t *request, const struct store_nodes_seen *seen,
+                  struct store_act *act);
 
 #endif

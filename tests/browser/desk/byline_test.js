@@ -67,10 +67,10 @@ await step("name, website and contact are on the desk's page", async () => {
   await screenshot(reader, "byline-desk");
 });
 
-await step("a new rule asks for the name again, and removing erases all", async () => {
+await step("a new rule keeps the name, and removing erases all", async () => {
   await setRule(ann, 1, harbor.codes[0]);
   await ann.open("settings");
-  await ann.sees("byline.earlier");
+  await ann.reads("Readers see you as Ann B. Lee");
   await showName("Ann C. Lee");
   await ann.press("byline.remove.do");
   await ann.confirm("byline.remove");

@@ -151,7 +151,7 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     run("key", "export", json("team", "show", inland.team).root_key, "-o", root);
     await phone.press("people", "deputy");
     await phone.field("root.file").setInputFiles(inland.recovery);
-    await phone.fill({ "deputy.name": "Kim Roy", "root.code": inland.codes[0] });
+    await phone.fill({ "root.code": inland.codes[0] });
     await phone.press("deputy.do");
     await phone.sees("error.other-desk");
     await phone.look("keepers");
@@ -160,7 +160,7 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     await phone.confirm("deputy");
     await saveRecovery(phone, inland);
     await phone.confirm("deputy.save");
-    await phone.reads("Kim Roy");
+    await phone.sees("keepers.named", { names: ida.name });
     await phone.press("settings", "settings.operator", "root.export");
     await choosePassphrase(phone);
     await phone.field("root.file").setInputFiles(inland.recovery);

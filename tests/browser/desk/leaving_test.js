@@ -62,10 +62,9 @@ await step("the dialog names his computer, and asks whether it stays", async () 
   await ann.open("people");
   await ann.control("people.revoke", ann.page.locator("li", { hasText: "Dan Wu" })).click();
   await ann.press("revoke.why.left");
-  await ann.sees("risk.unsynced");
-  const box = ann.front.getByRole("checkbox", { name: /Dan Wu/ });
-  assert.equal(await box.isChecked(), false);
-  await box.check();
+  await ann.reads("The computer of Dan Wu");
+  assert.ok(await ann.front.getByLabel(ann.t("choice.node.take")).isChecked());
+  await ann.press("choice.node.keep", "choice.unreached.take");
   await ann.fill({ "root.code": harbor.codes[0] });
   await look("remove");
   await ann.confirm("revoke");
@@ -88,12 +87,14 @@ await step("his late correction is in the inbox, and one step brings it back", a
   assert.match(await pageOf(claim), /<title>True[^]*We misread it/);
 });
 
-await step("new codes leave out a computer that is not ticked", async () => {
+await step("new codes leave out a computer that is lost", async () => {
   await ann.open("people");
   await ann.control("rotate").first().click();
   await ann.fill({ "recovery.emergency": harbor.codes[1] });
-  await ann.reads(`partners dial, at ${harbor.url}`);
-  await ann.front.getByRole("checkbox").last().uncheck();
+  await ann.reads("A computer that the desk has added");
+  await ann.press("rotate.do");
+  await ann.sees("error.unchosen");
+  await ann.press("choice.node.take", "rotate.do", "choice.unreached.take");
   await look("codes");
   await ann.confirm("rotate");
   await saveRecovery(ann, harbor);

@@ -116,7 +116,8 @@ export async function addDeputy(who, name, code) {
   const deputy = {};
   await who.open("people");
   await who.press("deputy");
-  await who.fill({ "deputy.name": name, "root.code": code });
+  await who.field("deputy.name").selectOption({ label: name });
+  await who.fill({ "root.code": code });
   await who.confirm("deputy");
   await saveRecovery(who, deputy);
   await who.confirm("deputy.save");

@@ -17,7 +17,7 @@ def commands_in(said):
 
 def set_terms(desk, key, signoffs, role="checker", **more):
     return desk.run("team", "member", key, "--name", "Cy", "--role", role,
-                    "--signoffs", signoffs, **more)
+                    "--signoffs", signoffs, "--skip-unreached", **more)
 
 
 def bens_key(team):
@@ -31,23 +31,21 @@ def publishes_alone(desk, key, text):
     return is_published(desk, claim)
 
 
-def a_rule_names_whom_it_misses_and_the_command_binds_them(folder, start):
+def a_rule_binds_a_checker_and_keeps_their_name_and_work(folder, start):
     desk = new_desk(folder, "harbor")
-    name = "Cy \"$(id)\" O'Neil"
-    desk.add_member("cy", "checker", "--public-name", name=name)
+    desk.add_member("cy", "checker", "--public-name", name="Cy O'Neil")
     desk.add_member("di", "checker", "--signoffs", 1, name="Di Bound")
+    check(publishes_alone(desk, "cy", "The pier is long."), "the old terms don't allow it")
     desk.by("harbor", "team", "profile", "--signoffs", 1)
-    check(name in desk.said and "Di Bound" not in desk.said, desk.said)
-    (command,) = commands_in(desk.said)
-    check("need no sign-off. Let them sync first" in desk.said, desk.said)
-    check("--team" in command, command)
-    check(name in command and "--public-name" in command, command)
-    check(publishes_alone(desk, "cy", "The pier is long."), "the old terms are gone")
-    same(len(desk.run(*command).split()), 1)
+    check("Cy O'Neil" in desk.said and "Di Bound" not in desk.said, desk.said)
+    reader = new_ledger(folder, "reader").trust(desk.team)
+    reader.run("import", desk.export("export", "--all"))
+    same([grant["name"] for grant in reader.json("team", "show", desk.team)["grants"][1:]],
+         ["Cy O'Neil", None, "Cy O'Neil"])
     check(not publishes_alone(desk, "cy", "The ferry is free."), "the rule doesn't bind")
     check(is_published(desk, "pier is long"), "earlier work has fallen")
     desk.by("harbor", "team", "profile", "--signoffs", 1)
-    same(commands_in(desk.said), [])
+    same(desk.said, "")
     desk.by("harbor", "team", "member", "cy", "--name", "Cy", "--role", "checker", "--signoffs", 0)
     check(publishes_alone(desk, "cy", "The bridge is old."), "the terms were not relaxed")
 
@@ -56,7 +54,6 @@ def another_role_stands_beside_the_first(folder, start):
     desk = new_desk(folder, "harbor")
     desk.add_member("cy", "checker")
     desk.by("harbor", "team", "member", "cy", "--name", "Cy", "--role", "archivist", "--signoffs", 1)
-    check("Both roles" in desk.said, desk.said)
     check(publishes_alone(desk, "cy", "The pier is long."), "the oldest grant doesn't sign")
 
 
@@ -69,10 +66,8 @@ def new_terms_keep_work_and_nodes_until_the_member_leaves(folder, start):
     verdict = team.check_that_a_draft_arrives("The ferry is free.")
     schedule = ben.run("publish", verdict, "--at", int(time.time()) + HOUR)
     until(lambda: ann.has_record(schedule), "the schedule arrives")
-    ann.run("team", "profile", "--signoffs", 1)
-    (command,) = commands_in(ann.said)
-    ann.on_terminal(*command, typed=b"n\n", code=1)
-    grant = ann.run(*command)
+    ann.on_terminal("team", "profile", "--signoffs", 1, typed=b"n\n", code=1)
+    grant = ann.run("team", "profile", "--signoffs", 1)
     until(lambda: ben.has_record(grant), "the new terms arrive")
     waiting = ann.run("list", "waiting")
     check("is scheduled" in waiting and "successors" not in waiting, waiting)
@@ -80,14 +75,15 @@ def new_terms_keep_work_and_nodes_until_the_member_leaves(folder, start):
     until(lambda: "tide is high" in ben.run("list", "waiting"), "drafts still reach the member")
     last = team.check_that_a_draft_arrives("The pier is long.")
     check("waits for 1 sign-off" in ann.run("list", "waiting"), "the rule doesn't bind")
-    ann.run("team", "revoke", command[2], "--last", last)
+    ann.run("team", "revoke", bens_key(team), "--last", last)
     check(ben.node.id not in ann.run("desk", "list"), "the leaver's node still gets drafts")
     check(ann.node.id in ann.run("desk", "list"), "the editor's node has left")
 
 
 def revoking_reaches_work_under_earlier_terms(folder, start):
     desk = new_desk(folder, "harbor")
-    desk.add_member("cy", "checker")
+    desk.new_key("cy")
+    first = set_terms(desk, "cy", 0, by="harbor")
     claims, verdicts = [], []
     for thing in "pier", "ferry", "bridge":
         if thing == "bridge":
@@ -106,7 +102,6 @@ def revoking_reaches_work_under_earlier_terms(folder, start):
     same(left_after("cy", "--last", verdicts[0], "--nothing-good"), [True, False, False])
     same(left_after("cy", "--last", verdicts[2], "--nothing-good"), [True] * 3)
     desk.by("harbor", "team", "revoke", "cy", "--last", verdicts[2])
-    (first,) = re.findall(r"with (\w+) in place", desk.said)
     same(left_after(first, "--last", verdicts[0]), [True, False, True])
 
 
@@ -197,7 +192,7 @@ def a_server_that_the_root_takes_over_stays(folder, start):
     server = start(new_ledger(folder, "server")).ready()["node"][0]
     added = desk.by("ed", "desk", "add", server)
     desk.by("harbor", "desk", "add", server)
-    desk.by("harbor", "team", "revoke", "ed", "--last", added)
+    desk.by("harbor", "team", "revoke", "ed", "--last", added, "--keep-nodes", code=5)
     check(server in desk.run("desk", "list") and "removed member" not in desk.said, desk.said)
 
 
@@ -228,8 +223,8 @@ def only_stricter_terms_void_unsynced_work_and_the_member_is_told(folder, start)
     same(commands_in(ann.said), [])
 
     fallen = ben.add_claim("The ferry is free.")
+    ann.refuses("--skip-unreached", "team", "profile", "--signoffs", 2, code=3)
     set_terms(ann, bens_key(team), 2)
-    check("could not sync with" in ann.said and "let them sync first" in ann.said, ann.said)
     ben.run("sync")
     check(not ben.state(fallen)["stands"], "stricter terms have spared unsynced work")
     check("The ferry is free." in ben.run("list", "waiting"), "the claim was not signed again")
@@ -323,7 +318,7 @@ def joining_names_why_no_ledger_can_be_made(folder, start):
     check("no ledger" not in done.stderr and "full" in done.stderr, done.stderr)
 
 
-main([a_rule_names_whom_it_misses_and_the_command_binds_them, another_role_stands_beside_the_first,
+main([a_rule_binds_a_checker_and_keeps_their_name_and_work, another_role_stands_beside_the_first,
       new_terms_keep_work_and_nodes_until_the_member_leaves, revoking_reaches_work_under_earlier_terms,
       a_last_record_under_earlier_terms_cuts_all_later_work, a_carried_node_leaves_with_its_role,
       only_stricter_terms_void_unsynced_work_and_the_member_is_told,

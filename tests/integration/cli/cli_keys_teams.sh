@@ -245,7 +245,6 @@ expect 2 '--signoffs' team member ben --name Ben --role editor --signoffs -1
 expect 1 'no key' team member eve --name Eve --role checker
 expect 0 '' team member ben --name Ben --role checker
 prints record
-ben_grant=$(cat out)
 expect 0 '' team member "$cyd" --name Cyd --role editor --signoffs 0
 expect 3 'root' team member ann --name Ann --role checker --as ben
 expect 0 '' team show "$team"
@@ -290,11 +289,11 @@ expect 3 '' claim add --as ben --text 'Three.' --url https://a.example/
 # A new grant is a new log; its id ends it alone, and no other.
 expect 0 '' team member ben --name Ben --role editor
 again=$(cat out)
-expect 0 'already' team member ben --name Ben --role archivist
+expect 0 '' team member ben --name Ben --role archivist
 expect 0 '' team revoke "$again"
 prints record
 expect 0 '' claim add --as ben --text 'Four.' --url https://a.example/
-expect 1 'not a member' team revoke "$ben_grant"
+expect 1 'not a member' team revoke "$again"
 
 # A root key is stolen: the next one takes its place, and cuts what was done.
 mv "desk/keys/$next_name.key" elsewhere
@@ -318,7 +317,7 @@ state_of Cyd in-force
 
 # With the old key still here, it is kept under another name; all that it
 # signed stands.
-expect 0 'already' team member "$cyd" --name Cynthia --role archivist
+expect 0 '' team member "$cyd" --name Cynthia --role archivist
 typed note team rotate --note -
 notes 'Left the desk.'
 expect 0 '' key show ann.old-1

@@ -3,7 +3,7 @@
 // The desk app and the command line use each other's invitations.
 import assert from "node:assert/strict";
 
-import { latestGrant } from "../../../web/assets/desk/core/regrant.js";
+import { latestGrant } from "../../../web/assets/desk/core/successors.js";
 import { check, newLedger, startNode } from "../../driver/index.js";
 import { client, foundAt, logIn, newKey } from "./support.js";
 

@@ -106,12 +106,12 @@ async function reaches({ ben, far }, text) {
   await until(`the check "${text}"`, () => pageOf(far, claim));
 }
 
-await check("the server that a leaver has added stays if it is ticked", async () => {
+await check("the server that a leaver has added stays", async () => {
   const world = await moving("ticked");
   const { harbor, ben, fresh } = world;
   await reaches(world, "The second ferry is free.");
   await world.old.node.stop();
-  await ben.revoke(harbor.root, world.key, { nodes: { [fresh.node.id]: true } });
+  await ben.revoke(harbor.root, world.key);
   const { nodes, has_new_address } = await ben.overview();
   assert.deepEqual([nodes.map(({ body }) => body.node), has_new_address], [[fresh.node.id], false]);
   await reaches(world, "The third ferry is free.");
@@ -123,7 +123,7 @@ await check("or comes back with its contact, when another editor adds it", async
   const { harbor, ben, fresh, far } = world;
   await reaches(world, "The second ferry is free.");
   await world.old.node.stop();
-  await ben.revoke(harbor.root, world.key);
+  await ben.revoke(harbor.root, world.key, { nodes: { [fresh.node.id]: false } });
   await until("the end of the connection", () => far.ledger.json("status").connections === 0);
   await ben.addNode();
   await reaches(world, "The third ferry is free.");

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Before a grant ends, Assay syncs with the desk's other nodes."""
+"""Assay syncs with the desk's other nodes before a grant ends, and afterwards."""
 
 import re
 import shutil
 
 from driver import Ledger, check, main, new_ledger, same, until
 from driver.terminal import Session
-from stories.life.desk import Desk, found, hinted, publish, rows
+from stories.life.desk import Desk, found, publish, rows
 
 
 class Office:
@@ -43,7 +43,7 @@ def stands(ledger, record):
 def a_leavers_work_on_the_server_stays(folder, start):
     office = Office(folder, start)
     claim = office.late_work(office.ben)
-    office.ann.refuses("To keep all of it", "team", "revoke", "Ben", code=2)
+    office.ann.refuses("this ledger has", "team", "revoke", "Ben", code=2)
     office.ann.run("team", "revoke", "Ben", "--last", re.search(r"--last (\w+)", office.ann.said)[1])
     check(stands(office.ann, claim), "his last check has fallen")
 
@@ -51,7 +51,7 @@ def a_leavers_work_on_the_server_stays(folder, start):
 def a_terminal_asks_and_needs_no_id(folder, start):
     office = Office(folder, start)
     claim = office.late_work(office.ben)
-    office.ann.on_terminal("team", "revoke", "Ben", typed=b"y\n")
+    office.ann.on_terminal("team", "revoke", "Ben", typed=b"y\ny\n")
     check(stands(office.ann, claim), "his last check has fallen")
     office.ann.refuses("not a member", "team", "revoke", office.key, code=1)
 
@@ -61,8 +61,40 @@ def without_the_server_nothing_is_called_all(folder, start):
     office.server.node.end()
     office.ann.refuses("could not sync", "team", "revoke", "Ben", code=2)
     check("all of it" not in office.ann.said and "--last" in office.ann.said, office.ann.said)
-    seen = office.ann.on_terminal("team", "revoke", "Ben", typed=b"y\nn\n", code=1)
-    check(office.server.node.id[:13] in seen and "Nothing was saved" in seen, seen)
+    seen = office.ann.on_terminal("team", "revoke", "Ben", typed=b"y\nn\n", code=3)
+    check(office.server.node.id[:13] in seen and "nothing was saved" in seen, seen)
+
+
+def a_revocation_is_sent_or_fails_loudly(folder, start):
+    office = Office(folder, start)
+    offline = office.ann.copy("offline")
+    revocation = office.ann.run("team", "revoke", "Ben", "--nothing-good")
+    check(office.server.has_record(revocation), "the server lacks the revocation")
+    office.server.node.end()
+    stored = offline.run("team", "revoke", "Ben", "--nothing-good", code=5)
+    check("no other node" in offline.said and office.server.node.id[:13] in offline.said, offline.said)
+    check(offline.has_record(stored), "the revocation was not stored")
+
+
+def a_rule_waits_for_the_node_that_may_have_a_checkers_work(folder, start):
+    office = Office(folder, start)
+    ann = office.ann
+    ann.run("team", "member", office.key, "--name", "Ben", "--role", "checker")
+    office.sync(office.ben)
+    claim = office.late_work(office.ben)
+    offline = ann.copy("offline")
+    ann.run("team", "profile", "--signoffs", 1)
+    check(stands(ann, claim), "his last check has fallen")
+    office.sync(office.ben)
+    claim = office.ben.add_claim("The tram is late.")
+    office.ben.refuses("sign-off", "verdict", "add", claim, "--rating", "false", "--rationale", "No.",
+                       "--publish", code=3)
+    office.server.node.end()
+    before = offline.json("stats")["kinds"]
+    offline.refuses("--skip-unreached", "team", "profile", "--signoffs", 1, code=3)
+    same(offline.json("stats")["kinds"], before)
+    offline.run("team", "profile", "--signoffs", 1, "--skip-unreached", code=5)
+    same(offline.json("stats")["kinds"]["member"], before["member"] + 1)
 
 
 def after_a_theft_no_hint_offers_the_thiefs_work(folder, start):
@@ -77,9 +109,6 @@ def a_theft_waits_for_nobody(folder, start):
     office.ann.on_terminal("team", "revoke", "Ben", typed=b"n\n", code=2)
     office.ann.refuses("this ledger has", "team", "revoke", "Ben", "--dry-run", code=2)
     office.ann.run("team", "revoke", "Ben", "--last", re.search(r"--last (\w+)", office.ann.said)[1])
-    check("has not synced with" in office.ann.said, office.ann.said)
-    check(not office.ann.has_record(forged), "the command has synced")
-    office.sync(office.ann)
     check(stands(office.ann, office.first) and not stands(office.ann, forged), "the cut has moved")
     same([row["claim"] for row in rows(office.ann, "fallen")], [forged])
 
@@ -95,7 +124,7 @@ def a_rotation_counts_nothing_unseen_as_good(folder, start):
     office = Office(folder, start)
     claim = office.late_work(office.ann.copy("deputy"))
     office.ann.refuses("later records of the old key", "team", "rotate", code=2)
-    office.ann.run("team", "rotate")
+    office.ann.run("team", "rotate", "--keep-nodes")
     check(stands(office.ann, claim), "the root's last check has fallen")
 
 
@@ -122,15 +151,18 @@ def a_terminal_keeps_the_server_that_a_leaver_has_added(folder, start):
     office.sync(ben, ann)
     script = ann.copy("script")
     session = Session(ann.command("team", "revoke", "Ben"))
-    for question, answer in (("genuine", "y"), ("all the same", "y"),
-                             (r"node of Ben .* Keep it", "n"), (r"Keep it.*Keep it", "y")):
+    for question, answer in (("genuine", "y"), (r"(?s)1\. the node of Ben .*Remove from", "1"),
+                             ("all the same", "y"), ("Go ahead", "y")):
         session.expect(question)
         session.type(answer)
     session.end()
-    nodes = ann.run("desk", "list")
-    same([office.server.node.id in nodes, len(set(re.findall(r"node1\w+", nodes)))], [True, 2])
-    script.run("team", "revoke", "Ben", "--nothing-good")
-    same([len(hinted(script.said, verb)) for verb in ("desk add", "desk remove")], [1, 1])
+    revoke = ("team", "revoke", "Ben", "--nothing-good")
+    script.refuses("--keep-node NODE", *revoke, code=3)
+    script.refuses("not one of the desk's nodes", *revoke, "--keep-node", "node1", code=2)
+    script.run(*revoke, "--keep-node", office.server.node.id[:13])
+    for ledger in ann, script:
+        nodes = ledger.run("desk", "list")
+        same([office.server.node.id in nodes, len(set(re.findall(r"node1\w+", nodes)))], [True, 2])
 
 
 def a_lost_root_laptop_leaves_the_desk(folder, start):
@@ -141,16 +173,17 @@ def a_lost_root_laptop_leaves_the_desk(folder, start):
     shutil.copy(next((desk.ann.path / "keys").glob("root.next*")), f"{folder}/spare.key")
     ben.run("key", "import", f"{folder}/spare.key")
     script = ben.copy("script")
-    ben.on_terminal("team", "rotate", "--no-passphrase", typed=b"y\ny\nn\ny\n")
-    check(lost not in ben.run("desk", "list"), "the laptop still gets drafts")
-    script.run("team", "rotate")
-    (words,) = hinted(script.said, "desk remove")
-    script.run(*words[2:])
-    until(lambda: lost not in script.run("desk", "list"), "the laptop leaves")
+    ben.on_terminal("team", "rotate", "--no-passphrase", typed=b"y\ny\ny\ny\n")
+    script.refuses("--remove-nodes", "team", "rotate", code=3)
+    script.refuses("--skip-unreached", "team", "rotate", "--remove-nodes", code=3)
+    script.run("team", "rotate", "--remove-nodes", "--skip-unreached", code=5)  # The copy has no node.
+    for ledger in ben, script:
+        check(lost not in ledger.run("desk", "list"), "the laptop still gets drafts")
 
 
 main([after_a_theft_no_hint_offers_the_thiefs_work,
       a_leavers_work_on_the_server_stays, a_terminal_asks_and_needs_no_id,
+      a_revocation_is_sent_or_fails_loudly, a_rule_waits_for_the_node_that_may_have_a_checkers_work,
       without_the_server_nothing_is_called_all, a_theft_waits_for_nobody,
       stricter_terms_fetch_the_members_work_first, a_rotation_counts_nothing_unseen_as_good,
       a_restored_ledger_catches_up_before_a_rotation,

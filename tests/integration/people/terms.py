@@ -24,8 +24,8 @@ def with_ben(folder, role, signoffs, name="desk"):
     return desk, admit(desk, role, signoffs)
 
 
-def a_promotion_takes_effect_and_revokes_nothing(folder, _):
-    desk, old = with_ben(folder, "checker", 0)
+def a_promotion_revokes_only_what_allows_more(folder, _):
+    desk, old = with_ben(folder, "checker", 1)
     new = admit(desk, "editor", 1)
     same(signer_of(desk, "ben"), ("editor", 1))
     check("succeeds" in desk.run("--json", "show", new) and old in desk.run("--json", "show", new),
@@ -33,6 +33,42 @@ def a_promotion_takes_effect_and_revokes_nothing(folder, _):
     same(desk.json("stats")["kinds"].get("revoke", 0), 0)
     admit(desk, "editor", 2)
     same([signer_of(desk, "ben"), desk.json("stats")["kinds"]["revoke"]], [("editor", 2), 2])
+
+
+def new_terms_keep_the_byline_unless_it_was_removed(folder, _):
+    desk, _ = with_ben(folder, "checker", 0)
+    desk.by("ben", "name", "set", "B. Ito")
+    removed = desk.copy("removed")
+    removed.by("ben", "name", "remove")
+    for ledger, count in (desk, 2), (removed, 1):
+        admit(ledger, "editor", 0)
+        same([signer_of(ledger, "ben"), signer_of(ledger, "ben")], [("editor", 0)] * 2)
+        same(ledger.json("stats")["kinds"]["byline"], count)
+
+
+def a_rule_binds_the_checkers(folder, _):
+    desk, _ = with_ben(folder, "checker", 0)
+    for key, role, signoffs in ("cyd", "checker", 3), ("dan", "editor", 0), ("eve", "checker", 0):
+        desk.run("key", "new", "--name", key)
+        admit(desk, role, signoffs, key)
+    admit(desk, "editor", 0, "eve")
+    for rule in 2, 1:
+        same(len(desk.by("desk", "team", "profile", "--signoffs", rule).split()), 1)
+        same([signer_of(desk, key) for key in ("ben", "cyd", "dan", "eve")],
+             [("checker", rule), ("checker", 3), ("editor", 0), ("editor", 0)])
+
+
+def an_emptied_detail_is_gone_and_no_word_has_two_ratings(folder, _):
+    desk = new_desk(folder, "desk")
+    profile = ("team", "profile")
+    desk.run(*profile, "--url", "https://port.example/", "--contact", "Box 1", "--word", "false=Hoax")
+    for word in "true=hoax", "false=True":
+        desk.refuses("same word", *profile, "--word", word, code=3)
+    desk.run(*profile, "--unset", "url", "--unset", "contact", "--word", "false=")
+    shown = desk.run("team", "show", desk.team)
+    check(not re.search("port.example|Box 1|Hoax", shown), shown)
+    desk.run(*profile, "--contact", "Box 2", "--word", "true=Hoax")
+    check("Box 2" in desk.run("team", "show", desk.team), "a later contact is missing")
 
 
 def the_archivists_role_replaces_nothing(folder, _):
@@ -45,14 +81,15 @@ def the_archivists_role_replaces_nothing(folder, _):
     same(signer_of(desk, "cyd"), ("checker", 1))
 
 
-def only_a_terminal_makes_an_editor_a_checker(folder, _):
-    desk, old = with_ben(folder, "editor", 0)
-    admit(desk, "checker", 1)
-    check(f"team revoke {old[:12]}" in desk.said, desk.said)
-    same(signer_of(desk, "ben"), ("editor", 0))
+def a_script_makes_an_editor_a_checker(folder, _):
+    desk, _ = with_ben(folder, "editor", 0)
     desk.on_terminal("--as", "desk", "team", "member", "ben", "--name", "ben", "--role", "checker",
-                     "--signoffs", "1", typed=b"y\n")
+                     typed=b"n\n", code=1)
+    same(signer_of(desk, "ben"), ("editor", 0))
+    admit(desk, "checker", 1)
     same(signer_of(desk, "ben"), ("checker", 1))
+    desk.refuses("editor", "takedown", desk.add_claim("The pier is long.", by="desk"),
+                 "--reason", "Spite.", by="ben", code=3)
 
 
 def a_promoted_member_keeps_his_node(folder, start):
@@ -69,7 +106,8 @@ def a_promoted_member_keeps_his_node(folder, start):
     ben.run("endorse", verdict)
     ben.run("sync")
     check(desk.heading(claim), "his approval doesn't count")
-    check("No longer in the desk: the node of Ben" in desk.remove("Ben"), "his node stays")
+    desk.remove("Ben")
+    same(len(desk.ann.json("desk", "list")["records"]), 2)
 
 
 def terms_change_by_a_members_name(folder, _):
@@ -80,19 +118,17 @@ def terms_change_by_a_members_name(folder, _):
     check("checker · in force, but replaced" in desk.run("team", "show", desk.team), "both roles look current")
 
 
-def a_desk_is_told_when_its_drafts_end(folder, _):
-    desk, _ = with_ben(folder, "checker", 1)
-    desk.by("desk", "team", "revoke", "ben")
-    check("public at once" in desk.said and "--hold yes" in desk.said, desk.said)
-    desk.by("desk", "team", "profile", "--signoffs", 1)
-    check("public at once" not in desk.said, desk.said)
-    desk.by("desk", "team", "profile", "--signoffs", 0)
-    check("public at once" in desk.said, desk.said)
-    desk.by("desk", "team", "profile", "--signoffs", 1, "--hold", "yes")
-    desk.by("desk", "team", "profile", "--signoffs", 0)
-    check("public at once" not in desk.said, desk.said)
+def a_desk_goes_on_keeping_drafts(folder, _):
+    first, _ = with_ben(folder, "checker", 1)
+    for words in ["revoke", "ben"], ["profile", "--signoffs", 0]:
+        desk = first.copy(words[0])
+        desk.by("desk", "team", *words)
+        desk.add_claim("The ferry is free.", by="desk")
+        check("Not published" in desk.said, desk.said)
 
 
-main([a_promotion_takes_effect_and_revokes_nothing, the_archivists_role_replaces_nothing,
-      only_a_terminal_makes_an_editor_a_checker, a_promoted_member_keeps_his_node,
-      terms_change_by_a_members_name, a_desk_is_told_when_its_drafts_end])
+main([a_promotion_revokes_only_what_allows_more, the_archivists_role_replaces_nothing,
+      new_terms_keep_the_byline_unless_it_was_removed, a_rule_binds_the_checkers,
+      an_emptied_detail_is_gone_and_no_word_has_two_ratings,
+      a_script_makes_an_editor_a_checker, a_promoted_member_keeps_his_node,
+      terms_change_by_a_members_name, a_desk_goes_on_keeping_drafts])

@@ -69,12 +69,12 @@ class Desk:
 
     def set_terms(self, member, role, signoffs):
         self.ann.run("team", "member", member.key, "--name", member.name, "--role", role,
-                     "--signoffs", signoffs)
+                     "--signoffs", signoffs, "--skip-unreached")
         member.role = role
 
     def remove(self, whom, *options):
         """As a script does, by the hint. Returns all that was said."""
-        first = self.ann.attempt("team", "revoke", whom, *options)
+        first = self.ann.attempt("team", "revoke", whom, "--skip-unreached", *options)
         if first.returncode == 0:
             return first.stderr
         check(first.returncode == 2, first.stderr)

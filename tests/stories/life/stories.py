@@ -20,7 +20,7 @@ import shutil
 import sys
 from concurrent.futures import ProcessPoolExecutor
 
-from desk import Desk, hinted, rows, step
+from desk import Desk, rows, step
 from driver import check, free_port, until
 from driver.runner import passes
 
@@ -117,11 +117,11 @@ class Story:
         self.start(heir).ready()
 
     def rotate(self, _):
-        self.ann.run("team", "rotate", code=(0, 3))
+        words = ("team", "rotate", "--keep-nodes", "--skip-unreached")
+        self.ann.run(*words, code=(0, 3))
         if "assay resume" in self.ann.said:
             self.ann.run("resume")
-            self.ann.run("team", "rotate")
-        check(hinted(self.ann.said, "desk remove"), self.ann.said)
+            self.ann.run(*words)
         self.ann.run("backup", "--all", self.backup)  # An older one has the old keys.
 
     def move(self, _):

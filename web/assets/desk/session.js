@@ -2,7 +2,7 @@
 //
 // The node behind this page, and the member who works here.
 import { ignoring } from "./core/error.js";
-import { connect, latestGrant } from "./core/index.js";
+import { connect, earlierByline, latestGrant } from "./core/index.js";
 import { keyOf } from "./core/seal.js";
 import { signerOf } from "./keys/key.js";
 import { describeRecovery } from "./keys/root-key.js";
@@ -44,8 +44,11 @@ async function logIn(key, grant) {
     }
     const { desk } = current;
     const overview = await desk.overview();
+    const byline = earlierByline(overview);
     abilities.canBrowse = overview.can_browse;
-    return { desk, overview };
+    // A closed desk takes no byline, and can still be read.
+    const isSigned = byline && await desk.byline(byline).catch(() => false);
+    return { desk, overview: isSigned ? await desk.overview() : overview };
   } catch (error) {
     return ignoring("revoked")(error);
   }

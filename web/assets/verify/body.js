@@ -40,6 +40,7 @@ const PROFILE = {
   9: ["about", teamText],
   10: ["method", teamText],
   11: ["corrections", teamText],
+  12: ["unset", added((value) => asNumber(value, 0, 2 ** 32 - 1))],
 };
 
 /** @type {Read} */

@@ -45,7 +45,7 @@ const send = (url, { method, headers, body }) => new Promise((resolve, reject) =
   }).on("error", reject).end(body);
 });
 
-function signerOf(ledger, name) {
+export function signerOf(ledger, name) {
   const file = decode(new Uint8Array(fs.readFileSync(join(ledger.folder, `keys/${name}.key`))));
   const der = Buffer.concat([PKCS8_ED25519, file.get(6)]);
   const key = createPrivateKey({ key: der, format: "der", type: "pkcs8" });

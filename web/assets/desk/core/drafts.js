@@ -233,10 +233,16 @@ export const nodeRemoval = (id) =>
 
 /** @type {(profile: Profile) => Draft} */
 export function profile(said) {
-  const own = Object.entries(said.words ?? {}).map(([rating, word]) => [
-    input.choice("rating", rating, RATINGS),
-    input.name("words", word),
-  ]);
+  const all = Object.entries(said.words ?? {}).map(([rating, word]) =>
+    ({ number: input.choice("rating", rating, RATINGS), word }));
+  const own = all.filter(({ word }) => input.name("words", word))
+    .map(({ number, word }) => [number, input.name("words", word)]);
+  /** @type {(typed: Typed, bit: number) => number} */
+  const emptied = (typed, bit) => (typed?.trim() === "" ? 1 << bit : 0);
+  const unset = all.reduce(
+    (bits, { number, word }) => bits | emptied(word, 1 + number),
+    emptied(said.url, 0) | emptied(said.contact, 1),
+  );
   const body = {
     1: input.name("name", said.name),
     2: input.url("url", said.url),
@@ -244,6 +250,7 @@ export function profile(said) {
     5: unlessEmpty(own) && mapOf(Object.fromEntries(own)),
     6: said.signoffs === undefined ? undefined : input.signoffs(said.signoffs),
     7: said.hold,
+    12: unset || undefined,
   };
   return { kind: KIND.profile, body, about: [] };
 }
@@ -281,13 +288,4 @@ export const member = ({ key, name }, { role, signoffs }) => ({
 export const heldFor = (draft, team) => ({
   ...draft,
   about: [...draft.about, ...naming(RELATION.heldFor, team)],
-});
-
-/**
- * Has no effect on a member who may publish (records.md, 12.7).
- * @type {(grant: Draft, team: string) => Draft}
- */
-export const supervised = (grant, team) => ({
-  ...grant,
-  about: [...grant.about, ...naming(RELATION.supervisedBy, team)],
 });

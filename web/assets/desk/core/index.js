@@ -10,6 +10,7 @@ import * as drafts from "./drafts.js";
 import { editAgain } from "./edit-again.js";
 import { carryOn, edit, editSource, reword, split } from "./editing.js";
 import { need } from "./error.js";
+import * as input from "./input.js";
 import { importing } from "./importing.js";
 import { inboxCalls } from "./inbox.js";
 import { answerTo, askToJoin, grantsOf } from "./joining.js";
@@ -17,14 +18,13 @@ import { lostKeyCalls } from "./lost-keys.js";
 import { entryOf, readGrant } from "./member.js";
 import { moveTo, stopMove } from "./moving.js";
 import { networking } from "./network.js";
-import { changeProfile } from "./profile.js";
 import { place } from "./quotes.js";
-import { regrant } from "./regrant.js";
 import { keyOf } from "./seal.js";
 import { changeSite, siteOf } from "./site.js";
 import {
-  asRoot, found, isSpare, revoke, rotate, settleNodes,
-} from "./team.js";
+  changeProfile, giveTerms, revoke, settleNodes, ticking,
+} from "./team-acts.js";
+import { asRoot, checkRotation, found, isSpare, rotate } from "./team.js";
 import { acceptLoss, say } from "./turns.js";
 import * as views from "./views.js";
 import { Wire } from "./wire.js";
@@ -33,12 +33,12 @@ export { DeskError } from "./error.js";
 export { mayRetract } from "./holding.js";
 export { withoutOptions } from "./error.js";
 export { lostKeys } from "./lost-keys.js";
-export { devicesOf, latestGrant } from "./regrant.js";
+export { devicesOf, earlierByline, latestGrant } from "./successors.js";
 export { blankSigner } from "./rehearsal.js";
 
 /** @import { Member, Memory } from "./member.js" */
 /** @import { Answer, Rehearsal, Trial } from "./rehearsal.js" */
-/** @import { Ending } from "./team.js" */
+/** @import { Ending, Terms, Ticks } from "./team-acts.js" */
 /** @typedef {import("./seal.js").Signer} Signer */
 /** @typedef {ReturnType<typeof acting>} Acts */
 /** @typedef {ReturnType<typeof connect>} DeskNode */
@@ -94,6 +94,27 @@ const acting = (member) => ({
   /** @type {(root: Signer, key: string, how?: Ending) => Promise<string>} */
   revoke: async (root, key, how) =>
     revoke(await asRoot(member, root), key, how),
+  /**
+   * @type {(root: Signer, who: {key: string, name: string}, terms: Terms) =>
+   *   Promise<string>}
+   */
+  admit: async (root, { key, name: typed }, terms) => {
+    const name = input.required("name", input.name("name", typed));
+    const keeper = await asRoot(member, root);
+    return (await giveTerms(keeper, { key, name }, terms)).id;
+  },
+  /**
+   * @type {(root: Signer, key: string, terms: Terms) =>
+   *   Promise<Record<string, string>>}
+   */
+  regrant: async (root, key, terms) =>
+    (await giveTerms(await asRoot(member, root), { key }, terms)).pairs,
+  /**
+   * @type {(root: Signer, said: Parameters<typeof changeProfile>[1]) =>
+   *   Promise<string>}
+   */
+  profile: async (root, said) =>
+    changeProfile(await asRoot(member, root), said),
 });
 
 /** @param {Member} member */
@@ -138,32 +159,14 @@ const managing = (member) => ({
   decline: ({ key }) => member.call("decline", { key }),
   /** @param {string} id */
   closeReport: (id) => member.call("close-report", { id }),
-  /**
-   * @param {Signer} root
-   * @param {Parameters<typeof drafts.member>} said
-   */
-  admit: async (root, ...said) =>
-    say(
-      await asRoot(member, root),
-      drafts.heldFor(
-        drafts.supervised(drafts.member(...said), member.me.team),
-        member.me.team,
-      ),
-    ),
-  /**
-   * @param {Signer} root
-   * @param {string} key
-   * @param {import("./regrant.js").Terms} terms
-   */
-  regrant: async (root, key, terms) =>
-    regrant(await asRoot(member, root), key, terms),
   changeSite: changeSite.bind(null, member),
   isSpare: isSpare.bind(null, member),
-  rotate: rotate.bind(null, member),
-  settleNodes: settleNodes.bind(null, member),
-  /** @type {(root: Signer, said: drafts.Profile) => Promise<string>} */
-  profile: async (root, said) =>
-    changeProfile(await asRoot(member, root), said),
+  checkRotation: checkRotation.bind(null, member),
+  /** @type {(entries: any[], ticks: Ticks) => Promise<void>} */
+  settleNodes: (entries, ticks) => settleNodes(
+    ticking(member, ticks),
+    entries.filter(({ body }) => body.node in ticks),
+  ),
   /** @type {(root: Signer, said: drafts.Site) => Promise<string>} */
   setSite: async (root, said) =>
     say(await asRoot(member, root), drafts.site(said)),
@@ -226,6 +229,7 @@ export function connect(url, options = {}) {
         ...lostKeyCalls(member, wire),
         ...blackingOut(member),
         ...trying(member),
+        rotate: rotate.bind(null, member, wire),
         mediaUrl: captures.mediaUrl.bind(null, member, wire.url),
       };
     },

@@ -42,6 +42,12 @@ function linksBack(seq) {
   return [...steps].map((step) => (n - step) * STRIDE);
 }
 
+/** @type {(entry: Json, owner: Owner) => boolean} */
+export function isInLog(entry, { grant }) {
+  const { kind, id, auth } = provenRecordOf(entry);
+  return (isRootKind(kind) ? id : auth) === hex(grant);
+}
+
 /**
  * A record follows only what its own key has signed in the same log.
  * @type {(entries: Json[], owner: Owner) => Head[]}
@@ -49,8 +55,7 @@ function linksBack(seq) {
 const ownRecords = (entries, { grant, key }) =>
   entries.map((entry) => {
     const record = provenRecordOf(entry);
-    const log = isRootKind(record.kind) ? record.id : record.auth;
-    expect(log === hex(grant) && record.key === hex(key));
+    expect(isInLog(entry, { grant, key }) && record.key === hex(key));
     return { id: entry.id, seq: Number(record.seq) };
   });
 

@@ -4,7 +4,7 @@
 // is the same member's. Notes on the team tell the desk, and the node hands the
 // member's mail address over.
 import { note } from "./drafts.js";
-import { rootNotes } from "./regrant.js";
+import { rootNotes } from "./successors.js";
 import { asRoot } from "./team.js";
 import { say } from "./turns.js";
 

@@ -50,7 +50,7 @@ export function hourOf(at) {
 }
 
 /** @param {string[]} item */
-function parsed([envelope, body]) {
+export function parsed([envelope, body]) {
   const record =
     unlessRefused(() => parseRecord(fromBase64(envelope), fromBase64(body)));
 

@@ -1,34 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// What the root key signs: founding a team, ending memberships, and rotating.
+// What the root key signs without a planner: founding a team, and rotating.
 import { fromHex, toHex } from "../../verify/bytes.js";
 import { sha256 } from "../../verify/hash.js";
-import { KIND, isRootKind } from "../../verify/kinds.js";
+import { KIND } from "../../verify/kinds.js";
 import * as drafts from "./drafts.js";
 import { expect, ignoring, need } from "./error.js";
-import { provenRecordOf } from "./evidence.js";
 import * as input from "./input.js";
 import { grantsOf } from "./joining.js";
-import { endOf } from "./log.js";
+import { endOf, isInLog } from "./log.js";
 import { entryOf, readGrant } from "./member.js";
-import { settleMembersNodes, settleRootsNodes } from "./nodes.js";
 import { keyOf, posted, seal } from "./seal.js";
-import { write } from "./turns.js";
+import { settleNodes, ticking } from "./team-acts.js";
 import { overview } from "./views.js";
 
 /** @import { Json } from "./evidence.js" */
-/** @import { Batch, Owner } from "./log.js" */
 /** @import { Grant, Member } from "./member.js" */
 /** @import { Sealed, Signer } from "./seal.js" */
+/** @import { Last, Ticks } from "./team-acts.js" */
 /** @import { Call, Wire } from "./wire.js" */
 /**
  * @typedef {drafts.Profile & {code: string, signoffs: number, root: Signer,
  *   nextRootKey: Uint8Array, founder: Pick<Signer, "publicKey">,
  *   founderName: string, founderSignoffs?: number, keepers?: unknown}}
  *   Founding
- * @typedef {string | string[] | null} Last
- * @typedef {{last?: Record<string, Last>, note?: string,
- *   nodes?: import("./nodes.js").Ticks}} Ending
+ * @typedef {{last?: Last, nodes?: Ticks,
+ *   answers?: import("./rehearsal.js").Answer[]}} Rotation
  */
 
 const { hex } = input;
@@ -104,12 +101,6 @@ export async function asRoot(member, root) {
   return { ...member, signer: root, me };
 }
 
-/** @type {(entry: Json, owner: Owner) => boolean} */
-function isInLog(entry, { grant }) {
-  const { kind, id, auth } = provenRecordOf(entry);
-  return (isRootKind(kind) ? id : auth) === hex(grant);
-}
-
 /**
  * @type {(call: Call, owner: Grant, last: Last | undefined) =>
  *   Promise<string[]>}
@@ -143,81 +134,6 @@ async function completed(call, owner, chosen) {
 }
 
 /**
- * Signs the revocation of one grant. Without `last`, all its work stays.
- * @type {(batch: Batch, of: Owner, last?: Last, note?: string) =>
- *   Promise<string>}
- */
-export async function signEnd(batch, { key, grant }, last, note) {
-  const { call } = batch.member;
-  const owner = await readGrant(call, grant, fromHex(hex(key)));
-  const good = await completed(call, owner, await lastGood(call, owner, last));
-  return batch.sign({
-    kind: KIND.revoke,
-    body: { 1: input.text("note", note) },
-    about: [],
-    grant: [fromHex(hex(grant)), good.map(hex).sort().map(fromHex)],
-  });
-}
-
-/**
- * Unless its profile says otherwise, a desk keeps drafts only while somebody
- * needs sign-offs.
- * @type {(overview: Json, key: string) => boolean}
- */
-function wouldEndDrafts({ holds, team }, key) {
-  /** @type {Json[]} */
-  const supervised = team.grants.filter(
-    (/** @type {Json} */ one) => one.state === "in-force" && one.signoffs > 0,
-  );
-  return holds && !team.signoffs && supervised.length > 0 &&
-    supervised.every((one) => hex(one.key) === hex(key));
-}
-
-/**
- * A lost key loses all its grants in one write. One that has ended already, as
- * by a change of terms, is cut further if `last` names it.
- * @param {Member} root
- * @param {string} key
- * @param {Ending} ending
- */
-export const revoke = (root, key, { last = {}, note, nodes = {} } = {}) =>
-  write(root, ["revoke", key], async (batch) => {
-    const grants = (await grantsOf(root, key)).filter(
-      (one) => !one.is_root && one.team === root.me.team,
-    );
-    need(grants.length > 0, "already", "This key is not a member.");
-    const named = Object.keys(last).map(hex);
-    const now = await overview(root);
-    const earlier = now.team.grants.filter(
-      (/** @type {Json} */ one) =>
-        one.state === "ended" &&
-        !one.is_root &&
-        hex(one.key) === hex(key) &&
-        named.includes(hex(one.grant)),
-    );
-    for (const { grant } of [...grants, ...earlier]) {
-      const chosen = Object.keys(last).find((id) => hex(id) === hex(grant));
-      await signEnd(batch, { key, grant }, chosen && last[chosen], note);
-    }
-    await settleMembersNodes(batch, now.nodes, key, nodes);
-    if (wouldEndDrafts(now, key)) {
-      await batch.sign(drafts.profile({ hold: true }));
-    }
-    return batch.records[0].id;
-  });
-
-/**
- * Keeps and removes nodes as the root key that has just taken over.
- * @type {(root: Member, before: Json[], ticks: import("./nodes.js").Ticks) =>
- *   Promise<void>}
- */
-export async function settleNodes(root, before, ticks) {
-  const { nodes } = await overview(root);
-  await write(root, ["settleNodes", ticks], (batch) =>
-    settleRootsNodes(batch, before, nodes, ticks));
-}
-
-/**
  * Whether a key is the one that can replace the team's root key.
  * @type {(member: Member, publicKey: Uint8Array) => Promise<boolean>}
  */
@@ -237,12 +153,48 @@ async function rootOf(member) {
 }
 
 /**
+ * Fails while a choice about the nodes is open. Gives the desk records of the
+ * root keys.
+ * @type {(member: Member, how: Rotation) => Promise<Json[]>}
+ */
+export async function checkRotation(member, { last, nodes = {}, answers }) {
+  /** @type {Json[]} */
+  const entries = (await overview(member)).nodes.filter(
+    (/** @type {Json} */ it) => it.speaker.is_root && !it.carried_for,
+  );
+  await member.call("plan", {
+    act: "settle-nodes",
+    ids: entries.map(({ id }) => id),
+    answers: ticking({ ...member, answers }, nodes).answers,
+    keeps_all_work: last === undefined,
+  });
+  return entries;
+}
+
+/**
  * Makes the spare key the root key, and gives its grant.
+ * @param {Member} member
+ * @param {Wire} wire
+ * @param {Signer} spare
+ * @param {Rotation & {nextRootKey: Uint8Array}} how
+ */
+export async function rotate(member, wire, spare, how) {
+  const entries = await checkRotation(member, how);
+  const grant = await signRotation(member, spare, how);
+  // The member's own grant may have fallen with what a thief signed.
+  const call = wire.as(spare, grant);
+  const root = await asRoot({ ...member, call, answers: how.answers }, spare);
+
+  await settleNodes(ticking(root, how.nodes ?? {}), entries);
+  return grant;
+}
+
+/**
  * @param {Member} member
  * @param {Signer} spare
  * @param {{nextRootKey: Uint8Array, last?: Last}} how
  */
-export async function rotate(member, spare, { nextRootKey, last }) {
+async function signRotation(member, spare, { nextRootKey, last }) {
   const { call } = member;
   const old = await rootOf(member);
   const next = sha256(nextRootKey);

@@ -16,7 +16,7 @@ import { explain, problem, t } from "./words.js";
  * @property {string} [keep] The name under which typing survives a crash.
  */
 
-/** @param {HTMLFormElement} form */
+/** @param {HTMLElement} form */
 const controlsOf = (form) =>
   /** @type {HTMLInputElement[]} */ ([
     ...form.querySelectorAll("[name]:not(button)"),
@@ -24,7 +24,7 @@ const controlsOf = (form) =>
 
 /**
  * What the fields have, without passphrases and files.
- * @param {HTMLFormElement} form
+ * @param {HTMLElement} form Or a part of one.
  */
 export function valuesOf(form) {
   /** @type {Json} */

@@ -2,19 +2,16 @@
 //
 // Who approves a check, and who has which role. The rule is not stored: the
 // profile has the sign-offs for checkers, and the editors' grants have theirs.
-// A change gives present members new grants (core/regrant.js).
 import { select, worded } from "../page/controls.js";
 import { go } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
-import { membersOf, node } from "../session.js";
-import { syncNotice } from "./nodes.js";
+import { membersOf } from "../session.js";
 import { requireRecovery } from "./recovery.js";
 import { askKeeper } from "./root.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
-/** @typedef {import("./root.js").Root} Root */
-/** @typedef {{key: string, role: string, signoffs: number}} Change */
+/** @typedef {import("./root.js").Send} Send */
 
 /** @type {Record<string, {editors: number, others: number}>} */
 export const RULES = {
@@ -54,18 +51,9 @@ export function ruleOf(team) {
   /** @param {string} name */
   const fits = (name) =>
     RULES[name].others === (team.signoffs ?? 0) &&
-    changesFor(team, name).length === 0;
+    activeMembers(team).every(({ role, signoffs }) => role === "archivist" ||
+      signoffs === RULES[name][role === "editor" ? "editors" : "others"]);
   return Object.keys(RULES).find(fits) ?? "mixed";
-}
-
-/** @type {(team: Json, rule: string) => Change[]} */
-function changesFor(team, rule) {
-  const { editors, others } = RULES[rule];
-  return activeMembers(team).flatMap(({ key, role, signoffs: before }) => {
-    const signoffs = role === "editor" ? editors : others;
-    const isCovered = role !== "archivist" && signoffs !== before;
-    return isCovered ? [{ key, role, signoffs }] : [];
-  });
 }
 
 /** @param {Json} team */
@@ -74,37 +62,23 @@ export function ruleField(team) {
   return select("rule", "signoffs", worded("signoffs", [...names]));
 }
 
-/**
- * Works in the root's own session, since the member's may end on the way.
- * @type {(session: Session, root: Root, changes: Change[]) => Promise<void>}
- */
-async function regrantAll(session, { signer, grant }, changes) {
-  const { me, move } = session.overview;
-  if (move && changes.length > 0) throw problem("moving");
-  if (changes.some((one) => one.key !== me.key && mayPublish(one))) {
-    await requireRecovery(session);
-  }
-  const desk = await node.login(signer, grant);
-  for (const { key, ...terms } of changes) {
-    await desk.regrant(signer, key, terms);
-  }
+/** @type {(session: Session, givesPower: boolean) => Promise<void>} */
+async function beforeNewTerms(session, givesPower) {
+  if (session.overview.move) throw problem("moving");
+  if (givesPower) await requireRecovery(session);
 }
 
 /**
- * Can be repeated after a failure.
- * @type {(session: Session, root: Root, rule: string) => Promise<void>}
+ * What a change of the profile says of a rule. Nothing if that is in force.
+ * @type {(session: Session, rule: string) => Promise<object>}
  */
-export async function applyRule(session, root, rule) {
-  if (!RULES[rule]) return;
-  const desk = await node.login(root.signer, root.grant);
-  const { team, holds } = await desk.overview();
-  const signoffs = RULES[rule].others;
-  // A desk that has never said so keeps drafts only for its sign-offs.
-  const hold = (holds && signoffs === 0) || undefined;
-  await regrantAll(session, root, changesFor(team, rule));
-  if (signoffs !== team.signoffs) {
-    await desk.profile(root.signer, { signoffs, hold });
-  }
+export async function ruleChange(session, rule) {
+  const { team, me } = session.overview;
+  if (!RULES[rule] || rule === ruleOf(team)) return {};
+  const { editors, others } = RULES[rule];
+  await beforeNewTerms(session, others === 0 &&
+    activeMembers(team).some(({ key }) => key !== me.key));
+  return { signoffs: others, editorSignoffs: editors };
 }
 
 /**
@@ -113,14 +87,14 @@ export async function applyRule(session, root, rule) {
  * before the work is done.
  * @param {Session} session
  * @param {string} key
- * @param {{send: (root: Root, values: Json) => unknown} & Json} plan
+ * @param {{send: Send} & Json} plan
  * @param {unknown[]} fields
  */
 export async function askAndReopen(session, key, plan, ...fields) {
   let outcome = Promise.resolve(false);
   /** @type {typeof plan.send} */
-  function send(root, values) {
-    const work = Promise.resolve(plan.send(root, values));
+  function send(...given) {
+    const work = Promise.resolve(plan.send(...given));
     outcome = work.then(() => true, () => false);
     return work;
   }
@@ -135,12 +109,17 @@ export async function askAndReopen(session, key, plan, ...fields) {
  */
 export async function changeApprovalRule(session) {
   const { team } = session.overview;
-  /** @type {(root: Root, values: Json) => Promise<void>} */
-  const send = (root, { rule }) => applyRule(session, root, rule);
+  /** @type {Send} */
+  const send = async ({ signer }, { rule }, acts) =>
+    rule === ruleOf(team) ||
+    acts.profile(signer, await ruleChange(session, rule));
   const plan = { send, values: { rule: ruleOf(team) }, news: t("rule.saved") };
-  const fields = [ruleField(team), await syncNotice(session.desk)];
-  return askAndReopen(session, "rule", plan, fields);
+  return askAndReopen(session, "rule", plan, ruleField(team));
 }
+
+/** @type {(team: Json, member: Json) => boolean} */
+export const isLastEditor = (team, { role }) =>
+  role === "editor" && editorsOf(team).length === 1;
 
 /**
  * The role that a member can change to. A desk keeps its last editor.
@@ -148,16 +127,19 @@ export async function changeApprovalRule(session) {
  */
 export function otherRole(team, member) {
   if (member.role !== "editor") return "editor";
-  return editorsOf(team).length > 1 ? "checker" : undefined;
+  return isLastEditor(team, member) ? undefined : "checker";
 }
 
 /** @type {(session: Session, member: Json, role: string) => Promise<void>} */
 export async function changeRole(session, { key, name }, role) {
-  const signoffs = signoffsFor(session.overview.team, role);
-  /** @param {Root} root */
-  const send = (root) => regrantAll(session, root, [{ key, role, signoffs }]);
+  const { team, me } = session.overview;
+  const terms = { role, signoffs: signoffsFor(team, role) };
+  /** @type {Send} */
+  const send = async ({ signer }, _, acts) => {
+    await beforeNewTerms(session, key !== me.key && mayPublish(terms));
+    await acts.regrant(signer, key, terms);
+  };
   const words = { name: name ?? t("member") };
   const news = t("make.saved", words);
-  const notice = role !== "editor" && await syncNotice(session.desk);
-  await askAndReopen(session, `make.${role}`, { send, words, news }, notice);
+  await askAndReopen(session, `make.${role}`, { send, words, news });
 }

@@ -15,7 +15,6 @@ import { section, t } from "../page/words.js";
 export function bylineSection({ desk, overview }) {
   /** @type {Json[]} */
   const all = overview.bylines;
-  // A new role or approval rule is a new grant, which begins without a byline.
   const current = all.findLast((entry) =>
     recordOf(entry).auth === hex(overview.me.grant));
   const name = current && !current.state.retraction && current.body.name;
@@ -33,10 +32,9 @@ export function bylineSection({ desk, overview }) {
     }
   }
   const remove = () => ask("byline.remove", { send: eraseAll });
-  const without = all.length > 0 ? "byline.earlier" : "byline.none";
   return section(
     "settings.byline",
-    h("p", "", name ? t("byline.shown", { name }) : t(without)),
+    h("p", "", name ? t("byline.shown", { name }) : t("byline.none")),
     acts(
       button("byline", edit),
       all.length > 0 && quietButton("byline.remove.do", remove),

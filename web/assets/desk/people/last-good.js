@@ -6,8 +6,11 @@ import { parseId } from "../../verify/id.js";
 import { blankSigner } from "../core/index.js";
 import { select } from "../page/controls.js";
 import { fill, h } from "../page/dom.js";
+import { valuesOf } from "../page/form.js";
 import { explain, language, t, when } from "../page/words.js";
+import { answersOf } from "../show/choices.js";
 import { effectView, kindWord, wordsOf } from "../show/effect.js";
+import { nodeChoices } from "./nodes.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
@@ -69,8 +72,12 @@ function lastGoodFields(desk, member) {
   return Promise.all([...member.grants.map(field), ...earlier]);
 }
 
-/** @type {(member: Json, values: Json) => Record<string, string[]>} */
+/**
+ * Nothing for a member who is only leaving.
+ * @type {(member: Json, values: Json) => Record<string, string[]>}
+ */
 export function lastGood(member, values) {
+  if (values.why === "left") return {};
   /** @param {string} grant */
   const isCut = (grant) => (values[grant] ?? ALL) !== ALL;
   return Object.fromEntries(
@@ -82,37 +89,41 @@ export function lastGood(member, values) {
 }
 
 /**
- * The fields, with the effect of what is chosen in them. The revocation is not
- * held to that effect: a thief could put it off by signing all the time.
+ * The fields, with the choices about nodes and the effect of what is chosen.
+ * The revocation is not held to that effect: a thief could put it off by
+ * signing all the time.
  * @param {import("../session.js").Desk} desk
  * @param {Json} member
+ * @param {unknown} [why] A control that hides the fields unless it is "lost".
  */
-export async function endingFields(desk, member) {
-  const { team } = await desk.overview();
-  const root = blankSigner(fromHex(parseId(team.root_key).hex));
+export async function endingFields(desk, member, why) {
+  const overview = await desk.overview();
+  const root = blankSigner(fromHex(parseId(overview.team.root_key).hex));
   const shown = h("div", { "aria-live": "polite" });
-  const fields = await lastGoodFields(desk, member);
-  /** @type {{box: HTMLElement, effect?: Json}} */
-  const ending = { box: h("div", { change: tryOut }, fields, shown) };
+  const fields =
+    h("div", why ? "if-lost" : "", await lastGoodFields(desk, member));
+  const choices = nodeChoices(overview);
+  const box = h("div", { change: tryOut }, why, fields, choices.view, shown);
+  /** @type {{box: HTMLElement, choices: typeof choices, effect?: Json}} */
+  const ending = { box, choices };
   let turn = 0;
   async function tryOut() {
     const mine = ++turn;
-    const chosen = [...ending.box.querySelectorAll("select")];
-    const values = Object.fromEntries(chosen.map((s) => [s.name, s.value]));
+    const values = valuesOf(box);
     const last = lastGood(member, values);
     fill(shown, h("p", "small", t("form.busy")));
-    try {
-      const { effect } = await desk.effect(
-        (acts) => acts.revoke(root, member.key, { last }),
-        { lang: language },
-      );
-      if (mine !== turn) return;
-      ending.effect = effect;
-      fill(shown, effectView(effect));
-    } catch (error) {
-      if (mine === turn) fill(shown, h("p", "notice", explain(error)));
-    }
+    /** @type {Json} */
+    const found = await desk.effect(
+      (acts) => acts.revoke(root, member.key, { last }),
+      { lang: language, answers: answersOf(values) },
+    ).catch((error) => error);
+    if (mine !== turn) return;
+    ending.effect = found.effect;
+    choices.show(found);
+    fill(shown, found.effect
+      ? effectView(found.effect)
+      : h("p", "notice", explain(found)));
   }
-  if (member.grants.length > 0) await tryOut();
+  await tryOut();
   return ending;
 }

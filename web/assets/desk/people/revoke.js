@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Removing a member: when a device is lost, or a colleague leaves.
-import { isNodeOf } from "../core/nodes.js";
 import { button, choice, worded } from "../page/controls.js";
 import { acts, h } from "../page/dom.js";
 import { report } from "../page/stage.js";
 import { t } from "../page/words.js";
 import { schedulesView } from "../show/effect.js";
 import { invitation } from "./admit.js";
+import { isLastEditor } from "./approval-rule.js";
 import { endingFields, lastGood } from "./last-good.js";
 import { markLost } from "./lost-key.js";
-import { nodeBoxes, syncNotice, ticksOf } from "./nodes.js";
 import { ensureRecovery } from "./recovery.js";
-import { askKeeper, codeHolders } from "./root.js";
+import { askKeeper, mayHaveCode } from "./root.js";
 import { replaceCodes } from "./rotate.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -26,35 +25,30 @@ export async function revoke(session, member) {
   const isMe = member.key === overview.me.key;
   if (isMe && !(await ensureRecovery(session))) return;
   const words = { name: member.name };
-  const hasCode = codeHolders(overview).includes(member.name);
+  const hasCode = mayHaveCode(overview, member);
   const warning = () => hasCode && h("p", "notice", t("revoke.keeper", words));
-  const ending = await endingFields(desk, member);
-  const ifAllStays = ending.effect;
-  const nodes = (await desk.overview()).nodes
-    .filter((/** @type {Json} */ entry) => isNodeOf(entry, member.key));
+  const causes = worded("revoke.why", ["left", "lost"]);
+  const why = choice("why", "revoke.why", causes);
+  const ending = await endingFields(desk, member, why);
   let isLost = false;
-  /** @type {(root: import("./root.js").Root, values: Json) => Promise<void>} */
-  async function send(root, values) {
+  /** @type {import("./root.js").Send} */
+  const send = async ({ signer }, values, answering) => {
     isLost = values.why === "lost";
-    const last = isLost ? lastGood(member, values) : undefined;
-    if (isLost) await markLost(desk, root.signer, member.key);
-    await desk.revoke(root.signer, member.key, {
-      last, nodes: ticksOf(nodes, values),
-    });
-  }
+    if (isLost) await markLost(desk, signer, member.key);
+    const last = lastGood(member, values);
+    await answering.revoke(signer, member.key, { last });
+  };
   const isSent = await askKeeper(
     session,
     "revoke",
-    { send, words },
-    choice("why", "revoke.why", worded("revoke.why", ["left", "lost"])),
-    h("div", "if-left", h("p", "", t("revoke.all-stays")),
-      await syncNotice(desk)),
+    { send, words, choices: ending.choices },
+    isLastEditor(overview.team, member) &&
+      h("p", "notice", t("revoke.last-editor", words)),
     warning(),
-    h("div", "if-lost", ending.box),
-    nodeBoxes(overview, nodes),
+    ending.box,
   );
   if (!isSent || isMe) return;
-  const effect = isLost ? ending.effect : ifAllStays;
+  const { effect } = ending;
   const stays = t(isLost ? "revoke.stays" : "revoke.all-stays");
   const shutOut = acts(button("rotate", () => replaceCodes(session)));
   report(

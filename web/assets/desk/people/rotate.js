@@ -11,9 +11,10 @@ import {
 import { ask } from "../page/dialog.js";
 import { problem, t } from "../page/words.js";
 import { node } from "../session.js";
+import { answersOf } from "../show/choices.js";
 import { chosenFile, rootFields } from "./keyforms.js";
 import { lastGoodOptions } from "./last-good.js";
-import { nodeBoxes, syncNotice, ticksOf } from "./nodes.js";
+import { nodeChoices } from "./nodes.js";
 import { ensureRecovery, recoveryCard } from "./recovery.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -23,7 +24,7 @@ import { ensureRecovery, recoveryCard } from "./recovery.js";
 /**
  * @param {Session} session
  * @param {NextRoot} next
- * @param {{last: string[], nodes: Json[], ticks: Record<string, boolean>}} how
+ * @param {import("../core/team.js").Rotation} how
  */
 function saveAndRotate({ desk, overview: { team, me } }, next, how) {
   const today = new Date().toISOString().slice(0, "YYYY-MM-DD".length);
@@ -33,12 +34,13 @@ function saveAndRotate({ desk, overview: { team, me } }, next, how) {
   async function send(values) {
     card.check(values);
     const grant =
-      await desk.rotate(spare, { nextRootKey: next.nextKey, last: how.last });
+      await desk.rotate(spare, { nextRootKey: next.nextKey, ...how });
     await keep("recovery", next.recovery.file);
     // The member's own grant may have fallen with what a thief signed.
     const root = await node.login(spare, grant);
-    await root.settleNodes(how.nodes, how.ticks);
-    await root.note("keepers", team.id, { names: [me.name ?? t("member")] });
+    await root.note("keepers", team.id, {
+      names: [me.name ?? t("member")], keys: [me.key],
+    });
   }
   return ask("rotate.save", { send }, card.view);
 }
@@ -49,33 +51,33 @@ export async function replaceCodes(session) {
   const { desk } = session;
   const overview = await desk.overview();
   const { team, me } = overview;
-  const nodes = overview.nodes.filter(
-    (/** @type {Json} */ entry) => entry.speaker.is_root && !entry.carried_for,
-  );
-  const { grant } = team.grants.find(
+  const choices = nodeChoices(overview);
+  const options = await lastGoodOptions(desk, team.grants.find(
     (/** @type {Json} */ one) => one.is_root && one.key === team.root_key,
-  );
+  ).grant);
   /** @type {NextRoot | undefined} */
   let next;
-  const how = { last: [""], nodes, ticks: {} };
+  let how = {};
   /** @param {Json} values */
   async function send(values) {
+    const [last, answers] = [values.last.split(" "), answersOf(values)];
+    const isMisused = values.last !== options[0][0];
+    await desk.checkRotation({ last: isMisused ? last : undefined, answers })
+      .catch(choices.refuse);
+    how = { last, answers };
     const file = await chosenFile(values);
     next = await makeNextRoot(file, values.code, team.name, me.name);
-    how.last = values.last.split(" ");
-    how.ticks = ticksOf(nodes, values);
     if (!(await desk.isSpare(next.key.publicKey))) {
       throw problem("other-desk", "recovery");
     }
   }
-  const options = await lastGoodOptions(desk, grant);
+  await desk.checkRotation({}).catch(choices.show);
   const isOpen = await ask(
     "rotate",
     { send },
     await rootFields("recovery.emergency"),
     folded("rotate.misused", select("last", "rotate.last", options)),
-    await syncNotice(desk),
-    nodeBoxes(overview, nodes, true),
+    choices.view,
   );
   if (isOpen && next) await saveAndRotate(session, next, how);
 }

@@ -13,7 +13,9 @@ import { go, refresh, watch } from "../page/stage.js";
 import { say, section, t } from "../page/words.js";
 import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
-import { applyRule, askAndReopen, ruleField, ruleOf } from "./approval-rule.js";
+import {
+  askAndReopen, ruleChange, ruleField, ruleOf,
+} from "./approval-rule.js";
 import { bylineSection } from "./byline.js";
 import { changedTexts, textFields, textValues } from "./desk-texts.js";
 import { downloadSection } from "./download.js";
@@ -22,24 +24,26 @@ import { fileCard, keyCard, recoveryFileCard } from "./keyforms.js";
 import { moveSection } from "./moving.js";
 import { noticesSection } from "./notices.js";
 import { ensureRecovery, unsavedRecovery } from "./recovery.js";
-import { syncNotice } from "./nodes.js";
+import { nodeName } from "./nodes.js";
 import { askKeeper, exportRoot } from "./root.js";
 import { exportSpare } from "./rotate.js";
 import { siteSection } from "./site.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
-/** @typedef {(root: import("./root.js").Root, values: Json) => unknown} Send */
+/** @typedef {import("./root.js").Send} Send */
 
 /** @param {Session} session */
-async function editProfile(session) {
+function editProfile(session) {
   const { team } = session.overview;
-  /** @type {(...given: Parameters<Send>) => Promise<void>} */
-  const send = async (root, values) => {
+  /** @type {Send} */
+  const send = async (root, values, answering) => {
     const { name, url, contact, rule } = values;
     const texts = changedTexts(team, values);
-    await session.desk.profile(root.signer, { name, url, contact, ...texts });
-    await applyRule(session, root, rule);
+    const terms = await ruleChange(session, rule);
+    await answering.profile(root.signer, {
+      name, url, contact, ...texts, ...terms,
+    });
   };
   const values = { ...team, ...textValues(team), rule: ruleOf(team) };
   return askAndReopen(
@@ -51,7 +55,6 @@ async function editProfile(session) {
     input("contact", "profile.contact"),
     textFields(),
     ruleField(team),
-    await syncNotice(session.desk),
   );
 }
 
@@ -94,10 +97,9 @@ function servers({ desk, overview }) {
   const remove = (node) =>
     ask("nodes.remove", { send: () => retractAll(node) });
   const rows = [...new Set(nodes.map(({ body }) => body.node))].map((node) => [
-    h("code", "", node),
-    node === overview.node
-      ? h("small", "", t("nodes.this"))
-      : quietButton("nodes.remove.do", () => remove(node)),
+    h("div", { title: node }, nodeName(overview, node)),
+    node !== overview.node &&
+      quietButton("nodes.remove.do", () => remove(node)),
   ]);
   const add = () =>
     ask(

@@ -34,7 +34,7 @@ function choiceView(choice, subject) {
       t(`choice.${choice.sort}.${value}`));
   });
   const legend = h("legend", "", t(`choice.${choice.sort}`), " ", subject);
-  return h("fieldset", { class: "way-back", name: nameOf(choice) },
+  return h("fieldset", { class: "way-back", "data-choice": nameOf(choice) },
     legend, buttons);
 }
 
@@ -46,7 +46,7 @@ function choiceView(choice, subject) {
  */
 export function fillChoices(place, choices, describe) {
   const drawn = new Map(
-    [...place.children].map((it) => [it.getAttribute("name"), it]));
+    [...place.children].map((it) => [it.getAttribute("data-choice"), it]));
 
   for (const choice of choices) {
     if (!drawn.delete(nameOf(choice))) {

@@ -20,6 +20,7 @@ import { endingFields, lastGood } from "../people/last-good.js";
 import { heirsOf, markLost, replaceKey } from "../people/lost-key.js";
 import { exportSpare } from "../people/rotate.js";
 import { membersOf, node } from "../session.js";
+import { answersOf } from "../show/choices.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /**
@@ -42,6 +43,7 @@ async function keyScreen({ root, desk }, member) {
   let identity;
   let grant = "";
   const heirs = member.key ? await heirsOf(desk, member) : [];
+  const ending = endsOld ? await endingFields(desk, member) : undefined;
   /** @param {Json} values */
   async function send(values) {
     identity ??= await makeIdentity(values);
@@ -50,7 +52,9 @@ async function keyScreen({ root, desk }, member) {
     await keep("identity", identity);
     if (endsOld) {
       await markLost(desk, root, member.key);
-      await desk.revoke(root, member.key, { last: lastGood(member, values) });
+      await desk.answering(answersOf(values))
+        .revoke(root, member.key, { last: lastGood(member, values) })
+        .catch(ending?.choices.refuse);
       endsOld = false;
     }
     const { role, signoffs } = member;
@@ -68,7 +72,7 @@ async function keyScreen({ root, desk }, member) {
     { send, values: { name: member.name, heir: "0" } },
     input("name", "key.name", FIRST),
     ways.length > 1 && choice("heir", "recover.mail", ways),
-    endsOld && (await endingFields(desk, member)).box,
+    ending?.box,
     acts(submit("recover.do")),
   );
   return sheet(keepsOld ? "recover.keep" : "recover.key", {}, body);

@@ -4,7 +4,7 @@
 import { fieldsOf } from "../body.js";
 import { toUtf8 } from "../bytes.js";
 import { byId } from "../collections.js";
-import { KIND, RELATION } from "../kinds.js";
+import { KIND, RATINGS, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
 import { originOf } from "./publication.js";
 
@@ -34,6 +34,10 @@ export function profilesOf(rules, { roots }, time = Infinity) {
   return [roots[0], ...later].map((each) => fieldsOf(each) ?? {});
 }
 
+/** @type {(words: object, unset?: number) => Record<string, string>} */
+const without = (words, unset = 0) => Object.fromEntries(Object.entries(words)
+  .filter(([rating]) => !(unset >> RATINGS.indexOf(rating) + 2 & 1)));
+
 /**
  * A team's name, and its own words for ratings.
  * @param {Rules} rules
@@ -45,7 +49,8 @@ export function profileOf(rules, team, time) {
   const profiles = profilesOf(rules, team, time);
   return {
     name: profiles.findLast((profile) => profile.name)?.name,
-    words: profiles.reduce((all, each) => ({ ...all, ...each.words }), {}),
+    words: profiles.reduce(
+      (all, { words, unset }) => ({ ...without(all, unset), ...words }), {}),
   };
 }
 
