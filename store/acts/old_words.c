@@ -105,7 +105,7 @@ static bool has_waiting_source(struct store_act *act,
 }
 
 /* Not if that would end a schedule, or publish drafts that the member has not
- * seen. And the act's own schedule is for one check. */
+ * seen. */
 static bool may_go_along(struct store_act *act, const struct store_part *part,
                          const struct store_editing *versions)
 {
@@ -119,8 +119,7 @@ static bool may_go_along(struct store_act *act, const struct store_part *part,
         return false;
     }
     return part->is_draft ||
-           (act->at_s == 0 &&
-            assay_id_equal(&claims[STORE_NEWEST].id, &part->id) &&
+           (assay_id_equal(&claims[STORE_NEWEST].id, &part->id) &&
             assay_id_equal(&verdicts[STORE_NEWEST].id,
                            &verdicts[STORE_PUBLIC].id) &&
             !has_waiting_source(act, &part->id));
@@ -148,30 +147,40 @@ static void correct(struct store_act *act, const struct store_edit *edit,
     act->outcome.hints = before.outcome.hints;
 }
 
+/* Whether an edit goes out at an hour: its own, or one that it keeps. */
+static bool is_for_later(struct store_act *act, struct store_edit edit)
+{
+    struct store_editing versions = {};
+    struct store_act reading;
+
+    store_act_begin_reading(&reading, store_act_view(act), &act->by.grant);
+    store_edit_begin(&reading, &edit, &versions);
+    store_editing_clear(&versions);
+    return act->at_s != 0 || (versions.is_reserved && !act->publishes);
+}
+
+/* A schedule is for one check, and a part must not go out before its hour. */
 static void settle_part(struct store_act *act, const struct store_edit *whole,
                         const struct store_part *part, bool rewords)
 {
-    struct store_editing *versions = calloc(1, sizeof(*versions));
+    struct store_editing versions = {};
     struct store_edit edit = {.claim = part->id};
     struct store_act reading;
 
-    if (versions == nullptr) {
-        (void)store_act_ok(act, ASSAY_E_NOMEM);
-        return;
-    }
     if (!part->is_draft) {
         edit.cause = whole->cause;
         edit.note = whole->note;
     }
     store_act_begin_reading(&reading, store_act_view(act), &act->by.grant);
-    store_edit_begin(&reading, &edit, versions);
-    const bool goes_along = may_go_along(act, part, versions);
-    struct assay_claim wording = versions->claims[STORE_FROM].fields;
+    store_edit_begin(&reading, &edit, &versions);
+    const bool goes_along = may_go_along(act, part, &versions) &&
+                            (part->is_draft || !is_for_later(act, *whole));
+    struct assay_claim wording = versions.claims[STORE_FROM].fields;
 
     /* A verdict that needs no sign-off can't wait, but a wording can. */
     rewords |=
-        !goes_along && assay_id_equal(&versions->verdicts[STORE_NEWEST].id,
-                                      &versions->verdicts[STORE_PUBLIC].id);
+        !goes_along && assay_id_equal(&versions.verdicts[STORE_NEWEST].id,
+                                      &versions.verdicts[STORE_PUBLIC].id);
     wording.speaker = whole->wording->speaker;
     edit.wording = &wording;
     if (!store_act_keeps(act, STORE_KEEP_SPEAKER, &part->id,
@@ -180,8 +189,7 @@ static void settle_part(struct store_act *act, const struct store_edit *whole,
         correct(act, &edit, rewords && !part->is_draft,
                 part->is_draft || !goes_along);
     }
-    store_editing_clear(versions);
-    free(versions);
+    store_editing_clear(&versions);
 }
 
 void store_act_correct_parts(struct store_act *act,

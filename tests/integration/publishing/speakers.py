@@ -104,6 +104,14 @@ def a_schedule_needs_a_decision(folder, _):
     check("zzelm" in text and "FALSE" in text, text)
 
 
+def a_part_does_not_go_out_before_an_hour_that_is_kept(folder, _):
+    desk, whole, first, second = split(folder)
+    desk.run("edit", whole, "--rationale=Less of it.", "--correction", "It was zzelm.", LATER)
+    desk.refuses("--with-parts", *correction(whole), code=3)
+    desk.run(*correction(whole), "--with-parts")
+    same(speakers(desk, whole, first, second), ["Olm"] * 3)
+
+
 def the_whole_is_not_approved_before_its_parts(folder, _):
     desk, whole, first, second = holding(folder)
     desk.add_member("cy", "checker", "--signoffs", "1", by="desk")
@@ -140,5 +148,6 @@ def a_removed_part_is_no_obstacle(folder, _):
 
 main([a_script_corrects_the_parts, options_and_answers_keep_parts,
       a_part_with_drafts_needs_a_decision, a_schedule_needs_a_decision,
+      a_part_does_not_go_out_before_an_hour_that_is_kept,
       the_whole_is_not_approved_before_its_parts, a_part_that_is_a_draft_stays_one,
       a_removed_part_is_no_obstacle])
