@@ -61,6 +61,28 @@ json_t *web_note_value(struct store_view *view, const struct assay_id *team,
     return value;
 }
 
+/* A browser reads some JSON that jansson refuses. */
+bool web_note_may_set_address(const struct assay_record *record,
+                              const struct assay_id *team)
+{
+    struct assay_note note = {};
+
+    if (record->payload.kind != ASSAY_KIND_NOTE ||
+        !assay_record_is_on(record, team)) {
+        return false;
+    }
+    json_t *json =
+        assay_note_read(ASSAY_KIND_NOTE, record->body, &note, NULL) == ASSAY_OK
+            ? json_loadb((const char *)note.text.data, note.text.len, 0, NULL)
+            : NULL;
+    const bool may_set =
+        json == NULL ||
+        assay_bytes_equal(fmt_doc_text(json, "type"), assay_bytes_of("room"));
+
+    json_decref(json);
+    return may_set;
+}
+
 void web_note_put_done(struct store_act *act, const struct assay_id *on,
                        const char *key)
 {

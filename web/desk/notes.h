@@ -15,6 +15,11 @@
 json_t *web_note_value(struct store_view *view, const struct assay_id *team,
                        const char *type, struct store_row *row);
 
+/* Whether the app may take a record for the team's public address, to which all
+ * links that members share then lead. */
+bool web_note_may_set_address(const struct assay_record *record,
+                              const struct assay_id *team);
+
 /* Signs the note that closes the inbox's item with this key. */
 void web_note_put_done(struct store_act *act, const struct assay_id *on,
                        const char *key);

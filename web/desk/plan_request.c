@@ -158,9 +158,15 @@ static void split(const struct reader *reader)
     (void)store_act_need(reader->act, count <= ASSAY_LIST_MAX,
                          STORE_REFUSAL_TOO_MANY, NULL);
     for (size_t i = 0; is_right(reader, count > 0) && i < count; i++) {
+        const struct assay_id last = reader->act->outcome.id;
+
         store_act_split(
             reader->act, &reader->id,
             assay_bytes_of(json_string_value(json_array_get(texts, i))));
+        /* The outcome is a new part, if there is any. */
+        if (i > 0 && reader->act->outcome.is_repeat) {
+            reader->act->outcome.id = last;
+        }
     }
 }
 

@@ -43,6 +43,15 @@ await check("the later site wins, be it the root's or an editor's", async () => 
   await isNamed("Site Three");
 });
 
+await check("only an editor sets the public address", async () => {
+  const url = "https://harbor.example/";
+  await refuses("forbidden", ben.note("room", team, { url }));
+  await refuses("forbidden", ben.note("room", team, { url, filler: "\0" }));
+  await ann.note("room", team, { url });
+  const { notes } = await ben.overview();
+  assert.deepEqual(notes.filter(({ type }) => type === "room").map(({ key }) => key), [ann.key]);
+});
+
 await check("a site is an editor's, and falls with the key", async () => {
   await refuses("forbidden", ben.changeSite({ name: "Ben's" }));
   const eve = await hire(harbor, "Eve", "editor");

@@ -145,7 +145,8 @@ function deskSettings(session) {
       h("p", "said", t("signoffs"), " ", t(`signoffs.${ruleOf(team)}`)),
       acts(
         button("profile", () => editProfile(session)),
-        button("room-address", () => editRoom(session)),
+        session.overview.me.role === "editor" &&
+          button("room-address", () => editRoom(session)),
       ),
     ),
     siteSection(session),

@@ -29,9 +29,28 @@ export function publicAddress(overview, page, claim) {
 }
 
 /**
+ * @type {(desk: import("../session.js").Desk, verdict: Json, page: string) =>
+ *   Promise<unknown>}
+ */
+async function markupView(desk, verdict, page) {
+  const review = await desk.claimReview(verdict.record.id);
+  // No text may end the script element in the desk's own page.
+  const json = JSON.stringify(
+    { ...review, url: verdict.review_url ?? page },
+    null,
+    2,
+  ).replaceAll("<", "\\u003c");
+  const markup = `<script type="application/ld+json">\n${json}\n</script>`;
+  return [
+    copyBox("share.markup", markup, 4),
+    !verdict.review_url && h("p", "small", t("share.no-article")),
+  ];
+}
+
+/**
  * @param {import("../session.js").Session} session
  * @param {string} claim
- * @param {Json} verdict
+ * @param {Json} [verdict] A check that is rated only in parts has none.
  */
 export async function share({ desk, overview }, claim, verdict) {
   const page = publicAddress(overview, "claim", claim);
@@ -42,21 +61,13 @@ export async function share({ desk, overview }, claim, verdict) {
     height: 340,
     frameborder: 0,
   });
-  const review = await desk.claimReview(verdict.record.id);
-  // No text may end the script element in the desk's own page.
-  const json = JSON.stringify(
-    { ...review, url: verdict.review_url ?? page },
-    null,
-    2,
-  ).replaceAll("<", "\\u003c");
-  const markup = `<script type="application/ld+json">\n${json}\n</script>`;
+  const markup = verdict && await markupView(desk, verdict, page);
   tell(
     "share",
     {},
     reachOf(page) === "computer" && h("p", "notice", t("share.local")),
     copyBox("share.link", page),
     copyBox("share.card", card.outerHTML),
-    copyBox("share.markup", markup, 4),
-    !verdict.review_url && h("p", "small", t("share.no-article")),
+    markup,
   );
 }

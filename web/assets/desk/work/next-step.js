@@ -19,6 +19,10 @@ import { showAgainButton, wholeTakedown } from "./takedown.js";
 /** @import { Check } from "./check.js" */
 /** @typedef {{state: string, controls: unknown}} Step */
 
+/** @param {Check} check */
+const isUnseen = ({ chain }) =>
+  chain.is_hidden || chain.is_taken_down || chain.is_late;
+
 /** @type {(session: Session, check: Check) => Step} */
 function publishedStep(session, check) {
   const verdict = check.published.find(isRatingOf(check));
@@ -27,8 +31,7 @@ function publishedStep(session, check) {
     const controls = link("check.correct", `#judge=${check.id}`, primary("e"));
     return { state: t("step.reworded"), controls };
   }
-  const { chain } = check;
-  if (chain.is_hidden || chain.is_taken_down || chain.is_late) {
+  if (isUnseen(check)) {
     return { state: t("step.unseen"), controls: correct };
   }
   const open = () => share(session, publicId(check), verdict);
@@ -67,9 +70,14 @@ export function nextStep(session, check) {
   }
   if (check.published.length > 0) return publishedStep(session, check);
   const isInParts = chain.check_state === "in-parts";
+  const isShown = isInParts && chain.last_published && !isUnseen(check);
+  const open = () => share(session, publicId(check));
   return {
     state: t(isInParts ? "finding.in-parts" : "check.none"),
-    controls: link("check.judge", `#judge=${id}`, primary("e")),
+    controls: [
+      link("check.judge", `#judge=${id}`, primary("e")),
+      isShown && button("share", open, hotkey("u")),
+    ],
   };
 }
 

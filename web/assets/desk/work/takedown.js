@@ -10,6 +10,7 @@ import {
   effectView, kindWord, preview, recordLine, staysView,
 } from "../show/effect.js";
 import { authorOf, finding } from "../show/finding.js";
+import { hasPublishedPart } from "./check.js";
 
 /** @import { Answer, Trial } from "../core/rehearsal.js" */
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -88,7 +89,8 @@ export const wholeTakedown = ({ chain }) => chain.takedowns.find(isWhole);
 /** @type {(session: Session, check: Check) => unknown} */
 export const takedownButton = ({ desk, overview }, check) =>
   overview.me.role === "editor" &&
-  (check.chain.last_published || check.published.length > 0) &&
+  (check.chain.last_published || check.published.length > 0 ||
+    hasPublishedPart(check)) &&
   !wholeTakedown(check) &&
   quietButton("takedown.do", () => takeDown(desk, check.id));
 
