@@ -26,9 +26,6 @@ enum cli_team_use {
     /* The command works on the whole ledger. It refuses the option, unless the
      * team is the ledger's only desk. */
     CLI_TEAM_REFUSED,
-    /* The same, but a release took the option, so scripts may pass it. The
-     * command warns, and goes on. */
-    CLI_TEAM_IGNORED,
     CLI_TEAM_HEEDED,  /* It reads team_option of its context. */
     CLI_TEAM_NEEDLESS /* Its result is the same for every team. */
 };

@@ -61,12 +61,6 @@ enum cli_exit cli_team_option_check(struct cli_context *context,
     if (is_only) {
         return CLI_DONE;
     }
-    if (command->team == CLI_TEAM_IGNORED) {
-        cli_note("Warning: \"assay %s%s%s\" covers the whole ledger, with all "
-                 "its desks. It ignores --team, so you can leave that out.",
-                 command->name, space, sub);
-        return CLI_DONE;
-    }
     cli_report("\"assay %s%s%s\" works on the whole ledger, and can't be "
                "limited to one team. Nothing was done. If you mean the whole "
                "ledger, leave out --team.",

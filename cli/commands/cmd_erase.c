@@ -215,7 +215,6 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_erase = {
     .name = "erase",
     .sub = NULL,
-    .team = CLI_TEAM_IGNORED,
     .summary = "Remove a record's text from this ledger.",
     .arguments = "RECORD",
     .positional_min = 1,

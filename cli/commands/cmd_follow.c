@@ -108,7 +108,6 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_follow = {
     .name = "follow",
-    .team = CLI_TEAM_IGNORED,
     .summary = "Print new records as the node receives them.",
     .arguments = "",
     .options = options,

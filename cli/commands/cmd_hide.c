@@ -398,7 +398,6 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_hide = {
     .name = "hide",
-    .team = CLI_TEAM_IGNORED,
     .summary = "Take a record or a team out of the reading room.",
     .arguments = "ID",
     .positional_min = 1,

@@ -101,7 +101,6 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_open = {
     .name = "open",
-    .team = CLI_TEAM_IGNORED,
     .summary = "Open the reading room, or a claim's page, in the browser.",
     .arguments = "[CLAIM]",
     .positional_min = 0,

@@ -452,7 +452,6 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_restore = {
     .name = "restore",
     .expects_damage = true,
-    .team = CLI_TEAM_IGNORED,
     .summary = "Create a ledger from a backup.",
     .arguments = "PATH",
     .positional_max = 1,

@@ -102,7 +102,6 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_room_confirm = {
     .name = "room",
     .sub = "confirm",
-    .team = CLI_TEAM_IGNORED,
     .summary = "Check that a team's own web site confirms the team.",
     .arguments = "TEAM",
     .positional_min = 1,

@@ -277,7 +277,6 @@ static const struct cli_option options[] = {{0}};
 const struct cli_command cli_cmd_room_list = {
     .name = "room",
     .sub = "list",
-    .team = CLI_TEAM_IGNORED,
     .summary = "List what the reading room shows and hides.",
     .arguments = "",
     .options = options,

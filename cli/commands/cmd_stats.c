@@ -106,7 +106,6 @@ static const struct cli_option options[] = {{0}};
 
 const struct cli_command cli_cmd_stats = {
     .name = "stats",
-    .team = CLI_TEAM_IGNORED,
     .summary = "Count the records in this ledger.",
     .arguments = "",
     .options = options,

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Every command heeds --team, warns of it, refuses it, or has no use for it. The
+"""Every command heeds --team, refuses it, or has no use for it. The
 commands come from the help, so a new one is tested without being named here."""
 import json
 import re
@@ -8,17 +8,10 @@ import subprocess
 from driver import Ledger, main, new_ledger, run, same
 
 REFUSAL = "can't be limited to one team"
-WARNING = "covers the whole ledger"
-
-# These warn of --team, and act for all desks.
-WARNED = {
-    "backup", "erasures export", "erasures import", "erasures list", "follow",
-    "hide", "open", "restore", "room confirm", "room list", "room omit",
-    "room release", "room show", "stats", "trust add", "trust list", "trust remove"}
 
 # Their result is the same for every team. Add a command only if that is so.
 NEEDLESS = {
-    "check", "completion", "desk code", "erase", "help", "imports prepare",
+    "backup", "check", "completion", "desk code", "help", "imports prepare",
     "imports show", "init",
     "key export", "key import", "key list", "key new", "key passphrase",
     "key show", "partner show", "peer add", "peer remove", "peers", "prove",
@@ -62,7 +55,7 @@ def no_command_ignores_it_silently(folder, _start):
     ledger, _ = two_desks(folder)
     script = run("completion", "bash")
     names = re.findall(r"^  ([a-z]+(?: [a-z]+)?)  ", run("help"), re.M)
-    same((NEEDLESS | WARNED) - set(names), set())
+    same(NEEDLESS - set(names), set())
     ledger.run("--team", "Harbor", "key", "list")
     for name in names:
         text = run("help", *name.split())
@@ -72,23 +65,11 @@ def no_command_ignores_it_silently(folder, _start):
             continue
         usage = re.sub(r"\[.*?\]", "", text.split("\n\n")[0]).split()[2:]
         words = [{"URL": "https://desk.example/"}.get(it, it) for it in usage]
-        if name not in WARNED:
-            ledger.refuses(REFUSAL, *words, "--team", "Dune", code=2)
-            continue
-        # Without a ledger, those commands end that would run until Ctrl-C.
-        absent = Ledger(folder, "absent")
-        plain = absent.attempt(*words, cwd=folder)
-        absent.run(*words, "--team", "Dune", code=plain.returncode, cwd=folder)
-        assert WARNING in absent.said and absent.said.endswith(plain.stderr), name
+        ledger.refuses(REFUSAL, *words, "--team", "Dune", code=2)
 
 
-def a_nightly_script_covers_the_whole_ledger(folder, _start):
+def a_nightly_backup_covers_the_whole_ledger(folder, _start):
     ledger, _ = two_desks(folder)
-    ledger.trust(new_ledger(folder, "other").new_team("Inland"))
-    for team in "Dune", "A name that the desk once had":
-        for words in ["stats"], ["trust", "list"]:
-            same(ledger.json(*words), ledger.json(*words, "--team", team))
-            assert WARNING in ledger.said, ledger.said
     ledger.run("--team", "Dune", "backup", f"{folder}/night.mdb")
     restored = Ledger(folder, "restored")
     restored.run("restore", f"{folder}/night.mdb")
@@ -121,6 +102,6 @@ def pairs_have_a_claim_of_the_team(folder, _start):
     ledger.run("matches", "--list", "--team", "Third", code=1)
 
 
-main([no_command_ignores_it_silently, a_nightly_script_covers_the_whole_ledger,
+main([no_command_ignores_it_silently, a_nightly_backup_covers_the_whole_ledger,
       the_only_desk_may_be_named, lists_have_one_desk,
       pairs_have_a_claim_of_the_team])
