@@ -17,7 +17,6 @@
 #include "protocol/reading/ascii.h"
 #include "store/captures/file.h"
 #include "system/library.h"
-#include "system/sandbox.h"
 #include "web/desk/transfers.h"
 #include "web/room/drawing.h"
 #include "workflow/capture/file_kind.h"
@@ -254,26 +253,12 @@ static struct explanation explain(const struct trouble *trouble)
     return said;
 }
 
-/* This machine lacks the file or a means to read it, so nothing has failed.
- * Released versions then name the file itself, and scripts rely on that. */
-static bool is_a_lack(enum assay_err err)
-{
-    return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_LIBRARY ||
-           (err == ASSAY_E_UNSAFE && system_sandbox_probe() != ASSAY_OK);
-}
-
 /* Whether a place may name a file without a position in place of its copy. */
 static bool may_go_out(const struct cli_place_file *file,
                        const struct assay_place *place,
                        const struct fmt_media_facts *facts, enum assay_err err)
 {
-    if (err == ASSAY_E_STOPPED) {
-        return false;
-    }
-    if (is_a_lack(err)) {
-        return file->is_public || !facts->has_metadata;
-    }
-    return !facts->has_metadata &&
+    return err != ASSAY_E_STOPPED && !facts->has_metadata &&
            (file->is_public || place->show == ASSAY_SHOW_PLAYER);
 }
 
@@ -306,8 +291,7 @@ static enum cli_exit go_without_copy(const struct cli_place_file *file,
             trouble);
     }
     cli_note("Warning: no copy could be made, so readers get the file as it "
-             "is%s, and it may not play in every browser. %s",
-             facts->has_metadata ? ", with its metadata" : "",
+             "is, and it may not play in every browser. %s",
              explain(trouble).text);
     warn_of_whole_video(file, place);
     return CLI_DONE;
@@ -323,7 +307,7 @@ static enum cli_exit go_unexamined(const struct cli_place_file *file,
     if (is_shown && facts->has_position) {
         return go_without_copy(file, place, facts, trouble);
     }
-    if (is_shown && !is_a_lack(trouble->err) && !trouble->is_no_recording) {
+    if (is_shown && !trouble->is_no_recording) {
         return refuse(file, "the recording could not be examined for metadata",
                       trouble);
     }

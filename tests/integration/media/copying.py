@@ -106,18 +106,15 @@ def refusal(desk, capture, **more):
     return " ".join(done.stderr.split())
 
 
-def without_ffmpeg_only_a_file_without_a_position_goes_out(folder, _):
+def without_ffmpeg_no_recording_is_shown(folder, _):
     desk, bare = new_desk(folder), {"env": {"PATH": str(folder)}}
     for name, tag in ("a.mp4", "location"), ("a.mov", "location"), ("b.mp4", "title"):
         path = write(folder, name, b"")
         value = POSITION if tag == "location" else "A walk"
         run("ffmpeg", "-f", "lavfi", "-i", "sine=d=9", "-metadata", f"{tag}={value}", "-y", path)
         original = desk.run("capture", path)
-        if tag == "location":
-            said = refusal(desk, original, **bare)
-            check("GPS position" in said and "package ffmpeg" in said, said)
-    _, whole, _, said = show(desk, original, "--show", "player", **bare)
-    check(whole["sha256"] == hash_of(path) and "package ffmpeg" in said, said)
+        said = refusal(desk, original, **bare)
+        check("package ffmpeg" in said and ("GPS position" in said) == (tag == "location"), said)
 
 
 def a_failed_conversion_publishes_nothing(folder, _):
@@ -201,7 +198,7 @@ main([the_original_of_another_key_is_not_named,
       only_a_clean_copy_of_a_video_is_published,
       a_photo_loses_its_position_or_its_author_is_told,
       a_public_voice_note_is_converted_with_a_warning,
-      without_ffmpeg_only_a_file_without_a_position_goes_out,
+      without_ffmpeg_no_recording_is_shown,
       a_failed_conversion_publishes_nothing,
       a_failed_conversion_that_reveals_nothing_only_warns,
       a_longer_second_track_is_no_damage,

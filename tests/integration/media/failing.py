@@ -127,11 +127,12 @@ def an_interrupted_conversion_publishes_nothing(folder, _):
     same(desk.run("log"), before)
 
 
-def without_ffmpeg_the_warning_names_the_metadata(folder, _):
+def without_ffmpeg_the_metadata_stays_here(folder, _):
     desk, env = desk_that(folder, "no"), programs(folder)
     pathlib.Path(folder, "ffmpeg").unlink()
-    said = words_of(desk.attempt(*bringing(clip(folder), "player"), env=env))
-    same(said.count("as it is, with its metadata"), 1)
+    before = desk.run("log")
+    check_refusal(desk.attempt(*bringing(clip(folder), "player"), env=env), "package ffmpeg")
+    same(desk.run("log"), before)
 
 
 def releasing_a_position_warns(folder, _):
@@ -225,6 +226,6 @@ def a_node_outlives_a_killed_helper(folder, start):
 
 main([no_failure_shows_the_original, a_probe_that_hangs_is_too_slow,
       a_refused_file_is_not_published, an_interrupted_conversion_publishes_nothing,
-      without_ffmpeg_the_warning_names_the_metadata, releasing_a_position_warns,
+      without_ffmpeg_the_metadata_stays_here, releasing_a_position_warns,
       the_number_of_cores_changes_nothing, a_killed_decoder_is_not_taken_for_damage,
       a_killed_parser_is_not_taken_for_a_large_file, a_node_outlives_a_killed_helper])
