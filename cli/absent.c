@@ -205,8 +205,8 @@ static void tell_of_address(const struct cli_context *context,
     }
 }
 
-void cli_absent_tell(const struct cli_context *context,
-                     struct cli_client *client, bool with_dialled)
+size_t cli_absent_tell(const struct cli_context *context,
+                       struct cli_client *client, bool with_dialled)
 {
     struct roll roll = {.ledger = context->ledger != NULL
                                       ? context->ledger
@@ -228,4 +228,5 @@ void cli_absent_tell(const struct cli_context *context,
     if (roll.count > 0) {
         tell_of_address(context, client);
     }
+    return roll.count;
 }

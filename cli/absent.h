@@ -11,8 +11,8 @@
 
 /* Prints notes, and says if the node doesn't serve the address that colleagues
  * dial. Without with_dialled, it leaves out those that the node lists as away.
- * No view may be open. */
-void cli_absent_tell(const struct cli_context *context,
-                     struct cli_client *client, bool with_dialled);
+ * No view may be open. Returns how many are absent. */
+size_t cli_absent_tell(const struct cli_context *context,
+                       struct cli_client *client, bool with_dialled);
 
 #endif

@@ -168,7 +168,7 @@ static enum cli_exit run(struct cli_context *context,
     code = list(context, args, has_node);
     if (code <= CLI_NO && has_node && !context->json &&
         cli_client_open(context, args, true, &client) == CLI_DONE) {
-        cli_absent_tell(context, client, true);
+        (void)cli_absent_tell(context, client, true);
     }
     cli_client_close(client);
     return code;

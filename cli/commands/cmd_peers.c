@@ -276,9 +276,9 @@ static enum cli_exit run(struct cli_context *context,
         listing.refused = fmt_doc_list(&listing.doc);
     }
     code = list(context, client, &listing);
-    if (code == CLI_DONE && !context->json) {
-        cli_absent_tell(context, client, false);
-    }
+    const bool has_absent = code == CLI_DONE && !context->json &&
+                            cli_absent_tell(context, client, false) > 0;
+
     cli_client_close(client);
     if (context->json && code == CLI_DONE) {
         json_t *document = fmt_doc_begin(&listing.doc, "assay-peers/1");
@@ -289,7 +289,7 @@ static enum cli_exit run(struct cli_context *context,
     } else if (context->json) {
         json_decref(listing.list);
         json_decref(listing.refused);
-    } else if (code == CLI_DONE && listing.count == 0) {
+    } else if (code == CLI_DONE && listing.count == 0 && !has_absent) {
         cli_note("No peers are connected or configured. To add one: assay peer "
                  "add NODE@HOST:PORT");
     }

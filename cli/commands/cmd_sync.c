@@ -223,7 +223,7 @@ static enum cli_exit sync_through_node(struct cli_context *context,
         cli_note("Other teams' records still wait. See: assay peers");
     }
     if (code == CLI_DONE || code == CLI_NO) {
-        cli_absent_tell(context, client, address != NULL);
+        (void)cli_absent_tell(context, client, address != NULL);
     }
     if (code == CLI_DONE) {
         code = tell_if_alone(client, &outcome);

@@ -47,6 +47,8 @@ def a_partner_that_only_dials_is_missed(folder, start):
     for command in "sync", "peers", "inbox":
         until(lambda: "Not connected: your partner Inland Desk" in desk.ann.attempt(command).stderr,
               f"{command} names the partner")
+    said = desk.ann.attempt("peers").stderr
+    check("Inland Desk" in said and "No peers" not in said, said)
 
 
 def replace_node_key(desk):
