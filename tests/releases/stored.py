@@ -54,6 +54,11 @@ def import_export(folder, file):
     return ledger
 
 
+def has_mark(ledger):
+    """Of store/transfer/upgrade.h."""
+    return b"upgraded-1" in (ledger.path / "db/data.mdb").read_bytes()
+
+
 def check_ledger(ledger):
     same(ledger.json("check")["problems"], [])
     ledger.run("verify", "--all")
@@ -143,6 +148,23 @@ def its_sheet_does_not_come_in_twice(folder, _start):
     lines.compare(LINES, lines.of_ledger(ledger))
 
 
+def its_erasures_are_exported_before_any_write(folder, _start):
+    ledger = open_ledger(folder)
+    check(not has_mark(ledger), "the ledger is upgraded already")
+    ledger.run("erasures", "export", f"{folder}/list")
+    other = kept.beside(ledger, "other").init()
+    other.run("erasures", "import", f"{folder}/list")
+    erased = {it["id"] for it in lines.ask(ledger, "log")["records"] if it["state"]["erasure"]}
+    listed = other.run("erasures", "list", "--json")
+    check(erased and all(id.split("1", 1)[1][:40] in listed for id in erased), (erased, listed))
+
+
+def a_ledger_made_from_its_export_needs_no_upgrade(folder, _start):
+    ledger = kept.beside(open_ledger(folder), "made")
+    ledger.run("import", str(STORED / "all.assay"))
+    check(has_mark(ledger), "the mark is missing")
+
+
 # Not every release could write these files.
 TESTS_BY_FILE = {
     "unpublished.assay": the_public_export_has_all_but_drafts,
@@ -158,6 +180,8 @@ if __name__ == "__main__":
         the_proofs_say_what_they_said,
         the_ledger_can_be_written_on,
         its_node_keeps_its_name,
+        its_erasures_are_exported_before_any_write,
+        a_ledger_made_from_its_export_needs_no_upgrade,
         *(test for name, test in TESTS_BY_FILE.items()
           if (STORED / name).exists()),
     ])

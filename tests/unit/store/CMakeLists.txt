@@ -69,6 +69,7 @@ assay_test(NAME sync_view SOURCES test_sync_view.c
 assay_test(NAME tidy SOURCES test_tidy.c LIBS assay_children assay_test_ledgers
   TIMEOUT 240)
 assay_test(NAME unit SOURCES test_unit.c LIBS assay_record_files)
+assay_test(NAME upgrade SOURCES test_upgrade.c LIBS assay_test_ledgers)
 assay_test(NAME view SOURCES test_view.c LIBS assay_test_ledgers)
 assay_test(NAME waiting SOURCES test_waiting.c LIBS assay_record_files)
 assay_test(NAME where SOURCES test_where.c LIBS assay_store)
