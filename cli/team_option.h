@@ -7,9 +7,8 @@
 
 #include "context.h"
 
-/* Warns, or refuses with CLI_USAGE, if the command would seem to work for the
- * team of --team alone, and doesn't (enum cli_team_use). Leaves the ledger
- * closed. */
+/* Refuses with CLI_USAGE if the command would seem to work for the team of
+ * --team alone, and doesn't (enum cli_team_use). Leaves the ledger closed. */
 enum cli_exit cli_team_option_check(struct cli_context *context,
                                     const struct cli_command *command);
 

@@ -48,8 +48,9 @@ await check("only an editor sets the public address", async () => {
   await refuses("forbidden", ben.note("room", team, { url }));
   await refuses("forbidden", ben.note("room", team, { url, filler: "\0" }));
   await ann.note("room", team, { url });
-  const { notes } = await ben.overview();
-  assert.deepEqual(notes.filter(({ type }) => type === "room").map(({ key }) => key), [ann.key]);
+  const overview = await ann.overview();
+  const { notes } = overview;
+  assert.deepEqual(notes.filter(({ type }) => type === "room").map(({ key }) => key), [overview.me.key]);
 });
 
 await check("a site is an editor's, and falls with the key", async () => {

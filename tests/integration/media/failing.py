@@ -131,7 +131,7 @@ def without_ffmpeg_the_metadata_stays_here(folder, _):
     desk, env = desk_that(folder, "no"), programs(folder)
     pathlib.Path(folder, "ffmpeg").unlink()
     before = desk.run("log")
-    check_refusal(desk.attempt(*bringing(clip(folder), "player"), env=env), "package ffmpeg")
+    desk.refuses("package ffmpeg", *bringing(clip(folder), "player"), env=env, code=3)
     same(desk.run("log"), before)
 
 
