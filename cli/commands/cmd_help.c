@@ -12,9 +12,9 @@
 static const char removing[] =
 "There are five ways to remove something. To mend a check instead: assay edit\n"
 "\n"
-"retract   It was wrong. Readers still see it, marked as retracted. With --all,\n"
-"          the whole check is withdrawn. With --erase, its text is deleted here,\n"
-"          and all other ledgers are asked to delete it, too.\n"
+"retract   It was wrong. Readers still see it, marked as retracted, and no\n"
+"          earlier rating comes back. With --all, the whole check is withdrawn.\n"
+"          With --erase, all ledgers are asked to delete its text.\n"
 "takedown  Readers must not see it; this is how you unpublish. An editor takes\n"
 "          a check off your pages and your partners'. Ledgers keep the text.\n"
 "blackout  A name or a few other words must go, and the verdict stays. A black\n"

@@ -8,7 +8,6 @@ keep_work.py wrote its subfolder work.
 """
 
 import pathlib
-import shlex
 import sys
 
 from integration.backup.ledgers import check_whole
@@ -105,36 +104,15 @@ def the_takedown_can_be_undone(folder, _start):
                {TAKEN_DOWN})
 
 
-def still_public(desk):
-    return {row["cause"]: row for row in desk.json("inbox")["desks"][0]["waiting"]
-            if row["kind"] == "still-public"}
-
-
-def the_inbox_lists_what_is_still_public(folder, _start):
+def what_an_earlier_removal_has_left_can_be_removed(folder, _start):
     desk = unpack(folder)
-    rows = still_public(desk)
-    wanted = {"revived": (CHECKS["retracted"]["claim"], "The school is new.", None, "false")}
+    verdicts = desk.json("chain", CHECKS["retracted"]["claim"])["verdicts"]
+    (revived,) = (each["record"]["id"] for each in verdicts if each["is_current"])
+    desk.run("retract", revived, "--reason", "It was corrected.")
     if STORED.parent.name == "3eb75266":  # Later takedowns have taken the parts along.
-        wanted["parts-of-takedown"] = (CHECKS["whole"]["claim"], None, "The fare has risen.", None)
-    same({cause: (row["claim"], row["text"], row["note"], row["rating"])
-          for cause, row in rows.items()}, wanted)
-    for row in rows.values():
-        _read, step, _dismiss = row["steps"]
-        words = shlex.split(step["command"])
-        desk.run(*words[next(i for i, it in enumerate(words) if it in ("takedown", "retract")):])
-    same(still_public(desk), {})
+        desk.run("takedown", CHECKS["whole"]["claim"])
     check_site(desk, HEADINGS - {"False The school is new."})
     same(found_in(pathlib.Path(f"{desk}.site"), {"The fare has risen", "The pier is closed"}), set())
-
-
-def what_is_still_public_can_be_dismissed(folder, _start):
-    desk = unpack(folder)
-    rows = still_public(desk)
-    check(rows, "nothing is still public")
-    for row in rows.values():
-        desk.run("inbox", "--dismiss", row["row"])
-    desk.run("takedown", CHECKS["fare"]["claim"])
-    same(still_public(desk), {})
 
 
 def the_sheet_brings_only_its_changes(folder, _start):
@@ -158,5 +136,5 @@ main([the_desk_and_the_laptop_say_what_they_said,
       the_desk_the_laptop_and_a_reader_show_only_what_is_published,
       the_member_writes_under_her_terms, the_schedule_goes_out_at_its_hour,
       the_overtaken_edit_can_be_applied, the_takedown_can_be_undone,
-      the_inbox_lists_what_is_still_public, what_is_still_public_can_be_dismissed,
+      what_an_earlier_removal_has_left_can_be_removed,
       the_sheet_brings_only_its_changes, the_website_brings_only_its_changes])

@@ -244,6 +244,7 @@ enum assay_err web_desk_plan(struct web_desk_call *call)
     /* A choice shows its record as it is without the plan. */
     if (met.len > 0 && web_desk_begin_batch(call) == ASSAY_OK) {
         web_choices_put(call, &met);
+        web_entries_finish(call);
         web_desk_abort_batch(call);
     }
     assay_buffer_clear(&answers);

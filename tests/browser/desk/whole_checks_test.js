@@ -19,6 +19,8 @@ const asDan = (...words) => harbor.ledger.run("--as=dan", ...words);
 const pageOf = async (id) => (await fetch(`${harbor.url}claim/${id}/`)).text();
 const title = async (id) => (await pageOf(id)).match(/<title>(.*)<\/title>/)[1];
 const box = (text) => ann.front.getByRole("checkbox", { name: text });
+const choose = (text, key) =>
+  ann.front.getByRole("group", { name: text }).getByRole("radio", { name: ann.t(`choice.${key}`) });
 const group = (key) => ann.front.locator(`h3:text-is("${ann.t(key)}") ~ ul`).first();
 
 function rated(text, speaker = "Tom Reed") {
@@ -83,29 +85,23 @@ await step("a desk has an editor at the command line", async () => {
 await step("a corrected rating goes with all its versions", async () => {
   const claim = corrected("The park is sold.");
   await begin(claim, "verdict.remove");
-  assert.ok(await ann.field("withdraw-version.all").isChecked());
+  assert.ok(await choose("The park is sold.", "version.take").isChecked());
   await look("versions");
-  await ann.confirm("withdraw-version");
+  await ann.confirm("withdraw");
   assert.doesNotMatch(await title(claim), /^(False|True)/);
-  await hasRows(0);
 });
 
-await step("or the earlier one comes back, and the inbox offers to remove it", async () => {
+await step("or the member goes back to the earlier one", async () => {
   const claim = corrected("The ferry is free.");
   await begin(claim, "verdict.remove");
-  const name = `${ann.t("withdraw-version.back")} ${ann.t("rating.false")}`;
-  await ann.front.getByRole("radio", { name }).check();
+  await choose(ann.t("rating.false"), "version.keep").check();
   await group("effect.checks").getByText(/^False.*The ferry/).waitFor();
-  await ann.confirm("withdraw-version");
+  await ann.confirm("withdraw");
   assert.match(await title(claim), /^False/);
-  await hasRows(1);
-  await ann.sees("inbox.still-public.revived");
-  await ann.press("verdict.remove");
-  await ann.fill({ "withdraw.reason": WHY });
+  await begin(claim, "verdict.remove");
   assert.equal(await ann.front.getByRole("radio").count(), 0);
   await ann.confirm("withdraw");
   assert.doesNotMatch(await title(claim), /^(False|True)/);
-  await hasRows(0);
 });
 
 await step("a link that has lapsed is signed again, with both speakers in sight", async () => {
@@ -127,10 +123,10 @@ await step("a link that has lapsed is signed again, with both speakers in sight"
 await step("going back also holds if the text is removed", async () => {
   const claim = corrected("The lock is open.");
   await begin(claim, "verdict.remove");
-  await ann.front.getByRole("radio", { name: ann.t("withdraw-version.back") }).check();
+  await choose("The lock is open.", "version.keep").check();
   await ann.press("withdraw.erase");
   await ann.sees("effect.erased");
-  await ann.confirm("withdraw-version");
+  await ann.confirm("withdraw");
   assert.match(await title(claim), /^False/);
   assert.doesNotMatch(await pageOf(claim), /We misread it/);
   asDan("retract", harbor.ledger.json("chain", claim).verdicts[0].record.id, "--reason", WHY);
@@ -145,36 +141,30 @@ await step("no rating returns on a replaced wording, so there is no question", a
   assert.doesNotMatch(await title(claim), /^(False|True)/);
 });
 
-await step("a takedown takes the ticked parts, and they come back with it", async () => {
+await step("a takedown takes the parts that are not kept, and they come back with it", async () => {
   const [whole, fire, school] = inParts(
     "A pupil set the school on fire and was expelled.", "Tia set the fire.", "She was expelled.");
   await begin(whole, "takedown.do");
-  assert.ok(await box("Tia set the fire.").isChecked());
-  await box("She was expelled.").uncheck();
+  assert.ok(await choose("Tia set the fire.", "part.take").isChecked());
+  await choose("She was expelled.", "part.keep").check();
   await group("stays.part").getByText("She was expelled.").waitFor();
   await look("takedown");
   await ann.confirm("takedown");
   assert.doesNotMatch(await pageOf(fire), /Tia/);
   assert.match(await title(school), /^False/);
-  await hasRows(1);
-  await ann.sees("inbox.still-public.parts-of-takedown");
-  await look("inbox");
-  await ann.press("takedown.do");
-  await ann.fill({ "takedown.reason": WHY });
-  await ann.confirm("takedown");
-  assert.doesNotMatch(await pageOf(school), /expelled/);
-  await hasRows(0);
   await ann.open(`claim=${whole}`);
   await ann.control("show-again.do").first().click();
   await ann.confirm("show-again");
   for (const id of [whole, fire, school]) assert.match(await title(id), /^False/);
 });
 
-await step("an erasure takes only the ticked parts, and names the others", async () => {
+await step("an erasure needs an answer for each part, and names those that stay", async () => {
   const [whole, boat, net] = inParts("Kim took the boat and the net.", "Kim took the boat.", "The net is gone.");
   await begin(whole, "check.drop");
-  assert.ok(!await box("Kim took the boat.").isChecked());
-  await box("Kim took the boat.").check();
+  assert.equal(await ann.front.getByRole("radio", { checked: true }).count(), 0);
+  await look("undecided");
+  await choose("Kim took the boat.", "part.take").check();
+  await choose("The net is gone.", "part.keep").check();
   await ann.press("withdraw.erase");
   await group("effect.erased").getByText("Kim took the boat.").first().waitFor();
   await look("erase");
@@ -182,9 +172,6 @@ await step("an erasure takes only the ticked parts, and names the others", async
   assert.match(await group("stays.part").innerText(), /^\S+ The net is gone\.$/);
   assert.doesNotMatch(await pageOf(boat), /Kim/);
   assert.match(await title(net), /^False/);
-  await hasRows(1);
-  await ann.press("inbox.done");
-  await hasRows(0);
 });
 
 await step("a corrected speaker goes to the parts that have the old one", async () => {

@@ -6,7 +6,7 @@ foreach(name work copies threads effects guards hostile laptop moving
   assay_script_test(NAME desk_${name} LABELS tsan TIMEOUT 600
     COMMAND sh ../../browser/run.sh ${name}.js)
 endforeach()
-add_executable(parity_library parity/library.c)
+add_executable(parity_library parity/library.c parity/command.c)
 target_link_libraries(parity_library PRIVATE assay_options assay_store)
 assay_script_test(NAME desk_parity
   COMMAND sh ../../browser/run.sh parity.js 200 1)

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Random acts give the same records or the same refusal by command, desk client
-// and library. And the client signs no plan that a node has changed.
+// Random acts give the same records or the same refusal in a script, on a terminal
+// that accepts each proposal, in the desk client and in the library. Where no
+// answer is safe, the terminal asks and the others are refused. And the client
+// signs no plan that a node has changed.
 //
 //   parity.js COUNT SEED
 //
-// COUNT acts go to all three writers, and a few more to the two that have them.
+// COUNT acts go to all four writers, and a few more to the two that have them.
 // They form short histories. A history has its own seed, SEED for the first and
 // then the next numbers, so that a failed one can be run alone.
 import assert from "node:assert/strict";
@@ -30,14 +32,16 @@ const believed = new Set();
 const add = (counts, name) => counts.set(name, (counts.get(name) ?? 0) + 1);
 
 /** The name of a difference that the writers are meant to have. */
-function knownDifference(act, { library, client, command }, history) {
-  const isSameAtCommandLine = !differenceOf({ library, client: library, command }, history);
+function knownDifference(act, results, history) {
+  const { library, client, script, terminal } = results;
+  const isSameAtCommandLine = library && !differenceOf({ ...results, client: library }, history);
 
-  if (act.member.role !== "editor" && !library.code &&
+  if (act.member.role !== "editor" && !library?.code &&
     client.sentence === "Only an editor can take down what is published.") {
     return "the node lets only an editor retract what is published";
   }
-  if (act.flawed && library.records.length === 0 && client.code && command?.status !== 0) {
+  if (act.flawed && library.records.length === 0 && client.code &&
+    script?.status !== 0 && terminal?.status !== 0) {
     return "all refuse a wrong id or hour, but a writer finds that or another fault first";
   }
   if (act.isBlind && client.code && isSameAtCommandLine) {
@@ -46,21 +50,27 @@ function knownDifference(act, { library, client, command }, history) {
   return undefined;
 }
 
-/** What a writer has done otherwise than the library, if anything. */
-function differenceOf({ library, client, command }, history) {
+/** What a writer has done otherwise than the library. That can't erase; the client can. */
+function differenceOf({ client, library = client, script, terminal }, history) {
   const isRepeat = !library.code && library.records.length === 0;
   const shown = ({ records }) => linesOf(records, history).lines.join("\n");
   const idIn = ({ id, records }) => linesOf(records, history).nameOf(id);
   const isScheduled = shown(library).includes("\nschedule ");
+  const ofCommand = (command) => {
+    if (shown(command) !== shown(library)) return "records";
+    if (command.wasAsked) return library.code === "undecided" ? undefined : "question";
+    if (isRepeat) return command.status === 1 ? undefined : "exit code";
+    if (library.code) return command.status > 0 && saysRefusal(command, library) ? undefined : "refusal";
+    return command.id && (isScheduled || idIn(command) === idIn(library)) ? undefined : "id";
+  };
 
   if (shown(client) !== shown(library)) return "the client's records";
   if (client.code !== library.code && !(isRepeat && client.code === "already")) return "the client's refusal";
   if (client.id && idIn(client) !== idIn(library)) return "the client's id";
-  if (!command) return undefined;
-  if (shown(command) !== shown(library)) return "the command's records";
-  if (isRepeat) return command.status === 1 ? undefined : "the command's exit code";
-  if (library.code) return command.status > 0 && saysRefusal(command, library) ? undefined : "the command's refusal";
-  return command.id && (isScheduled || idIn(command) === idIn(library)) ? undefined : "the command's id";
+  if (!script) return undefined;
+  if (ofCommand(script)) return `the script's ${ofCommand(script)}`;
+  if (library.code === "undecided" && !terminal.wasAsked) return "the terminal's silence";
+  return ofCommand(terminal) && `the terminal's ${ofCommand(terminal)}`;
 }
 
 /** Where the client has refused. */
@@ -102,17 +112,19 @@ async function lie(writers, act, written, note) {
 async function step(writers, act, place) {
   const { history } = writers;
   await writers.copy();
-  const results = { library: await writers.library(act) };
-  const running = hasCommand(act) ? writers.command(act) : undefined;
-  const { code, refusal, records } = results.library;
+  const results = act.erase ? {} : { library: await writers.library(act) };
+  const ways = hasCommand(act) ? ["script", "terminal"] : [];
+  const running = Promise.all(ways.map(async (way) => [way, await writers.command(way, act)]));
   const noting = (found) => (name) => {
     if (!found.has(name)) console.log(`${name}\n  ${describe(place, act, results, history)}`);
     found.add(name);
   };
+  const planned = results.library?.records ?? [];
 
-  if (records.length > 0) await lie(writers, act, records, noting(believed));
+  if (planned.length > 0) await lie(writers, act, planned, noting(believed));
   results.client = await writers.client(act);
-  if (running) results.command = await running;
+  Object.assign(results, Object.fromEntries(await running));
+  const { code, refusal, records } = results.library ?? results.client;
   const difference = differenceOf(results, history);
   const known = difference && knownDifference(act, results, history);
 
@@ -159,7 +171,7 @@ for (const [name, counts] of Object.entries(tally)) {
   console.log(`${name}: ${sum(counts)}`, JSON.stringify(Object.fromEntries(counts)));
 }
 
-await check(`${count} acts have one result by command, client and library`, () =>
+await check(`${count} acts have one result in a script, on a terminal, in the client and the library`, () =>
   assert.deepEqual([...differences], []));
 await check("the client signs no plan that the node has changed", () => {
   assert.deepEqual([...believed], []);

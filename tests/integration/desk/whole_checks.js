@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// An act takes a check's versions and parts along, and nothing else. The inbox
-// lists what readers still get.
+// An act takes a check's versions and parts along, and nothing else.
 import assert from "node:assert/strict";
 
 import * as drafts from "../../../web/assets/desk/core/drafts.js";
 import { hex } from "../../../web/assets/desk/core/input.js";
 import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
-import { check, until } from "../../driver/index.js";
+import { check } from "../../driver/index.js";
 import { logIn, newDesk, planned, refuses } from "./support.js";
 
 const harbor = await newDesk("Harbor", { signoffs: 0 });
-const { ledger, node } = harbor;
+const { node } = harbor;
 const WHY = "It has to go.";
 
 /** What the node does to a plan. */
@@ -64,12 +63,6 @@ const areShown = (...ids) =>
 const areRetracted = (...ids) =>
   Promise.all(ids.map(async (id) => Boolean((await ann.record(id)).state.retraction)));
 
-/** The check's rows in the inbox are these pairs of a cause and a subject. */
-const leaves = (claim, ...rows) => until(`${rows.length} rows`, async () =>
-  `${(await ann.inbox()).items
-    .filter((it) => it.kind === "still-public" && it.claim.id === claim)
-    .map((it) => [it.cause, it.subject.id])}` === `${rows}`);
-
 const stranger = await rated("The tram is late.");
 const [strangersPart] = await split(stranger.claim, "The tram runs.");
 
@@ -84,9 +77,7 @@ await check("a takedown takes the parts that are not kept, and only those", asyn
   await resists(KIND.takedown, claim, () => ann.takeDown(fire));
   await takeDown();
   assert.deepEqual(await areShown(claim, fire, match, school), [false, false, false, true]);
-  await leaves(claim, ["parts-of-takedown", school]);
   await ann.takeDown(school);
-  await leaves(claim);
   await ann.showAgain(claim);
   assert.deepEqual(await areShown(claim, fire, match, school), [true, true, true, false]);
 });
@@ -100,7 +91,6 @@ await check("a reworded or withdrawn part goes down, too, and a shared one stays
   await ann.link(wet, "part-of", stranger.claim);
   await ann.takeDown(claim);
   assert.deepEqual(await areShown(long, old, wet), [false, false, true]);
-  await leaves(claim);
 });
 
 await check("a verdict goes down with the versions that have its reasons", async () => {
@@ -120,17 +110,16 @@ await check("a verdict goes down with the versions that have its reasons", async
 await check("a rating goes with all its versions, or leaves the one that is kept", async () => {
   const first = await rated("The park is sold.");
   const second = await edit(first, "error", { rating: "true" });
-  const back = () => ann.withdraw(second, WHY, { keep: [first.verdict] });
+  const { choices } = await ann.effect((acts) => acts.withdraw(second, WHY));
+  assert.deepEqual(choices.map((it) => [it.sort, it.entry.id, it.is_kept]), [["version", first.verdict, false]]);
+  const back = () => ann.answering([{ sort: "version", is_kept: true }]).withdraw(second, WHY);
   await resists(KIND.retract, first.verdict, back);
   await back();
-  await leaves(first.claim, ["revived", first.verdict]);
   const third = await edit(first, "new-facts", { rating: "mixed" });
-  await leaves(first.claim);
-  const all = () => ann.withdraw(third, WHY, { versions: true });
+  const all = () => ann.withdraw(third, WHY);
   for (const id of [first.claim, stranger.verdict]) await resists(KIND.retract, id, all);
   await all();
   assert.deepEqual(await areRetracted(first.verdict, third, first.claim), [true, true, false]);
-  await leaves(first.claim);
 });
 
 await check("versions on a rewording that was undone go along", async () => {
@@ -149,26 +138,18 @@ await check("versions on a rewording that was undone go along", async () => {
 
 await check("an erasure takes only the parts that are named", async () => {
   const { claim } = await rated("Tom took the boat, the oars and the net.");
-  const [boat, oars, net] = await split(claim, "Tom took the boat.", "The oars.", "The net.");
-  const erase = () => ann.withdraw(claim, WHY, { all: true, erase: true, parts: [boat] });
-  await erase();
+  const [boat, oars] = await split(claim, "Tom took the boat.", "The oars.");
+  const { choices } = await ann.retract(claim, WHY, { erase: true }).catch((error) => error);
+  assert.deepEqual(choices.map((it) => [it.entry.id, it.is_kept]), [[boat, null], [oars, null]]);
+  await ann.withdraw(claim, WHY, { erase: true, parts: [boat] });
   const bodies = await Promise.all([claim, boat, oars].map(async (id) => (await ann.record(id)).body));
   assert.deepEqual(bodies.map((body) => body?.text), [undefined, undefined, "The oars."]);
-  await leaves(claim, ["parts", oars]);
-  await ann.takeDown(oars);
-  await leaves(claim, ["parts", net]);
-  await ann.markDone((await ann.inbox()).items.find((it) => it.claim?.id === claim));
-  await leaves(claim);
 });
 
 await check("a withdrawal takes no part that is not named", async () => {
   const { claim } = await rated("The mill is shut and sold.");
   const [shut, sold] = await split(claim, "The mill is shut.", "The mill is sold.");
   await resists(KIND.retract, sold, () => ann.withdraw(claim, WHY, { all: true, parts: [shut] }));
-  ledger.run("hide", claim, "--all", "--reason", WHY);
-  await leaves(claim);
-  ledger.run("hide", sold, "--undo");
-  await leaves(claim, ["parts", sold]);
 });
 
 await node.stop();

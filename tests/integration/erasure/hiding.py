@@ -216,7 +216,7 @@ def erasing_what_lies_aside_spares_the_copy(folder, _):
 
 def a_black_out_names_what_only_an_operator_has_erased(folder, _):
     check = reworded(folder, "desk", True, True)
-    desk, first = check.desk, check.wordings[0]
+    desk, first = check.desk, check.desk.ids("sources")[0]
 
     def missing():
         effect = desk.json("blackout", check.newest, "--words", NAME, "--dry-run")

@@ -28,7 +28,7 @@ def a_sync_with_five_peers(folder, start):
     desk.run("erase", desk.claim, "--undo", "--reason", "Order lifted")
     desk.run("sync", nodes[0].address())
     check(SECRET in desk.run("show", desk.claim), "the claim is not back")
-    check(desk.state(desk.verdict)["body"] == "erased", "too much is back")
+    check(desk.state(desk.verdict)["body"] == "held", "its check is not back")
 
 
 def an_import_also_after_the_team_was_dropped(folder, _):

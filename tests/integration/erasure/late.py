@@ -117,7 +117,6 @@ def an_operator_keeps_and_undoes(folder, _):
     source = edit(laptop, "source", "zzsource", erased)
     remove(desk, "hide", hidden)
     desk.run("erase", erased, *WHY)
-    remove(desk, "erase", erased)
     send(laptop, desk)
     marks = ("zzpublic", "zzwording", "zzsource")
     same(public(desk, *marks), {"zzpublic"})

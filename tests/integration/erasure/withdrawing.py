@@ -8,7 +8,7 @@ from integration.erasure.traces import (PAGE, SECRET, DeskWithSecret, expect_cle
                                         keyless_copy, traces_in)
 
 
-def withdrawing_offers_what_belongs_to_a_check(folder, _):
+def an_erasure_takes_what_belongs_to_a_check(folder, _):
     desk = DeskWithSecret(folder).add_check()
     desk.hire("ben", "editor")
     remark = desk.sign("endorse", desk.verdict, "--note", SECRET, by="ben")
@@ -17,15 +17,10 @@ def withdrawing_offers_what_belongs_to_a_check(folder, _):
     words = ("retract", desk.claim, "--erase", "--reason", "Private")
     parts = (desk.verdict, desk.source, remark)
     desk.sign(*words)
-    check(all(part[:14] in desk.said for part in parts), desk.said)
-    offer, rest = desk.said.split("add --all")
-    check(desk.capture[:14] not in offer, desk.said)
-    check(desk.capture[:14] in rest and "other records use" in rest, desk.said)
-    check(desk.state(remark)["body"] == "held", "an offer was taken unasked")
-    desk.sign(*words, "--all")
+    check(desk.capture[:14] in desk.said.split("other records use")[1], desk.said)
     check(all(desk.state(part)["body"] == "erased" for part in parts), "left")
     check(desk.state(desk.capture)["body"] == "held", "a page in use is gone")
-    desk.sign(*words, "--all", code=1)
+    desk.sign(*words, code=1)
     desk.sign("retract", other, "--erase", "--all", "--reason", "Private")
     check("along with your reason: assay erase" in " ".join(desk.said.split()), desk.said)
     check(traces_in(desk) == {"aside"}, traces_in(desk))
@@ -77,5 +72,5 @@ def a_page_takes_its_archive_along(folder, _):
 
 main([a_page_takes_its_archive_along,
       a_node_of_the_desk_keeps_text_aside_without_a_key,
-      withdrawing_offers_what_belongs_to_a_check,
+      an_erasure_takes_what_belongs_to_a_check,
       a_thief_erases_only_until_the_key_is_revoked])

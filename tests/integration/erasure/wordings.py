@@ -29,28 +29,26 @@ def a_replaced_wording_does_not_lead_again(folder, start):
     hide, withdraw = ("hide",), ("retract", "--all", *WHY)
     for number, steps in enumerate((
             [hide], [("erase", *WHY)], [("takedown",)], [withdraw], [(*withdraw, "--erase")],
-            [hide, withdraw], [withdraw, hide])):
+            [("retract", *WHY)], [("retract", "--erase", *WHY)], [hide, withdraw], [withdraw, hide])):
         desk, _, new = reworded(folder, f"desk{number}")
         for command, *options in steps:
             desk.run(command, new, *options)
         check(not leading(desk, start), f"the old wording leads after {steps}")
 
 
-def retracting_the_newest_wording_undoes_it(folder, start):
-    desk, old, new = reworded(folder, "desk")
-    warning = f"readers get the earlier wording {old[:14]}"
-    for options in ["--dry-run"], []:
-        desk.run("retract", new, *WHY, *options)
-        same(" ".join(desk.said.split()).count(warning), 1)
-    same(desk.json("chain", old)["check_state"], "rated")
-    check(leading(desk, start), "the old wording is not back")
+def a_member_goes_back_to_the_earlier_wording(folder, start):
+    for number, options in enumerate(((), ("--erase",))):
+        desk, old, new = reworded(folder, f"desk{number}")
+        desk.refuses("no earlier", "retract", old, "--go-back", *WHY, *options, code=3)
+        desk.run("retract", new, "--go-back", *WHY, *options)
+        same(desk.json("chain", old)["check_state"], "rated")
+        check(leading(desk, start), "the old wording is not back")
 
 
-def a_middle_wording_goes_without_the_check(folder, start):
+def a_middle_wording_is_withdrawn_without_the_check(folder, start):
     desk, first, middle, last = reworded(folder, "desk", "A boy did.", "A pupil did.")
     desk.run("verdict", "add", last)
-    desk.run("retract", middle, "--erase", *WHY)
-    check("undoes" not in desk.said, desk.said)
+    desk.run("retract", middle, *WHY)
     check(not leading(desk, start), "the first wording leads")
     same(desk.json("chain", last)["check_state"], "rated")
     desk.run("retract", first, "--all", *WHY)
@@ -159,8 +157,8 @@ def an_operator_shows_a_replaced_wording_on_purpose(folder, start):
     check(leading(desk, start), "the old wording stays hidden")
 
 
-main([a_replaced_wording_does_not_lead_again, retracting_the_newest_wording_undoes_it,
-      a_middle_wording_goes_without_the_check, a_withdrawn_place_withdraws_the_check,
+main([a_replaced_wording_does_not_lead_again, a_member_goes_back_to_the_earlier_wording,
+      a_middle_wording_is_withdrawn_without_the_check, a_withdrawn_place_withdraws_the_check,
       a_search_does_not_lead_with_the_old_words, a_live_wording_beats_a_retracted_one,
       a_checkers_erasure_brings_no_name_back, any_number_of_wordings_stays_replaced,
       a_hidden_drafts_copy_is_decided_like_a_wording, a_retracted_link_makes_two_checks,

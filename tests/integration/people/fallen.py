@@ -381,14 +381,12 @@ def a_claim_whose_rating_was_retracted_comes_back_as_a_draft(folder, _):
     same(found_in(desk.site(), {"pier is long"}), set())
 
 
-def a_later_erasure_names_the_fallen_original(folder, _):
+def a_later_erasure_takes_the_fallen_original(folder, _):
     for name, options in ("blackout", ["--words", "Wombat"]), ("retract", ["--all", "--erase", "--reason", "A court."]):
         desk, _, verdict = with_bens_check(folder, name)
         desk.fall()
         desk.sign_all()
         desk.ann.run(name, desk.ann.json("chain", "pier is long")["claim"]["record"]["id"], *options)
-        check("keep the text" in desk.ann.said and verdict[:16] in desk.ann.said, desk.ann.said)
-        desk.ann.run("retract", verdict, "--erase", "--reason", "A court.")
         check("Wombat" not in desk.ann.run("show", verdict), "the original keeps the words")
 
 
@@ -453,4 +451,4 @@ main([removals_and_corrections_come_first, a_check_comes_back_whole_in_its_last_
       an_erasure_of_fallen_work_is_repeated, nobody_waits_for_fallen_records,
       a_removed_earlier_version_leaves_the_last_alone, a_source_takes_no_draft_verdict_along,
       published_work_comes_back_before_a_later_draft, a_replaced_drafts_note_stays_away,
-      a_claim_whose_rating_was_retracted_comes_back_as_a_draft, a_later_erasure_names_the_fallen_original])
+      a_claim_whose_rating_was_retracted_comes_back_as_a_draft, a_later_erasure_takes_the_fallen_original])

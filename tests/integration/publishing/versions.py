@@ -63,13 +63,13 @@ def a_later_edit_leaves_an_overtaken_one_waiting(folder, _):
     same(exported(desk), [("The pier is lnog.", "true")])
 
 
-def retracting_an_earlier_version_on_purpose_leaves_its_edit(folder, _):
+def an_earlier_version_takes_its_minor_edit_and_leaves_its_correction(folder, _):
     desk = newsroom(folder)
-    for number, change in enumerate((("--rationale=Too short.", "--minor"), REVERSAL)):
-        claim, first = rated(desk, f"Pier {number} is long.")
+    for left, change in ("retracted", ("--rationale=Too short.", "--minor")), ("current", REVERSAL):
+        claim, first = rated(desk, f"The pier is {left}.")
         later = edit(desk, "bo", claim, *change)
         desk.by("ann", "retract", first, "--erase", *WHY)
-        same(state(desk, later), "current")
+        same(state(desk, later), left)
 
 
 def concurrent_corrections_end_with_the_next_edit_or_a_retraction(folder, _):
@@ -106,7 +106,7 @@ def a_retracted_correction_still_overtakes_what_it_has_ended(folder, _):
     desk.by("ann", "retract", correction, "--erase", *WHY)
     send(laptop, desk)
     same([state(desk, each) for each in stale], ["overtaken"] * 2)
-    same(exported(desk), [("The quay is lnog.", "true")])
+    same(exported(desk), [])
 
 
 def a_waiting_reversal_is_applied_again_after_a_retraction(folder, _):
@@ -265,7 +265,7 @@ def an_earlier_id_names_the_current_one(folder, _):
     desk.run("export", "--claimreview", first, code=3)
     says(desk, f"--claimreview {last[:16]}")
     desk.by("ann", "retract", first, *WHY)
-    says(desk, f"assay retract {last[:16]}")
+    same(state(desk, last), "retracted")
 
 
 def verdicts_beside_each_other_on_purpose_stay(folder, _):
@@ -280,7 +280,7 @@ if __name__ == "__main__":
     main([
         a_waiting_edit_is_not_approved_over_a_decision,
         a_later_edit_leaves_an_overtaken_one_waiting,
-        retracting_an_earlier_version_on_purpose_leaves_its_edit,
+        an_earlier_version_takes_its_minor_edit_and_leaves_its_correction,
         concurrent_corrections_end_with_the_next_edit_or_a_retraction,
         a_retracted_correction_still_overtakes_what_it_has_ended,
         a_waiting_reversal_is_applied_again_after_a_retraction,

@@ -119,8 +119,8 @@ def the_effect_says_why_a_part_stays(folder, _):
     desk, whole, first, second = split(folder)
     desk.run("link", second, "part-of", desk.add_claim("Another whole."))
     same(stays(desk, "takedown", whole), {second: "shared-part"})
-    for words in ("takedown", "--keep", first), ("retract", "--all"), ("erase", "--all"):
-        found = stays(desk, words[0], whole, *words[1:], *WHY)
+    for command, *options in ("takedown",), ("retract", "--all"), ("erase",):
+        found = stays(desk, command, whole, "--keep", first, *options, *WHY)
         same((found[first], found[second]), ("part", "shared-part"))
 
 
@@ -159,7 +159,7 @@ def hiding_an_old_wording_leaves_the_parts(folder, _):
 
 
 def a_terminal_asks_once_about_the_parts(folder, _):
-    commands = (("takedown",), ("hide",), ("erase", "--all"), ("retract", "--all", "--erase"))
+    commands = (("takedown",), ("hide",), ("erase",), ("retract", "--erase"))
     for command, *options in commands:
         desk, whole, _, second = split(folder, command)
         words = command, whole, *options, *WHY
@@ -168,19 +168,33 @@ def a_terminal_asks_once_about_the_parts(folder, _):
         session.expect(r"their numbers\)\?")
         session.interrupt()
         same(shown(desk), {"whole", "first", "second"})
-        seen = typing(desk, "3\n\n1\ny\n", *words)
+        seen = typing(desk, "3\nwhat\n1\ny\n", *words)
         same(seen.count("checks of their own: 1."), 1)
         check(f"2. {second[:14]}" in seen, seen)
         same(shown(desk), {"second"})
 
 
-def a_script_erases_no_part(folder, _):
-    for words, advice in ((("erase", "--all"), "assay erase PART --all"),
-                          (("retract", "--all", "--erase"), "assay retract PART --all --erase")):
-        desk, whole, first, second = split(folder, words[0])
-        desk.run(*words, whole, *WHY)
-        check(all(text in said(desk) for text in (first[:14], second[:14], advice)), desk.said)
-        same(shown(desk), {"first", "second"})
+def a_script_must_decide_about_the_parts(folder, _):
+    for name, words in ("erase", ("erase",)), ("retract", ("retract", "--erase")):
+        desk, whole, first, second = split(folder, name)
+        desk.refuses("--with-parts", *words, whole, *WHY, "--yes", code=3)
+        check(first[:14] in desk.said and second[:14] in desk.said, desk.said)
+        desk.refuses("either", *words, whole, *WHY, "--with-parts", "--keep-parts", code=2)
+        same(shown(desk), {"whole", "first", "second"})
+        for options, left in ((("--with-parts",), set()), (("--keep-parts",), {"first", "second"}),
+                              (("--keep", second), {"second"})):
+            copy = desk.copy(name + options[0])
+            copy.run(*words, whole, *WHY, *options)
+            same(shown(copy), left)
+
+
+def a_part_that_is_a_draft_goes_unasked(folder, _):
+    desk = new_desk(folder)
+    whole = desk.add_claim("It is zzwhole.")
+    desk.run("team", "profile", "--hold", "yes")
+    draft = add_part(desk, whole, "zzdraft")
+    desk.run("retract", whole, "--erase", *WHY)
+    same(desk.state(draft)["body"], "erased")
 
 
 def earlier_versions_go_if_they_have_the_same_reasons(folder, _):
@@ -226,46 +240,46 @@ def the_reasons_leave_a_rewording_that_was_undone(folder, _):
     newer = desk.run("claim", "correct", claim, "--text", "The ferry costs nothing.")
     desk.run("verdict", "add", newer)
     next_second()
-    desk.run("retract", newer, *WHY)
+    desk.run("retract", newer, "--go-back", *WHY)
     last = desk.add_verdict(claim, "mixed", "It is zzsecond.")
     desk.run("takedown", last)
     same(shown(desk), {"first"})
 
 
-def a_script_is_told_which_rating_returns(folder, _):
-    desk, _, first, second = corrected(folder)
-    desk.run("retract", second, *WHY)
-    check(f"rating again: true. To withdraw that, too: assay retract {first[:14]}" in said(desk),
-          desk.said)
-    same(ratings(desk), ["true"])
-    desk.run("retract", first, "--versions", *WHY)
-    same(ratings(desk), [])
+def a_script_withdraws_all_versions_unless_it_goes_back(folder, _):
+    desk, claim, first, second = corrected(folder)
+    mended = desk.run("edit", claim, "--rationale", "It is zzmended.", "--minor")
+    for name, verdict in ("second", second), ("mended", mended):
+        for options, left in ((), []), (("--yes",), []), (("--go-back",), ["true"]):
+            copy = desk.copy(name + "".join(options))
+            copy.run("retract", verdict, *WHY, *options)
+            same(ratings(copy), left)
+    desk.refuses("no earlier", "retract", first, "--go-back", *WHY, code=3)
 
 
 def a_terminal_proposes_all_versions(folder, _):
     for index, (lines, code, left) in enumerate((
-            ("\ny\n", 0, []), ("what\nb\ny\n", 0, ["true"]), ("n\n", 1, ["false", "true"]),
+            ("\ny\n", 0, []), ("what\nn\ny\n", 0, ["true"]),
             ("y\nn\n", 1, ["false", "true"]), ("\x04", 1, ["false", "true"]))):
-        desk, _, _, second = corrected(folder, f"desk{index}")
+        desk, _, first, second = corrected(folder, f"desk{index}")
         seen = typing(desk, lines, "retract", second, *WHY, code=code)
-        same(seen.count("earlier rating again: true"), 1)
+        same(seen.count(f"earlier version again: {first[:14]}"), 1)
         same(ratings(desk), left)
 
 
 def nobody_is_asked_if_no_rating_returns(folder, _):
     desk, claim, first, second = corrected(folder)
-    last = correct(desk, claim, "mixed", "zzthird")
-    for verdict in second, last:
-        seen = typing(desk, "y\n", "retract", verdict, *WHY, "--yes")
-        same("rating again" in seen, verdict == last)
-    check("rating again" not in typing(desk, "y\n", "retract", first, *WHY), "it asks")
+    correct(desk, claim, "mixed", "zzthird")
+    for verdict in second, first:
+        check("version again" not in typing(desk, "y\n", "retract", verdict, *WHY), "it asks")
+    same(ratings(desk), ["mixed"])
 
 
 def a_version_for_other_words_goes_along_and_never_returns(folder, _):
     desk, claim, first, _ = corrected(folder)
     last = correct(desk, claim, "mixed", "zzthird", "--text", "The ferry is dear.")
     seen = typing(desk, "y\n", "retract", last, *WHY)
-    check(first[:14] in seen.split("(y/n)?")[0] and "rating again" not in seen, seen)
+    check(first[:14] in seen.split("(y/n)?")[0] and "version again" not in seen, seen)
     desk.run("edit", claim, "--text", "The ferry is free.", "--correction", "It was said so.")
     same(ratings(desk), [])
 
@@ -295,7 +309,7 @@ def a_checker_cannot_withdraw_a_colleagues_version(folder, _):
     desk.add_verdict(claim, "true", "It is zzfirst.")
     desk.add_member("cy", "checker", "--signoffs", "0", by="desk")
     own = desk.add_verdict(claim, "false", "It is zzsecond.", "--correction", "Wrong.", by="cy")
-    desk.refuses("only an editor", "--as", "cy", "retract", own, "--versions", *WHY, code=3)
+    desk.refuses("only an editor", "--as", "cy", "retract", own, *WHY, code=3)
     same(ratings(desk), ["false", "true"])
 
 
@@ -319,23 +333,36 @@ def undoing_names_the_part_that_stays_hidden(folder, _):
     check(f"{first[:14]}" in said(desk) and "stays kept" in said(desk), desk.said)
 
 
-def a_draft_is_no_other_whole_and_no_part_that_goes(folder, _):
+def a_draft_is_no_other_whole(folder, _):
     for way in HIDING_WAYS:
         desk, whole, first, _ = split(folder, way)
         desk.run("team", "profile", "--hold", "yes")
         desk.run("link", first, "part-of", desk.add_claim("It is a draft."))
-        draft = desk.add_claim("It is zzdraft.")
-        desk.run("link", draft, "part-of", whole)
-        same(stays(desk, "takedown", whole)[draft], "draft-part")
         desk.run(way, whole)
         same(shown(desk), set())
 
 
-def a_new_part_of_a_whole_that_is_down_is_warned_of(folder, _):
+def no_part_goes_out_while_its_whole_is_down(folder, _):
+    desk, whole, *_ = split(folder)
+    desk.run("team", "profile", "--hold", "yes")
+    later, now, kept = (add_part(desk, whole, mark) for mark in ("zzlater", "zznow", "zzkept"))
+    schedule = desk.run("publish", later, "--at", "2040-01-01T10:00:00Z")
+    effect = desk.json("takedown", whole, "--keep", kept, "--dry-run")
+    same([(each["id"], each["goes_out"]) for each in effect["schedules"]], [(schedule, False)])
+    desk.run("takedown", whole, "--keep", kept)
+    desk.refuses("taken down", "publish", now, code=3)
+    desk.refuses("taken down", "publish", now, "--at", "2040-01-01T10:00:00Z", code=3)
+    desk.run("publish", kept)
+    same(shown(desk, "zzlater", "zznow", "zzkept"), {"kept"})
+    desk.run("takedown", whole, "--undo")
+    desk.run("publish", now)
+    same(shown(desk, "zzlater", "zznow"), {"whole", "first", "second", "now"})
+
+
+def a_published_claim_becomes_no_part_of_a_whole_that_is_down(folder, _):
     desk, whole, *_ = split(folder)
     desk.run("takedown", whole)
-    part = add_part(desk, whole, "zzthird")
-    check(f"assay takedown {part[:14]}" in said(desk), desk.said)
+    desk.refuses("taken down", "link", desk.add_claim("It is apart."), "part-of", whole, code=3)
 
 
 def a_part_is_erased_in_all_its_wordings(folder, _):
@@ -347,7 +374,7 @@ def a_part_is_erased_in_all_its_wordings(folder, _):
 
 
 def erasing_all_versions_erases_them_all(folder, _):
-    for name, options in ("terminal", ()), ("script", ("--versions", "--yes")):
+    for name, options in ("terminal", ()), ("script", ("--yes",)):
         desk, claim, *_ = corrected(folder, name)
         last = desk.run("edit", claim, "--rating", "mixed", "--update", "It is both.")
         typing(desk, "\ny\n", "retract", last, "--erase", *options, *WHY)
@@ -366,7 +393,7 @@ def the_version_that_counts_again_is_no_earlier_one(folder, _):
     for way in HIDING_WAYS:
         desk, claim, _, second = corrected(folder, way)
         third = desk.run("edit", claim, "--rating", "mixed", "--correction", "It is both.")
-        desk.run("retract", third, *WHY)
+        desk.run("retract", third, "--go-back", *WHY)
         desk.run(way, third)
         check(second[:14] in desk.said, desk.said)
         same(shown(desk), {"first", "second"})
@@ -375,8 +402,10 @@ def the_version_that_counts_again_is_no_earlier_one(folder, _):
 def a_rating_that_is_down_does_not_return(folder, _):
     desk, _, first, second = corrected(folder)
     desk.run("takedown", first)
+    desk.refuses("no earlier", "retract", second, "--go-back", *WHY, code=3)
     desk.run("retract", second, *WHY)
-    check("rating again" not in said(desk), desk.said)
+    desk.run("takedown", first, "--undo")
+    same(ratings(desk), [])
 
 
 def a_correction_after_a_retraction_needs_todays_wording(folder, _):
@@ -407,12 +436,13 @@ main([parts_go_and_return_with_their_whole,
       a_part_can_be_shown_alone,
       hiding_an_old_wording_leaves_the_parts,
       a_terminal_asks_once_about_the_parts,
-      a_script_erases_no_part,
+      a_script_must_decide_about_the_parts,
+      a_part_that_is_a_draft_goes_unasked,
       earlier_versions_go_if_they_have_the_same_reasons,
       a_version_that_went_by_itself_stays_away,
       an_edit_stays_down_with_the_version_before_it,
       the_reasons_leave_a_rewording_that_was_undone,
-      a_script_is_told_which_rating_returns,
+      a_script_withdraws_all_versions_unless_it_goes_back,
       a_terminal_proposes_all_versions,
       nobody_is_asked_if_no_rating_returns,
       a_version_for_other_words_goes_along_and_never_returns,
@@ -421,8 +451,9 @@ main([parts_go_and_return_with_their_whole,
       a_checker_cannot_withdraw_a_colleagues_version,
       a_reworded_or_unlinked_part_returns_with_its_whole,
       undoing_names_the_part_that_stays_hidden,
-      a_draft_is_no_other_whole_and_no_part_that_goes,
-      a_new_part_of_a_whole_that_is_down_is_warned_of,
+      a_draft_is_no_other_whole,
+      no_part_goes_out_while_its_whole_is_down,
+      a_published_claim_becomes_no_part_of_a_whole_that_is_down,
       a_part_is_erased_in_all_its_wordings,
       erasing_all_versions_erases_them_all,
       a_draft_takes_no_published_version,

@@ -56,6 +56,7 @@ export function linesOf(written, history) {
 export function saysRefusal({ message }, { refusal, code, sentence }) {
   const text = message.replace(/\s+/g, " ");
   if (code === "not-found") return /has no record|no .* in this ledger/.test(text);
+  if (code === "undecided") return /nothing was saved\. .*--[a-z]/.test(text);
   return text.includes(sentence) || SENTENCES.some(({ name, parts }) =>
     name === REFUSALS[refusal] && parts.every((part) => text.includes(part)));
 }

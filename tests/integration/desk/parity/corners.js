@@ -10,7 +10,54 @@ const rated = { rating: "false", rationale: "No." };
 const stats = { stance: "refutes", url: "https://stats.example/a" };
 const corrected = { cause: "error", what: "We misread it." };
 
+const gone = { note: "It was never said." };
+
+const CORRECTED = [
+  ["claim", "ann", { text }],
+  ["verdict", "ann", { id: 0, ...rated, publish: true }],
+  ["verdict", "ann", { id: 0, ...rated, rating: "true", ...corrected, publish: true }],
+  ["edit", "ann", { id: 0, from: 2, rationale: "No!", cause: "minor", publish: true }],
+];
+
+// Row 1 is a published part, and row 4 one that is a draft.
+const SPLIT = [
+  ["claim", "ann", { text: "Ferry and bus are free." }],
+  ["split", "ann", { id: 0, text }],
+  ["verdict", "ann", { id: 1, ...rated, publish: true }],
+  ["verdict", "ann", { id: 0, ...rated, publish: true }],
+  ["split", "ann", { id: 0, text: "The bus is free." }],
+];
+
 export const CORNERS = {
+  "a correction goes with all versions, by the id before its minor edit": [
+    ...CORRECTED, ["withdraw", "ann", { id: 2, ...gone }],
+  ],
+  "a member goes back to the rating before a correction": [
+    ...CORRECTED, ["withdraw", "ann", { id: 3, ...gone, answer: "go-back" }],
+  ],
+  "an erased claim takes its check, and the reason of an earlier retraction": [
+    ...CORRECTED,
+    ["source", "ann", { id: 0, ...stats }],
+    ["withdraw", "ann", { id: 3, note: "It named Quillwort." }],
+    ["withdraw", "ann", { id: 0, ...gone, erase: true }],
+  ],
+  "nothing is proposed for the published parts of a withdrawn check": [
+    ...SPLIT,
+    ["withdraw", "ann", { id: 0, ...gone, all: true }, "UNDECIDED"],
+    ["withdraw", "ann", { id: 0, ...gone, all: true, answer: "keep-parts" }],
+  ],
+  "nothing is proposed for the published parts of an erased claim": [
+    ...SPLIT,
+    ["withdraw", "ann", { id: 0, ...gone, erase: true }, "undecided"],
+    ["withdraw", "ann", { id: 0, ...gone, erase: true, answer: "with-parts" }],
+  ],
+  "a takedown takes its parts, cancels their schedules and holds them back": [
+    ...SPLIT,
+    ["verdict", "ann", { id: 4, ...rated, at: LATER }],
+    ["take-down", "ann", { id: 0 }],
+    ["publish", "ann", { id: 4 }, "WHOLE_IS_DOWN"],
+    ["show-again", "ann", { id: 0 }],
+  ],
   "a draft on an earlier wording of a withdrawn check": [
     ["claim", "ann", { text: "The fery is free." }],
     ["verdict", "ann", { id: 0, ...rated, publish: true }],
@@ -101,7 +148,7 @@ export const CORNERS = {
     ["publish", "ann", { id: 0 }],
     ["reword", "ann", { id: 0, text }],
     ["verdict", "ann", { id: 2, ...rated, publish: true }],
-    ["withdraw", "ann", { id: 2, note: "It was the bus." }],
+    ["withdraw", "ann", { id: 2, note: "It was the bus.", answer: "go-back" }],
     ["verdict", "ann", { id: 0, ...rated }],
     ["edit", "ann", { id: 0, from: 5, rating: "mixed", cause: "minor", publish: true }],
   ],

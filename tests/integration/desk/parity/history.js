@@ -39,7 +39,7 @@ const CLEARED = ["speaker", "said", "headline", "label", "lang", "article", "pub
 const ARTICLE = ["headline", "label", "lang", "article", "published", "markdown"];
 const WEIGHTS = {
   claim: 4, source: 4, verdict: 10, edit: 36, reword: 5, approve: 7, publish: 5, link: 5,
-  challenge: 3, review: 3, withdraw: 5, "take-down": 2, "show-again": 3,
+  challenge: 3, answer: 1, review: 3, withdraw: 5, "take-down": 2, "show-again": 3,
   "edit-source": 3, split: 1, "carry-on": 1,
 };
 const NAMES = Object.entries(WEIGHTS).flatMap(([name, weight]) => Array(weight).fill(name));
@@ -245,11 +245,13 @@ export class History {
       }),
       link: () => this.link(),
       challenge: () => ({ id: part(), ...note, cites: this.cites(0.2) }),
+      answer: () => ({ id: this.target("challenge"), ...note }),
       review: () => ({ id: this.target("verdict"), ...note }),
       withdraw: () => ({
         id: this.chance(0.6) ? part() : this.target("link", "challenge", "endorse", "schedule"),
         ...note,
-        all: this.chance(0.35),
+        ...this.pick([{}, {}, {}, {}, { all: true }, { all: true }, { answer: "go-back" },
+          { all: true, answer: "with-parts" }]),
       }),
       "take-down": () => ({ id: part() }),
       "show-again": () => {

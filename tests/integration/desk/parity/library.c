@@ -2,27 +2,25 @@
 /*
  * The library as a writer for ../parity.js. It uses only installed headers.
  *
- *   parity_library NODE-LEDGER COMMAND-LEDGER OWN-LEDGER
+ *   parity_library NODE-LEDGER OWN-LEDGER SCRIPT-LEDGER TERMINAL-LEDGER
  *
  * A request is a line of NAME=VALUE between tabs, with ids in hexadecimal. The
- * answer is a line of JSON. Beside the acts, act=copy makes the other two
- * ledgers copies of the node's, and act=command runs a program with each
- * `word`, and lists what it has added.
+ * answer is a line of JSON. Beside the acts, act=copy makes the other ledgers
+ * copies of the node's. act=script and act=terminal run a program with each
+ * `word`, and list what it has added.
  */
+#include "command.h"
 #include "store/acts/begin.h"
 
 #include <sodium.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/wait.h>
 #include <time.h>
-#include <unistd.h>
 
 #define WORDS_MAX 64
 #define LINE_SIZE 8192
 
-extern char **environ;
+enum { NODE, OWN, SCRIPT, TERMINAL, LEDGER_COUNT };
 
 struct request {
     char *words[WORDS_MAX];
@@ -281,6 +279,8 @@ static void reply(const struct request *request, struct store_act *act)
                        id(request, "other"), note);
     } else if (is(request, "act", "challenge")) {
         store_act_challenge(act, on, note, ids(request, "cites"));
+    } else if (is(request, "act", "answer")) {
+        store_act_carry(act, on, note);
     } else if (is(request, "act", "review")) {
         store_act_review(act, on, note);
     } else if (is(request, "act", "withdraw")) {
@@ -358,11 +358,31 @@ static void print_outcome(enum assay_err err, const struct store_act *act)
     }
 }
 
+static struct store_act_choice answer_of(const struct request *request)
+{
+    static const struct {
+        const char *option;
+        enum store_keep sort;
+        enum store_chosen chosen;
+    } answers[] = {{"go-back", STORE_KEEP_VERSION, STORE_CHOSEN_KEEP},
+                   {"keep-parts", STORE_KEEP_PART, STORE_CHOSEN_KEEP},
+                   {"with-parts", STORE_KEEP_PART, STORE_CHOSEN_TAKE}};
+
+    for (size_t i = 0; i < sizeof(answers) / sizeof(*answers); i++) {
+        if (is(request, "answer", answers[i].option)) {
+            return (struct store_act_choice){.sort = answers[i].sort,
+                                             .chosen = answers[i].chosen};
+        }
+    }
+    return (struct store_act_choice){};
+}
+
 /* The versions that the member began from are read in the node's ledger, since
  * a request must not borrow from the batch. */
 static void run_act(struct request *request, struct store_ledger *node,
                     struct store_ledger *ledger)
 {
+    const struct store_act_choice answer = answer_of(request);
     struct store_secret *key = NULL;
     struct store_act act;
 
@@ -375,6 +395,7 @@ static void run_act(struct request *request, struct store_ledger *node,
     if (value(request, "at") != NULL) {
         act.at_s = strtoull(value(request, "at"), NULL, 10);
     }
+    act.choosing = (struct store_choosing){&answer, answer.chosen != 0, NULL};
     if (!write_fields(request, &act)) {
         reply(request, &act);
     }
@@ -383,35 +404,22 @@ static void run_act(struct request *request, struct store_ledger *node,
     store_secret_free(key);
 }
 
-/* Node takes longer to start a command than that takes to run. */
 static void run_command(const struct request *request)
 {
     char *words[WORDS_MAX + 1] = {NULL};
-    posix_spawn_file_actions_t actions;
-    uint8_t output[LINE_SIZE];
-    size_t len = 0;
-    ssize_t got;
-    int ends[2];
-    int status = 0;
-    pid_t child;
+    struct parity_run run;
 
     for (size_t i = 1; i < request->count; i++) {
         words[i - 1] = strchr(request->words[i], '\0') + 1;
     }
-    must(words[0] != NULL && pipe(ends) == 0 &&
-         posix_spawn_file_actions_init(&actions) == 0 &&
-         posix_spawn_file_actions_adddup2(&actions, ends[1], 1) == 0 &&
-         posix_spawn_file_actions_adddup2(&actions, ends[1], 2) == 0 &&
-         posix_spawn(&child, words[0], &actions, NULL, words, environ) == 0 &&
-         posix_spawn_file_actions_destroy(&actions) == 0 &&
-         close(ends[1]) == 0);
-    while ((got = read(ends[0], output + len, sizeof(output) - len)) > 0) {
-        len += (size_t)got;
+    if (is(request, "act", "terminal")) {
+        parity_run_on_terminal(words, &run);
+    } else {
+        parity_run_script(words, &run);
     }
-    must(close(ends[0]) == 0 && waitpid(child, &status, 0) == child &&
-         WIFEXITED(status));
-    printf("\"status\":%d,\"output\":", WEXITSTATUS(status));
-    print_hex((struct assay_bytes){output, len});
+    printf("\"status\":%d,\"wasAsked\":%s,\"output\":", run.status,
+           run.was_asked ? "true" : "false");
+    print_hex((struct assay_bytes){(const uint8_t *)run.output, run.len});
     (void)putchar(',');
 }
 
@@ -432,18 +440,19 @@ static uint64_t copy(struct store_ledger *node, char **folders)
 {
     struct store_view *view = view_of(node);
     const uint64_t lsn = store_view_last_lsn(view);
-    FILE *files[] = {open_database(folders[0], "rb"),
-                     open_database(folders[1], "r+b"),
-                     open_database(folders[2], "r+b")};
+    FILE *files[LEDGER_COUNT];
     char block[1 << 16];
     size_t len;
 
-    while ((len = fread(block, 1, sizeof(block), files[0])) > 0) {
-        must(fwrite(block, len, 1, files[1]) +
-                 fwrite(block, len, 1, files[2]) ==
-             2);
+    for (size_t i = 0; i < LEDGER_COUNT; i++) {
+        files[i] = open_database(folders[i], i == NODE ? "rb" : "r+b");
     }
-    for (size_t i = 0; i < 3; i++) {
+    while ((len = fread(block, 1, sizeof(block), files[NODE])) > 0) {
+        for (size_t i = OWN; i < LEDGER_COUNT; i++) {
+            must(fwrite(block, len, 1, files[i]) == 1);
+        }
+    }
+    for (size_t i = 0; i < LEDGER_COUNT; i++) {
         must(fclose(files[i]) == 0);
     }
     store_view_end(view);
@@ -466,9 +475,17 @@ static void parse(char *line, struct request *request)
     }
 }
 
+static size_t writer_of(const struct request *request)
+{
+    if (is(request, "act", "script")) {
+        return SCRIPT;
+    }
+    return is(request, "act", "terminal") ? TERMINAL : OWN;
+}
+
 int main(int argc, char **argv)
 {
-    must(argc == 4);
+    must(argc == 1 + LEDGER_COUNT);
     struct store_ledger *node = open_ledger(argv[1]);
     char line[LINE_SIZE];
     uint64_t lsn = 0;
@@ -481,10 +498,10 @@ int main(int argc, char **argv)
         if (is(&request, "act", "copy")) {
             lsn = copy(node, argv + 1);
         } else {
-            const bool is_command = is(&request, "act", "command");
-            struct store_ledger *ledger = open_ledger(argv[is_command ? 2 : 3]);
+            const size_t writer = writer_of(&request);
+            struct store_ledger *ledger = open_ledger(argv[1 + writer]);
 
-            if (is_command) {
+            if (writer != OWN) {
                 run_command(&request);
             } else {
                 run_act(&request, node, ledger);

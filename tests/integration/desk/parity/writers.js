@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The three writers. Each takes an act of history.js, and gives `records` and
+// The four writers. Each takes an act of history.js, and gives `records` and
 // an `id`, or what it knows of a refusal.
 import assert from "node:assert/strict";
 import { createPrivateKey, sign } from "node:crypto";
@@ -9,6 +9,7 @@ import fs from "node:fs";
 import { Agent, request as post } from "node:http";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { stripVTControlCharacters } from "node:util";
 
 import { DeskError } from "../../../../web/assets/desk/core/index.js";
 import { hex } from "../../../../web/assets/desk/core/input.js";
@@ -81,14 +82,21 @@ const OPTIONS = { place: "url", article: "review-url", cites: "cite", basis: "re
 const COMMANDS = {
   claim: "claim add", source: "source add", verdict: "verdict add", edit: "edit",
   reword: "claim correct", approve: "endorse", publish: "publish", link: "link",
-  challenge: "challenge", review: "verdict review", withdraw: "retract",
+  challenge: "challenge", answer: "carry", review: "verdict review", withdraw: "retract",
   "take-down": "takedown", "show-again": "takedown --undo",
+};
+
+// An act's `answer` is the option of a command.
+const ANSWERS = {
+  "go-back": { sort: "version", is_kept: true },
+  "keep-parts": { sort: "part", is_kept: true },
+  "with-parts": { sort: "part", is_kept: false },
 };
 
 /** No command splits a claim, carries one on, edits a source alone or drops a citation. */
 export const hasCommand = (act) => act.act in COMMANDS && !act.drops;
 
-function commandOf({ act, member, id, relation, other, cause, what, at, ...fields }) {
+function commandOf({ act, member, id, relation, other, cause, what, at, answer, ...fields }) {
   const hasReason = ["challenge", "review", "withdraw"].includes(act);
   const options = given({ ...fields, flawed: false, isBlind: false, recites: false }).flatMap(([name, value]) => {
     const option = hasReason && name === "note" ? "reason" : OPTIONS[name] ?? name;
@@ -97,12 +105,14 @@ function commandOf({ act, member, id, relation, other, cause, what, at, ...field
   });
   return [
     ...COMMANDS[act].split(" "), id, relation, other, ...options, "--as", member.name,
+    answer && `--${answer}`,
     ...{ minor: ["--minor"], error: ["--correction", what], "new-facts": ["--update", what] }[cause] ?? [],
     ...at ? ["--at", new Date(at * 1000).toISOString().replace(".000", "")] : [],
   ].filter(Boolean);
 }
 
-function callClient(desk, act) {
+function callClient(whole, act) {
+  const desk = act.answer ? whole.answering([ANSWERS[act.answer]]) : whole;
   const { id, text, speaker, said, stance, title, note, cause, what, cites, publish, at } = act;
   const wording = { text, speaker, said, topics: act.topic && [act.topic] };
   const places = act.place && [{ url: act.place }];
@@ -133,14 +143,15 @@ function callClient(desk, act) {
       ? desk.trace(id, act.other, note)
       : desk.link(id, act.relation, act.other, note)),
     challenge: () => desk.challenge(id, note, cites),
+    answer: () => desk.answer(id, note),
     review: () => desk.review(id, note),
-    withdraw: () => desk.withdraw(id, note, { all: act.all }),
+    withdraw: () => desk.withdraw(id, note, { all: act.all, erase: act.erase }),
     "take-down": () => desk.takeDown(id),
     "show-again": () => desk.showAgain(id),
   }[act.act]();
 }
 
-/** Three copies of a ledger, of which a node serves the first. */
+/** Four copies of a ledger, of which a node serves the first. */
 export class Writers {
   /** While planted.js sets them, they change the node's plan and stop the keys. */
   forge;
@@ -151,7 +162,7 @@ export class Writers {
 
   /** With `trusts`, the two desks count each other's verdicts and links. */
   async start(first, history, trusts) {
-    const names = ["node", "command", "library"];
+    const names = ["node", "library", "script", "terminal"];
     this.ledgers = names.map((name) => new Ledger(name));
     this.history = history;
     this.answers.clear();
@@ -209,15 +220,17 @@ export class Writers {
     return { ...answer, records: recordsOf(answer.records ?? [], "hex") };
   }
 
-  /** So all three begin an act with the same ids, by which some rules break ties. */
+  /** So all begin an act with the same ids, by which some rules break ties. */
   copy = () => this.ask({ act: "copy" });
 
   library = ({ member, ...act }) => this.ask({ ...act, as: member.name, team: hex(member.team) });
 
-  async command(act) {
-    const word = [assay, "--ledger", this.ledgers[1].folder, ...commandOf(this.typed(act))];
-    const { output, ...answer } = await this.ask({ act: "command", word });
-    const message = Buffer.from(output, "hex").toString();
+  /** `way` is "script", or "terminal" for a person who accepts each proposal. */
+  async command(way, act) {
+    const { folder } = this.ledgers[way === "script" ? 2 : 3];
+    const word = [assay, "--ledger", folder, ...commandOf(this.typed(act))];
+    const { output, ...answer } = await this.ask({ act: way, word });
+    const message = stripVTControlCharacters(Buffer.from(output, "hex").toString()).replaceAll("\r", "");
     const [id] = message.match(/^[a-z]+1\w{58}$/m) ?? [];
     return { ...answer, message, id: id && hex(id) };
   }

@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: Apache-2.0
+"""To erase a claim is to erase its check, wherever its words have got to."""
+
+import pathlib
+
+from driver import check, files_with, main, new_desk, same
+from integration.erasure.removing import NAME, WHY, newsroom, public, send, write_check
+from integration.erasure.traces import PAGE, SECRET, DeskWithSecret, expect_clean, traces_in
+
+ERASURES = {"erase": ("erase",), "retract": ("retract", "--erase")}
+
+
+def held(ledger, word=NAME):
+    """The folders that have a word, beside the copy that waits for a revocation."""
+    return {file.relative_to(ledger).parts[0] for file in files_with(ledger, word)} - {"aside"}
+
+
+def any_wording_names_the_whole_check(folder, _):
+    for name, words in ERASURES.items():
+        desk = new_desk(folder, name)
+        first, _ = write_check(desk, by=None)
+        desk.run("edit", first, "--text", f"{NAME} stole a ferry.", "--minor")
+        for index, wording in enumerate((first, desk.json("chain", first)["shown_wording"])):
+            copy = desk.copy(f"{name}{index}")
+            copy.run(*words, wording, *WHY)
+            same(public(copy, NAME), set())
+            same(held(copy), set())
+
+
+def what_another_check_or_desk_uses_stays_and_is_listed(folder, _):
+    desk, partner = new_desk(folder), new_desk(folder, "partner")
+    claim, _ = write_check(desk, by=None)
+    source = desk.run("source", "add", claim, "--url", "https://b.example/", "--stance", "context")
+    desk.add_verdict(desk.add_claim("The pier is long."), "true", "Yes.", "--cite", source)
+    send(desk, partner.trust(desk.team))
+    theirs = partner.add_verdict(claim, "true", "We saw it.")
+    send(partner, desk.trust(partner.team))
+    desk.run("retract", claim, "--erase", *WHY)
+    for record in source, theirs:
+        check(record[:14] in desk.said, desk.said)
+        same(desk.state(record)["body"], "held")
+
+
+def with_named_reason(desk):
+    claim = desk.add_claim("A pupil stole the ferry.", by="bo")
+    verdict = desk.add_verdict(claim, "false", "No.", "--review-url", "https://desk.example/a", by="bo")
+    return claim, verdict, desk.by("ann", "retract", verdict, "--reason", f"{NAME} was not there.")
+
+
+def an_earlier_retraction_loses_its_reason_and_still_counts(folder, _):
+    desk, early, late = newsroom(folder), new_desk(folder, "early"), new_desk(folder, "late")
+    claim, verdict, retraction = with_named_reason(desk)
+    before = desk.export("export", "--all")
+    early.trust(desk.team).run("import", before)
+    desk.by("ann", "retract", claim, "--erase", *WHY)
+    send(desk, late.trust(desk.team))
+    send(desk, early)
+    late.run("import", before, code=(0, 1, 3))
+    for ledger in desk, early, late:
+        same(held(ledger), set())
+        same(ledger.state(retraction)["body"], "erased")
+        check(ledger.state(verdict)["retraction"], "the verdict counts again")
+        ledger.run("check")
+
+
+def an_erased_reason_returns_if_the_erasers_key_falls(folder, _):
+    desk = newsroom(folder)
+    claim, _, retraction = with_named_reason(desk)
+    desk.add_member("thief", "editor", "--signoffs", "0", by="desk")
+    desk.by("thief", "retract", claim, "--erase", *WHY)
+    same(desk.state(retraction)["body"], "erased")
+    desk.by("desk", "team", "revoke", "thief", "--nothing-good")
+    check(NAME in desk.run("show", retraction), "the reason is lost")
+
+
+def a_black_out_takes_a_reason_with_the_words(folder, _):
+    desk = newsroom(folder)
+    claim, verdict = write_check(desk)
+    desk.by("ann", "retract", verdict, "--reason", f"{NAME} was not there.")
+    desk.by("ann", "blackout", claim, "--words", NAME)
+    same(public(desk, NAME), set())
+    same(held(desk), set())
+
+
+def a_newer_copy_of_a_page_goes_along(folder, _):
+    desk = DeskWithSecret(folder).add_check()
+    page = desk.write("newer.html", PAGE.replace("rows", "sails"))
+    newer = desk.sign("capture", str(page), "--url", "https://a.example/")
+    desk.sign("retract", desk.claim, "--erase", *WHY)
+    same(desk.state(newer)["body"], "erased")
+    same(traces_in(desk), {"aside"})
+
+
+def an_opened_copy_goes_along(folder, _):
+    desk = DeskWithSecret(folder).add_check()
+    opened = pathlib.Path(desk.run("capture", "--open", desk.capture))
+    check(SECRET in opened.read_text(), "the copy lacks the page")
+    desk.run("erase", desk.claim, *WHY)
+    check(not opened.exists(), "the copy is left")
+    expect_clean(desk)
+
+
+main([any_wording_names_the_whole_check,
+      what_another_check_or_desk_uses_stays_and_is_listed,
+      an_earlier_retraction_loses_its_reason_and_still_counts,
+      an_erased_reason_returns_if_the_erasers_key_falls,
+      a_black_out_takes_a_reason_with_the_words,
+      a_newer_copy_of_a_page_goes_along,
+      an_opened_copy_goes_along])
