@@ -19,6 +19,7 @@ static const struct cli_option options[] = {
     {"all", NULL, "also erase the records that belong to it", false, false},
     {"undo", NULL, "lift your erasure, so that the text can come back", false,
      false},
+    CLI_CHECK_OPTION,
     CLI_PARTS_OPTIONS,
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};

@@ -21,6 +21,7 @@ static const struct cli_option options[] = {
      false},
     {"versions", NULL, "all versions, also by the id of a replaced verdict",
      false, false},
+    CLI_CHECK_OPTION,
     CLI_PARTS_OPTIONS,
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
@@ -87,7 +88,7 @@ static void tell_of_erasure(const struct cli_statement *statement)
 {
     const struct request *request = statement->request;
     const bool is_whole =
-        takes_all(request) && !cli_args_has(statement->args, "go-back");
+        takes_all(request) && !cli_choices_keeps_check(statement->context);
 
     cli_erasing_warn(statement->context);
     if (store_erase_aside_has(statement->context->ledger,

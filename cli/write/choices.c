@@ -73,6 +73,13 @@ static const struct form {
          .question = "Go on all the same",
          .advice = "Let them sync first, or add --skip-unreached.",
          .take_all = "skip-unreached"},
+    [STORE_KEEP_CHECK] =
+        {.heading = "That wording was corrected. Readers get this one:",
+         .question = "Erase the whole check, with this wording",
+         .advice = "Add --all to erase the whole check, or --keep-check to "
+                   "erase only the earlier wording.",
+         .keep_all = "keep-check",
+         .take_all = "all"},
 };
 
 struct list {
@@ -397,4 +404,16 @@ enum cli_exit cli_choices_check(struct cli_context *context,
     show(context, view, open);
     cli_report("nothing was saved. %s", forms[open.items[0].sort].advice);
     return CLI_REFUSED;
+}
+
+bool cli_choices_keeps_check(const struct cli_context *context)
+{
+    const struct list met = list_of(&context->effect.choices);
+    bool keeps = false;
+
+    for (size_t i = 0; i < met.count; i++) {
+        keeps |= met.items[i].sort != STORE_KEEP_PART &&
+                 met.items[i].chosen == STORE_CHOSEN_KEEP;
+    }
+    return keeps;
 }

@@ -21,6 +21,10 @@
     {"keep-parts", NULL, "leave all parts of the claim", false, false}, \
     CLI_KEEP_OPTION
 
+#define CLI_CHECK_OPTION \
+    {"keep-check", NULL, "erase only a wording that was corrected", \
+     false, false}
+
 #define CLI_HEADLINE_OPTION \
     {"keep-headline", NULL, "the old headline holds for the new rating", \
      false, false}
@@ -52,5 +56,8 @@ struct store_choosing cli_choices_begin(struct cli_context *context);
  * decide it. Also refuses an option that names what is no choice. */
 enum cli_exit cli_choices_check(struct cli_context *context,
                                 struct store_view *view);
+
+/* Whether the member has chosen to leave a check, and erase one wording. */
+bool cli_choices_keeps_check(const struct cli_context *context);
 
 #endif

@@ -7,10 +7,14 @@
 const char *store_keep_name(enum store_keep sort)
 {
     static const char *const names[STORE_KEEP_COUNT] = {
-        [STORE_KEEP_VERSION] = "version",    [STORE_KEEP_PART] = "part",
-        [STORE_KEEP_SPEAKER] = "speaker",    [STORE_KEEP_HEADLINE] = "headline",
-        [STORE_KEEP_NODE] = "node",          [STORE_KEEP_OWN_NODE] = "own-node",
-        [STORE_KEEP_UNREACHED] = "unreached"};
+        [STORE_KEEP_VERSION] = "version",
+        [STORE_KEEP_PART] = "part",
+        [STORE_KEEP_SPEAKER] = "speaker",
+        [STORE_KEEP_HEADLINE] = "headline",
+        [STORE_KEEP_NODE] = "node",
+        [STORE_KEEP_OWN_NODE] = "own-node",
+        [STORE_KEEP_UNREACHED] = "unreached",
+        [STORE_KEEP_CHECK] = "check"};
 
     return names[sort];
 }
@@ -58,15 +62,19 @@ enum store_chosen store_choose(const struct store_choosing *choosing,
     return choice.chosen;
 }
 
-bool store_act_keeps(struct store_act *act, enum store_keep sort,
-                     const struct assay_id *id, enum store_chosen proposal)
+bool store_act_is_kept(struct store_act *act, enum store_keep sort,
+                       enum store_chosen chosen)
 {
-    const enum store_chosen chosen =
-        store_choose(&act->choosing, sort, id, proposal);
-
     (void)store_act_need_field(act, chosen != STORE_CHOSEN_NOTHING,
                                STORE_REFUSAL_UNDECIDED, store_keep_name(sort));
     return chosen == STORE_CHOSEN_KEEP;
+}
+
+bool store_act_keeps(struct store_act *act, enum store_keep sort,
+                     const struct assay_id *id, enum store_chosen proposal)
+{
+    return store_act_is_kept(act, sort,
+                             store_choose(&act->choosing, sort, id, proposal));
 }
 
 /* An answer may name a part by any wording, and keeps the part's own parts. */
@@ -167,13 +175,45 @@ bool store_is_waiting_edit(struct store_view *view,
            store_wordings_public(view, &claim->id, &published) == ASSAY_OK;
 }
 
-bool store_stands_for_check(struct store_view *view,
-                            const struct store_item *item)
+/* Finds the wording that readers get, if more than minor edits lead to it. */
+static bool find_corrected(struct store_view *view, const struct assay_id *id,
+                           struct assay_id *current_out)
+{
+    struct store_item item;
+    struct store_row row;
+
+    if (store_wordings_public(view, id, current_out) != ASSAY_OK ||
+        store_item_find(view, current_out, &row, &item) != ASSAY_OK ||
+        !store_item_is_live(&item)) {
+        return false;
+    }
+    while (!assay_id_equal(&row.record.id, id)) {
+        const struct assay_id *mended =
+            assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF);
+
+        if (mended == nullptr ||
+            store_view_by_id(view, mended, &row) != ASSAY_OK) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum store_chosen store_choose_check(struct store_view *view,
+                                     const struct store_choosing *choosing,
+                                     const struct store_item *item)
 {
     const struct assay_authority *author = item->validity.authority;
+    struct assay_id current;
 
-    return item->row->record.payload.kind == ASSAY_KIND_CLAIM &&
-           author != nullptr && !item->row->is_erased &&
-           !store_is_waiting_edit(view, item) &&
-           !store_cover_of(view, &author->team, &item->id).is_late;
+    if (item->row->record.payload.kind != ASSAY_KIND_CLAIM ||
+        author == nullptr || item->row->is_erased ||
+        store_is_waiting_edit(view, item) ||
+        store_cover_of(view, &author->team, &item->id).is_late) {
+        return STORE_CHOSEN_KEEP;
+    }
+    return find_corrected(view, &item->id, &current)
+               ? store_choose(choosing, STORE_KEEP_CHECK, &current,
+                              STORE_CHOSEN_NOTHING)
+               : STORE_CHOSEN_TAKE;
 }

@@ -22,8 +22,12 @@ enum store_chosen store_choose(const struct store_choosing *choosing,
                                enum store_keep sort, const struct assay_id *id,
                                enum store_chosen proposal);
 
-/* The same in an act, which is refused if the choice is undecided. It is noted
- * after that refusal, too, so that a person is asked about all at once. */
+/* Refuses the act if a choice is undecided. */
+bool store_act_is_kept(struct store_act *act, enum store_keep sort,
+                       enum store_chosen chosen);
+
+/* Both in one. A choice is noted after a refusal, too, so that a person is
+ * asked about all at once. */
 bool store_act_keeps(struct store_act *act, enum store_keep sort,
                      const struct assay_id *id, enum store_chosen proposal);
 
@@ -53,9 +57,12 @@ void store_act_choose_parts(struct store_act *act,
 bool store_is_waiting_edit(struct store_view *view,
                            const struct store_item *claim);
 
-/* Whether a record's id names a whole check in an erasure. A claim's does,
- * unless it is erased already, or is a late or waiting edit. */
-bool store_stands_for_check(struct store_view *view,
-                            const struct store_item *item);
+/* Whether the erasure of a record takes its whole check. That of a claim does,
+ * unless it is erased already, or is a late or waiting edit. Nothing is safe
+ * for a wording that was corrected since: the correction may be what must stay.
+ */
+enum store_chosen store_choose_check(struct store_view *view,
+                                     const struct store_choosing *choosing,
+                                     const struct store_item *item);
 
 #endif

@@ -227,8 +227,17 @@ static enum assay_err settle(struct store_view *view,
     if (err != ASSAY_OK) {
         return err;
     }
-    order->takes_all |= order->is_undo ? was_erased_whole(view, &order->id)
-                                       : store_stands_for_check(view, &item);
+    if (order->is_undo) {
+        order->takes_all |= was_erased_whole(view, &order->id);
+    } else if (!order->takes_all) {
+        const enum store_chosen check =
+            store_choose_check(view, &order->choosing, &item);
+
+        if (check == STORE_CHOSEN_NOTHING) {
+            return ASSAY_E_REFUSED;
+        }
+        order->takes_all = check == STORE_CHOSEN_TAKE;
+    }
     if (order->takes_all && !order->is_undo &&
         item.validity.authority != NULL &&
         !store_is_waiting_edit(view, &item)) {

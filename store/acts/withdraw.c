@@ -195,7 +195,10 @@ static void withdraw_claim(struct store_retracting *retracting,
         need_no_way_back(act);
     }
     if (request->eraser != nullptr && !goes_back &&
-        store_stands_for_check(store_act_view(act), claim)) {
+        request->reach != STORE_WITH_PARTS &&
+        !store_act_is_kept(
+            act, STORE_KEEP_CHECK,
+            store_choose_check(store_act_view(act), &act->choosing, claim))) {
         request->reach = STORE_WITH_PARTS;
     }
     if (request->reach == STORE_WITH_PARTS &&

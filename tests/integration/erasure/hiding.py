@@ -216,14 +216,14 @@ def erasing_what_lies_aside_spares_the_copy(folder, _):
 
 def a_black_out_names_what_only_an_operator_has_erased(folder, _):
     check = reworded(folder, "desk", True, True)
-    desk, first = check.desk, check.desk.ids("sources")[0]
+    desk, first = check.desk, check.wordings[0]
 
     def missing():
         effect = desk.json("blackout", check.newest, "--words", NAME, "--dry-run")
         return [each["id"] for each in effect["stays"] if each["reason"] == "missing"]
 
     server = check.new_server()
-    desk.run("erase", first, *WHY)
+    desk.run("erase", first, "--keep-check", *WHY)
     same(missing(), [first])
     desk.run("retract", first, "--erase", *WHY)
     same(missing(), [])

@@ -27,6 +27,21 @@ def any_wording_names_the_whole_check(folder, _):
             same(held(copy), set())
 
 
+def a_corrected_wording_needs_a_decision(folder, _):
+    for name, words in ERASURES.items():
+        desk = new_desk(folder, name)
+        first = desk.add_claim(f"{NAME} stole the ferry.")
+        desk.add_verdict(first, "false", "It is zzreason.")
+        desk.run("edit", first, "--text", "A pupil stole the ferry.", "--correction", "No names.")
+        desk.refuses("--keep-check", *words, first, *WHY, code=3)
+        for option, left in ("--all", set()), ("--keep-check", {"zzreason"}):
+            copy = desk.copy(name + option)
+            copy.run(*words, first, *WHY, option)
+            same(public(copy, NAME, "zzreason"), left)
+        desk.on_terminal(*words, first, *WHY, typed=b"n\ny\n")
+        same(public(desk, NAME, "zzreason"), {"zzreason"})
+
+
 def what_another_check_or_desk_uses_stays_and_is_listed(folder, _):
     desk, partner = new_desk(folder), new_desk(folder, "partner")
     claim, _ = write_check(desk, by=None)
@@ -101,6 +116,7 @@ def an_opened_copy_goes_along(folder, _):
 
 
 main([any_wording_names_the_whole_check,
+      a_corrected_wording_needs_a_decision,
       what_another_check_or_desk_uses_stays_and_is_listed,
       an_earlier_retraction_loses_its_reason_and_still_counts,
       an_erased_reason_returns_if_the_erasers_key_falls,

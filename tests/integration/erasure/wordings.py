@@ -45,10 +45,10 @@ def a_member_goes_back_to_the_earlier_wording(folder, start):
         check(leading(desk, start), "the old wording is not back")
 
 
-def a_middle_wording_is_withdrawn_without_the_check(folder, start):
+def a_middle_wording_goes_without_the_check(folder, start):
     desk, first, middle, last = reworded(folder, "desk", "A boy did.", "A pupil did.")
     desk.run("verdict", "add", last)
-    desk.run("retract", middle, *WHY)
+    desk.run("retract", middle, "--erase", "--keep-check", *WHY)
     check(not leading(desk, start), "the first wording leads")
     same(desk.json("chain", last)["check_state"], "rated")
     desk.run("retract", first, "--all", *WHY)
@@ -158,7 +158,7 @@ def an_operator_shows_a_replaced_wording_on_purpose(folder, start):
 
 
 main([a_replaced_wording_does_not_lead_again, a_member_goes_back_to_the_earlier_wording,
-      a_middle_wording_is_withdrawn_without_the_check, a_withdrawn_place_withdraws_the_check,
+      a_middle_wording_goes_without_the_check, a_withdrawn_place_withdraws_the_check,
       a_search_does_not_lead_with_the_old_words, a_live_wording_beats_a_retracted_one,
       a_checkers_erasure_brings_no_name_back, any_number_of_wordings_stays_replaced,
       a_hidden_drafts_copy_is_decided_like_a_wording, a_retracted_link_makes_two_checks,

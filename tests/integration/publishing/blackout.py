@@ -317,11 +317,10 @@ def it_lists_what_it_cannot_reach(folder, _):
     desk.add_verdict(claim, "true", "Zora Quill did.", by="hill")
     stays = desk.json("blackout", claim, *NAME, "--dry-run", by="desk")["stays"]
     same({each["id"]: each["reason"] for each in stays},
-         {scan: "unread", verdict: "address", retraction: "final",
-          theirs: "other-desk"})
+         {scan: "unread", verdict: "address", theirs: "other-desk"})
     desk.refuses("not part", "blackout", other, "--file", scan, by="desk", code=3)
     desk.by("desk", "blackout", claim, *NAME, "--file", scan)
-    same([desk.state(each)["body"] for each in (page, scan)], ["erased", "erased"])
+    same([desk.state(each)["body"] for each in (page, scan, retraction)], ["erased"] * 3)
     same(found_in(site_of(desk) / "claim" / claim, {"Numbat"}), {"Numbat"})
     desk.by("desk", "blackout", other, *NAME)
     same(files_with(desk.path / "captures", "Zora"), [])
@@ -427,7 +426,7 @@ def a_withdrawn_correction_takes_no_copy_away(folder, _):
     claim = desk.add_claim("Zora Quill took the bus.")
     desk.add_verdict(claim, "false", "It was parked.")
     slip = desk.add_verdict(claim, "true", "It ran.", "--correction", "We erred.")
-    desk.run("retract", slip, "--reason", "A slip.")
+    desk.run("retract", slip, "--reason", "A slip.", "--go-back")
     desk.run("blackout", claim, *NAME)
     check(title_of(desk, claim).startswith("False"), title_of(desk, claim))
 

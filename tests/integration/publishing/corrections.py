@@ -306,14 +306,14 @@ def a_source_that_was_added_for_a_discarded_edit_has_to_be_named(folder, _):
     check("Numbat" in page(desk, f"claim/{claim}/index.html"), "the named source is missing")
 
 
-def each_removal_reaches_a_retracted_version_before_a_minor_edit(folder, _):
+def each_removal_reaches_the_retracted_versions_of_a_minor_edit(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     middle, last = (desk.by("harbor", "edit", claim, "--headline", text, "--minor", "--publish")
                     for text in ("No", "No!"))
     desk.by("harbor", "retract", middle, "--reason=No.")
     shown = page(desk, f"claim/{claim}/index.html").count("Quokka")
-    check(shown > 1, "the page lacks the earlier versions")
+    check(shown > 0, "the page lacks the retracted reasons")
     for words in ("hide", last), ("--as", "harbor", "takedown", last):
         desk.run(*words, "--reason=No.")
         check("Quokka" not in page(desk, f"claim/{claim}/index.html"), words)
@@ -387,8 +387,7 @@ def ids_from_before_an_edit_mislead_nobody(folder, _):
     check(re.search("It is red.*FALSE|FALSE.*It is red", desk.run("chain", claim, "--brief"), re.S), "no rating")
     desk.refuses("newer wording", "verdict", "add", claim, "--rating=true", "--rationale=Yes.",
                  "--correction=We erred.", code=3)
-    desk.run("retract", verdict, "--reason=No.", "--dry-run")
-    says(desk, "readers keep its newer version")
+    check("Verdict retracted" in desk.run("retract", verdict, "--reason=No.", "--dry-run"), "it stays")
     desk.run("edit", claim, "--rating=true", "--update=It was painted.")
     desk.run("edit", claim, "--from", verdict, "--rationale=Never.", "--update=So.", "--dry-run")
     says(desk, "the rating has changed to true")
@@ -521,7 +520,7 @@ def an_edit_names_the_rating_that_stays_on_an_undone_rewording(folder, _):
     claim = write_claim(desk, "The ferry is free.")
     write_verdict(desk, claim, "false", "No.")
     left = desk.by("cyd", "edit", claim, "--text=The bus is free.", "--correction=The bus.")
-    desk.by("cyd", "retract", desk.json("chain", claim)["replaced_by"], "--reason=The ferry.")
+    desk.by("cyd", "retract", desk.json("chain", claim)["replaced_by"], "--reason=The ferry.", "--go-back")
     desk.by("cyd", "edit", claim, "--rating=mixed", "--update=On Sundays.")
     check(f"assay retract {left[:14]}" in " ".join(desk.said.split()), desk.said)
 
@@ -554,7 +553,7 @@ if __name__ == "__main__":
         a_colleagues_edit_goes_out_only_if_it_is_named_and_shown,
         a_discarded_edit_does_not_go_out_with_the_next,
         a_source_that_was_added_for_a_discarded_edit_has_to_be_named,
-        each_removal_reaches_a_retracted_version_before_a_minor_edit,
+        each_removal_reaches_the_retracted_versions_of_a_minor_edit,
         an_undo_leaves_the_order_for_an_earlier_version,
         an_undo_lifts_only_the_erasures_that_were_ordered_together,
         each_removal_reaches_the_earlier_version_of_a_source,

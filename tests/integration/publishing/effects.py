@@ -133,9 +133,9 @@ def erasing_lists_what_stays(folder, start):
     answer = desk.by("cyd", "carry", objection, "--note", "We asked.")
     words = "retract", one.claim, "--erase", "--reason", "A minor."
     reasons = {each["id"]: each["reason"] for each in tried(desk, "cyd", *words)["stays"]}
-    check([reasons[id] for id in (one.verdict, answer, one.source, objection)] ==
-          ["left-out", "left-out", "shared", "other-desk"], reasons)
-    said = desk.attempt("--as", "cyd", *words, "--all").stderr
+    check([reasons.get(id) for id in (one.verdict, answer, one.source, objection)] ==
+          [None, None, "shared", "other-desk"], reasons)
+    said = desk.attempt("--as", "cyd", *words).stderr
     check(one.source[:14] in said and objection[:14] in said, said)
     check("assay room reports" in said, said)
     check("a-claim" not in said, "the erased words were printed")

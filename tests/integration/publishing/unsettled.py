@@ -87,7 +87,7 @@ def a_denial_is_not_applied_as_minor(folder, _):
     desk.add_member("bo", "editor", "--signoffs=0")
     laptop = desk.copy("laptop")
     denial = laptop.by("bo", "edit", claim, "--rationale=Tilda never pays a faer.", "--update=Yes.")
-    desk.by("desk", "retract", last, "--reason=We are not sure.")
+    desk.by("desk", "retract", last, "--reason=We are not sure.", "--go-back")
     send(laptop, desk)
     desk.refuses("not minor", "edit", denial, "--again", "--minor", by="desk", code=3)
     desk.by("desk", "edit", denial, "--again")

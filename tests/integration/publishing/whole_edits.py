@@ -63,8 +63,8 @@ def new_sources_are_discarded_with_their_edit(folder, _):
     cited, spare = (add_source(desk, "ben", claim, note) for note in ("Cited", "Other"))
     edit = desk.by("ben", "edit", claim, "--text=It was slow.", "--cite", cited, "--update=So.")
     wording = desk.json("show", edit)["about"][0]["id"]
-    for id in edit, wording:
-        desk.by("ben", "retract", id, "--reason=No.")
+    desk.by("ben", "retract", edit, "--reason=No.")
+    desk.by("ben", "retract", wording, "--reason=No.", code=1)
     desk.run("list", "waiting", code=1)
     desk.by("cyd", "endorse", desk.by("ben", "edit", claim, "--headline=Hi", "--update=More."))
     desk.by("cyd", "endorse", write_verdict(desk, claim, "true", "Yes.", "--cite-all"))

@@ -239,7 +239,8 @@ static void an_operator_covers_later_wordings_only(void **state)
         const struct desk_id first = write_check(desk).claim;
         const struct desk_id second = reword(desk, first);
 
-        DESK_RUN(desk, commands[i], first.text, "--reason", "Old.");
+        DESK_RUN(desk, commands[i], first.text, "--reason=Old.",
+                 i == 1 ? "--keep-check" : NULL);
         assert_true(is_readable(desk, second));
         desk->now_s += 10;
         DESK_RUN(desk, commands[i], second.text, "--reason", "Current.");

@@ -41,6 +41,13 @@ export const CORNERS = {
     ["withdraw", "ann", { id: 3, note: "It named Quillwort." }],
     ["withdraw", "ann", { id: 0, ...gone, erase: true }],
   ],
+  "nothing is proposed if an erasure names a wording that was corrected": [
+    ["claim", "ann", { text: "Quillwort rides free." }],
+    ["verdict", "ann", { id: 0, ...rated, publish: true }],
+    ["edit", "ann", { id: 0, from: 1, text, ...corrected, publish: true }],
+    ["withdraw", "ann", { id: 0, ...gone, erase: true }, "undecided"],
+    ["withdraw", "ann", { id: 0, ...gone, erase: true, answer: "keep-check" }],
+  ],
   "nothing is proposed for the published parts of a withdrawn check": [
     ...SPLIT,
     ["withdraw", "ann", { id: 0, ...gone, all: true }, "UNDECIDED"],

@@ -89,6 +89,7 @@ const COMMANDS = {
 // An act's `answer` is the option of a command.
 const ANSWERS = {
   "go-back": { sort: "version", is_kept: true },
+  "keep-check": { sort: "check", is_kept: true },
   "keep-parts": { sort: "part", is_kept: true },
   "with-parts": { sort: "part", is_kept: false },
 };

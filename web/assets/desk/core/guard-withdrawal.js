@@ -154,12 +154,13 @@ async function takesAll(plan) {
   const [subject] = await plan.find([plan.id]);
 
   return reach === "parts" ||
-    (erase && subject.kind === KIND.claim && !goesBack(plan));
+    (erase && subject.kind === KIND.claim &&
+      !keepsAny(plan, "version") && !keepsAny(plan, "check"));
 }
 
-/** @param {Plan} plan */
-const goesBack = ({ wish: { answers = [] } }) =>
-  answers.some(({ sort, is_kept: isKept }) => sort === "version" && isKept);
+/** @type {(plan: Plan, sort: string) => boolean} */
+const keepsAny = ({ wish: { answers = [] } }, sort) =>
+  answers.some((it) => it.sort === sort && it.is_kept);
 
 /**
  * The parts that go with the act's claim. The member has said so of each that
@@ -244,7 +245,7 @@ async function isVersion(plan, record) {
 
   if (record.kind !== KIND.verdict || subject.kind !== KIND.verdict ||
     plan.waits(subject.id)) return false;
-  return goesBack(plan)
+  return keepsAny(plan, "version")
     ? (await plan.mended(record.id)).has(subject.id)
     : plan.hadWording(named(record, on)[0]);
 }
