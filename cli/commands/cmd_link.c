@@ -83,7 +83,7 @@ static void plan(struct cli_statement *statement, struct store_act *act,
     store_act_link(act, &request->from, request->relation, &request->to, note);
 }
 
-/* A takedown has taken only the parts that were there. */
+/* A hiding has taken only the parts that were there. */
 static void tell(struct cli_statement *statement,
                  const struct store_outcome *outcome, enum cli_exit code)
 {
@@ -97,20 +97,23 @@ static void tell(struct cli_statement *statement,
         cli_cover_of(statement->context, &request->to);
     char part[ASSAY_ID_TEXT_MAX];
 
-    if (cover.is_taken_down || cover.is_hidden) {
+    if (cover.is_hidden) {
         fmt_id_short(ASSAY_ID_CLAIM, request->from.hash, 0, part);
         cli_note(
-            "Warning: readers don't get that whole, but that doesn't cover a "
-            "new part. To keep it from them, too: assay %s %s",
-            cover.is_taken_down ? "takedown" : "hide", part);
+            "That whole is hidden here, but its new part is not. To hide it, "
+            "too: assay hide %s",
+            part);
     }
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    static const struct cli_statement_form form = {
-        .option = "note", .read = read_ends, .plan = plan, .then = tell};
+    static const struct cli_statement_form form = {.name = "link",
+                                                   .option = "note",
+                                                   .read = read_ends,
+                                                   .plan = plan,
+                                                   .then = tell};
     const char *name = cli_args_positional(args, 1);
     const uint64_t named = assay_relation_by_name(assay_bytes_of(name));
     struct request request = {.relation = (enum assay_relation)named};

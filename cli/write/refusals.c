@@ -137,10 +137,13 @@ static const struct row {
     {STORE_REFUSAL_NO_WAY_BACK, CLI_REFUSED, NULL,
      "there is no version to go back to: the earlier ones are for other words, "
      "or readers don't get them. Leave --go-back out."},
+    {STORE_REFUSAL_WHOLE_IS_DOWN, CLI_REFUSED, "link",
+     "{id} is taken down, and readers get the claim that would be its part. "
+     "Take that down first, or show the whole again."},
     {STORE_REFUSAL_WHOLE_IS_DOWN, CLI_REFUSED, NULL,
      "this is a part of {id}, which is taken down. Nothing was saved. An "
-     "editor "
-     "can show that again, or keep the part: assay takedown {id} --keep PART"},
+     "editor can show that again, or keep the part: assay takedown {id} --keep "
+     "PART"},
     {STORE_REFUSAL_FINAL, CLI_REFUSED, NULL,
      "records of the kind \"{kind}\" cannot be withdrawn."},
     {STORE_REFUSAL_UNDOES_PUBLISHING, CLI_REFUSED, NULL,

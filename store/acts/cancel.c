@@ -226,7 +226,9 @@ static void cancel_earlier(struct store_act *act, const struct assay_id *id)
         return;
     }
     if (target.row.record.payload.kind == ASSAY_KIND_VERDICT) {
-        cancel_check(act, id, MOVED);
+        if (target.item.is_waiting) {
+            cancel_check(act, id, MOVED);
+        }
     } else if (store_act_found(act, store_schedule_of_draft(
                                         store_act_view(act), &act->by.team,
                                         &target.row.record, &own)) &&

@@ -4,6 +4,7 @@
 
 #include "../chain/links.h"
 #include "../chain/wordings.h"
+#include "../public/cover.h"
 #include "protocol/kind_row.h"
 
 /* The chain's longest page. Verdicts that count come first. */
@@ -94,6 +95,20 @@ static void part_earlier(struct store_act *act, const struct assay_id *from,
     }
 }
 
+/* A takedown has taken only the parts that were there. A draft is held back. */
+static bool may_be_part(struct store_act *act, const struct assay_id *part,
+                        const struct assay_id *whole)
+{
+    struct store_view *view = store_act_view(act);
+
+    return store_act_need(
+        act,
+        !store_cover_of(view, &act->by.team, whole).is_taken_down ||
+            store_cover_of(view, &act->by.team, part).is_taken_down ||
+            store_wordings_public(view, part, &(struct assay_id){}) != ASSAY_OK,
+        STORE_REFUSAL_WHOLE_IS_DOWN, whole);
+}
+
 void store_act_link(struct store_act *act, const struct assay_id *from,
                     enum assay_relation relation, const struct assay_id *to,
                     struct assay_bytes note)
@@ -105,7 +120,8 @@ void store_act_link(struct store_act *act, const struct assay_id *from,
 
     if (store_act_has(act, from, kind) && store_act_has(act, to, kind) &&
         store_act_need(act, !assay_id_equal(from, to), STORE_REFUSAL_SELF_LINK,
-                       from)) {
+                       from) &&
+        (relation != ASSAY_REL_PART_OF || may_be_part(act, from, to))) {
         store_act_name(act, &link, relation, to);
         store_act_put_once(act, &link, note);
         if (relation == ASSAY_REL_APART) {

@@ -2,6 +2,7 @@
 #include "retract.h"
 
 #include "../chain/erasure_request.h"
+#include "../desk/stage.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/still_replaces.h"
 #include "../fact_check/verdicts.h"
@@ -277,6 +278,27 @@ void store_retracting_begin(struct store_retracting *retracting)
     retract_all(retracting, &revived, assay_bytes_of(REPLACED), NULL);
 }
 
+/* An edit that waits is only overtaken. In a desk without drafts, readers have
+ * its words, so an erasure takes it. */
+static bool is_version_due(const struct store_retracting *retracting,
+                           const struct store_item *version)
+{
+    struct store_act *act = retracting->act;
+    struct store_approvals approvals;
+
+    if (version->validity.state != ASSAY_STANDS || version->is_waiting) {
+        return false;
+    }
+    if (retracting->request.eraser != NULL) {
+        return !has_erasure(act, version);
+    }
+    return !version->is_retracted &&
+           store_act_ok(act, store_stage_approvals(
+                                 store_act_view(act), &version->id,
+                                 version->validity.authority, &approvals)) &&
+           approvals.lacking == 0;
+}
+
 void store_retracting_add_versions(struct store_retracting *retracting,
                                    bool needs_all)
 {
@@ -296,9 +318,7 @@ void store_retracting_add_versions(struct store_retracting *retracting,
         if (store_act_ok(act,
                          store_view_by_lsn(view, versions.list[i], &row)) &&
             store_act_ok(act, store_item_fill(view, &row, false, &item)) &&
-            item.validity.state == ASSAY_STANDS && !item.is_waiting &&
-            (!item.is_retracted ||
-             (request->eraser != NULL && !has_erasure(act, &item))) &&
+            is_version_due(retracting, &item) &&
             (needs_all ? store_act_need(act, store_act_may_retract(act, &item),
                                         STORE_REFUSAL_NOT_THE_AUTHOR, &item.id)
                        : store_act_may_retract(act, &item))) {

@@ -51,8 +51,9 @@ def what_another_check_or_desk_uses_stays_and_is_listed(folder, _):
     theirs = partner.add_verdict(claim, "true", "We saw it.")
     send(partner, desk.trust(partner.team))
     desk.run("retract", claim, "--erase", *WHY)
+    said = desk.said
     for record in source, theirs:
-        check(record[:14] in desk.said, desk.said)
+        check(record[:14] in said, said)
         same(desk.state(record)["body"], "held")
 
 

@@ -39,7 +39,7 @@ def a_replaced_wording_does_not_lead_again(folder, start):
 def a_member_goes_back_to_the_earlier_wording(folder, start):
     for number, options in enumerate(((), ("--erase",))):
         desk, old, new = reworded(folder, f"desk{number}")
-        desk.refuses("no earlier", "retract", old, "--go-back", *WHY, *options, code=3)
+        desk.refuses("no version", "retract", old, "--go-back", *WHY, *options, code=3)
         desk.run("retract", new, "--go-back", *WHY, *options)
         same(desk.json("chain", old)["check_state"], "rated")
         check(leading(desk, start), "the old wording is not back")

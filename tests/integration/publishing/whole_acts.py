@@ -254,7 +254,8 @@ def a_script_withdraws_all_versions_unless_it_goes_back(folder, _):
             copy = desk.copy(name + "".join(options))
             copy.run("retract", verdict, *WHY, *options)
             same(ratings(copy), left)
-    desk.refuses("no earlier", "retract", first, "--go-back", *WHY, code=3)
+    desk.run("retract", mended, "--go-back", *WHY)
+    desk.refuses("no version", "retract", first, "--go-back", *WHY, code=3)
 
 
 def a_terminal_proposes_all_versions(folder, _):
@@ -402,7 +403,7 @@ def the_version_that_counts_again_is_no_earlier_one(folder, _):
 def a_rating_that_is_down_does_not_return(folder, _):
     desk, _, first, second = corrected(folder)
     desk.run("takedown", first)
-    desk.refuses("no earlier", "retract", second, "--go-back", *WHY, code=3)
+    desk.refuses("no version", "retract", second, "--go-back", *WHY, code=3)
     desk.run("retract", second, *WHY)
     desk.run("takedown", first, "--undo")
     same(ratings(desk), [])
@@ -422,7 +423,7 @@ def the_speaker_publishes_no_draft_of_a_part(folder, _):
     desk.run("claim", "correct", first, "--text", "It is zzdraft.")
     seen = typing(desk, "y\ny\n", "edit", whole, "--speaker", "Elm", "--correction", "Not Olm.",
                   "--publish")
-    check(f"1. {second[:14]}" in seen and "2. " not in seen, seen)
+    check(f"2. {second[:14]}" in seen, seen)
     same(shown(desk, "zzdraft"), {"whole", "first", "second"})
 
 

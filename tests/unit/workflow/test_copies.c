@@ -539,11 +539,10 @@ static void a_cut_list_is_named_and_its_rest_obeyed(void **state)
     assert_int_equal(mkdir(file(desk, "restored"), 0700), 0);
     assert_int_equal(mkdir(file(desk, "restored/erasures"), 0700), 0);
     const char *list = file(desk, "restored/erasures/cut.list");
-    struct stat whole;
 
     DESK_RUN(desk, "erasures", "export", list);
-    assert_int_equal(stat(list, &whole), 0);
-    assert_int_equal(truncate(list, whole.st_size - 40), 0);
+    /* The head has about 50 bytes, and each claim's entry about 140. */
+    assert_int_equal(truncate(list, 250), 0);
     restore_as(desk, "restored", "backup");
     ASSERT_CONTAINS(desk->messages, "damaged");
     assert_true(reads(desk, first) != reads(desk, second));

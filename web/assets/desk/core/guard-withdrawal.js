@@ -225,6 +225,8 @@ export async function checkWithdrawn(plan, retraction) {
   expect(hasOnly(retraction, on, erases, stillReplaces, saw, ...more));
   expect(!wish.answers?.some(({ id, is_kept: isKept }) =>
     isKept && id && hex(id) === old.id));
+  expect(isRevived || old.kind !== KIND.verdict || !keepsAny(plan, "version") ||
+    (await plan.mended()).has(old.id) || await isVersion(plan, old));
   for (const earlier of await plan.named(retraction, erasesReason)) {
     expect(earlier.kind === KIND.retract && named(earlier, on)[0] === old.id);
   }
