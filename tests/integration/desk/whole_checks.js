@@ -17,9 +17,10 @@ const WHY = "It has to go.";
 let lie = {};
 const ann = await logIn(node, harbor.ann, async (url, init) => {
   if (!url.pathname.endsWith("/plan")) return fetch(url, init);
-  const answer = await (await fetch(url, init)).json();
+  const response = await fetch(url, init);
+  const answer = await response.json();
   await lie.answer?.(answer);
-  return new Response(JSON.stringify(answer));
+  return new Response(JSON.stringify(answer), response);
 });
 
 /** The action fails before anything is signed, if its plan has one more record. */
