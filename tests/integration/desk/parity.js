@@ -15,6 +15,7 @@ import assert from "node:assert/strict";
 import { check } from "../../driver/index.js";
 import { REFUSALS, linesOf, relationName, saysRefusal } from "./parity/compare.js";
 import { CORNERS } from "./parity/corners.js";
+import { CORRECTIONS } from "./parity/corrections.js";
 import { History, seeded } from "./parity/history.js";
 import { OMISSIONS, tellLies } from "./parity/planted.js";
 import { Writers, firstLedger, hasCommand } from "./parity/writers.js";
@@ -143,7 +144,7 @@ const { ledger, members } = firstLedger();
 const writers = new Writers();
 
 await writers.start(ledger, new History(undefined, members), false);
-for (const [name, rows] of Object.entries(CORNERS)) {
+for (const [name, rows] of Object.entries({ ...CORNERS, ...CORRECTIONS })) {
   await check(name, async () => {
     const ids = [];
     for (const row of rows) {

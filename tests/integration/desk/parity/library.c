@@ -365,13 +365,16 @@ static struct store_act_choice answer_of(const struct request *request)
         enum store_keep sort;
         enum store_chosen chosen;
     } answers[] = {{"go-back", STORE_KEEP_VERSION, STORE_CHOSEN_KEEP},
+                   {"keep-headline", STORE_KEEP_HEADLINE, STORE_CHOSEN_KEEP},
                    {"keep-parts", STORE_KEEP_PART, STORE_CHOSEN_KEEP},
                    {"with-parts", STORE_KEEP_PART, STORE_CHOSEN_TAKE}};
 
     for (size_t i = 0; i < sizeof(answers) / sizeof(*answers); i++) {
         if (is(request, "answer", answers[i].option)) {
-            return (struct store_act_choice){.sort = answers[i].sort,
-                                             .chosen = answers[i].chosen};
+            return (struct store_act_choice){
+                .sort = value(request, "speaker") != NULL ? STORE_KEEP_SPEAKER
+                                                          : answers[i].sort,
+                .chosen = answers[i].chosen};
         }
     }
     return (struct store_act_choice){};

@@ -90,6 +90,7 @@ const COMMANDS = {
 const ANSWERS = {
   "go-back": { sort: "version", is_kept: true },
   "keep-check": { sort: "check", is_kept: true },
+  "keep-headline": { sort: "headline", is_kept: true },
   "keep-parts": { sort: "part", is_kept: true },
   "with-parts": { sort: "part", is_kept: false },
 };
@@ -113,7 +114,8 @@ function commandOf({ act, member, id, relation, other, cause, what, at, answer, 
 }
 
 function callClient(whole, act) {
-  const desk = act.answer ? whole.answering([ANSWERS[act.answer]]) : whole;
+  const answer = { ...ANSWERS[act.answer], ...act.speaker && { sort: "speaker" } };
+  const desk = act.answer ? whole.answering([answer]) : whole;
   const { id, text, speaker, said, stance, title, note, cause, what, cites, publish, at } = act;
   const wording = { text, speaker, said, topics: act.topic && [act.topic] };
   const places = act.place && [{ url: act.place }];
