@@ -82,7 +82,8 @@ ann("retract", mistake, "--reason=That was about another pier.");
 const erased = ann("claim", "correct", ids.erased, textOfClaim("erased"), "--publish");
 ann("erase", erased, "--reason=It had a name.", "--yes");
 mend(ann, "turned", "--source", sources.turned, "--note=See the table.");
-correct(ann, "turned", "We misread it.", "--source", sources.turned, "--stance=supports", "--rating=true");
+correct(ann, "turned", "We misread it.", "--source", sources.turned, "--stance=supports", "--rating=true",
+  "--keep-headline");
 ann("retract", sources.forged, "--reason=It is forged.");
 for (const name of ["turned", "forged"]) mend(kim, name, "--source", sources[name], "--title=The survey");
 pass(laptop, harbor);

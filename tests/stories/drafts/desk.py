@@ -114,6 +114,7 @@ class Desk:
                  "takedown": ["takedown", claim, "--reason=A lawyer wrote."],
                  "blackout": ["blackout", claim, "--words", model.NAME]}.get(kind, ["edit", claim])
         words += options(fields) + ["--minor"] * (model.CAUSES.get(kind) == "minor")
+        words += ["--keep-headline"] * ("rating" in fields)
         words += ["--publish"] * (act in ("mend", "overrule", "restate") and bool(meant.approved))
         words += ["--at", self.time_of(meant.now + 1)] * ("+" in act)
         return "ben" if act in ("first", *model.EDITS) else ledger.editor, words
@@ -127,7 +128,7 @@ class Desk:
         words = {"approve": approve, "reject": discard, "withdraw": discard,
                  "schedule": [*approve, "--at", self.time_of(meant.now + 1)],
                  "move": ["publish", verdict, "--at", self.time_of((draft.hour or 0) + 1)],
-                 "amend": edit, "revise": edit, "again": [*edit, "--again"]}[act]
+                 "amend": edit, "revise": edit, "again": [*edit, "--again", "--keep-headline"]}[act]
         words += ["--publish"] * (act == "again" and meant.is_published and not draft.is_checkers)
         if act == "amend" and meant.hour_of_amendment():
             words = [*words, "--at", self.time_of(meant.hour_of_amendment())]

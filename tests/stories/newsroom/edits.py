@@ -113,6 +113,7 @@ class Check:
         self.verdict = self.desk.by(
             key, "edit", self.claim, *["--source", self.source] * bool(of_source),
             *self.options(*fields), cause, *["--publish"] * (key == "harbor"),
+            *["--keep-headline"] * ("rating" in fields),
             code=(2, 3) if self.is_refused else 0)
         return patterns
 
