@@ -60,7 +60,7 @@ struct cli_effect {
     size_t option_answers_len;   /* Options gave the answers up to here. */
     bool keeps_all_work;         /* Of a member who leaves. */
     struct assay_id team;        /* Whose nodes the choices are about. */
-    struct assay_buffer unreached; /* Owned keys; see partners/desk_sync.h. */
+    struct assay_buffer unreached; /* Owned keys; see write/desk_sync.h. */
 };
 
 struct cli_context {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
+#include "../write/act.h"
 #include "../write/retractions.h"
 #include "../write/team.h"
 #include "protocol/rules/names.h"
@@ -8,7 +9,7 @@
 static enum cli_exit run_set(struct cli_context *context,
                              const struct cli_args *args)
 {
-    struct store_draft draft = {.kind = ASSAY_KIND_BYLINE, .about_count = 1};
+    struct cli_builder builder;
     struct cli_signer signer = {.secret = NULL};
     const char *name = cli_args_positional(args, 0);
     struct fmt_remark remark;
@@ -27,8 +28,14 @@ static enum cli_exit run_set(struct cli_context *context,
         code = cli_signer_unlock(context, &signer);
     }
     if (code == CLI_DONE) {
-        draft.about[0] = (struct assay_about){ASSAY_REL_ON, signer.grant};
-        code = cli_team_write_note(context, &signer, &draft, name);
+        cli_builder_begin(&builder, ASSAY_KIND_BYLINE);
+        builder.store = store_draft_on(ASSAY_KIND_BYLINE, &signer.grant);
+        assay_note_write(&(struct assay_note){assay_bytes_of(name)},
+                         builder.salt, &builder.writer);
+        code = cli_builder_end(&builder);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_write(context, &signer, &builder.store, NULL);
     }
     if (code == CLI_DONE) {
         cli_note("Anybody now sees this name beside what you sign, and what "

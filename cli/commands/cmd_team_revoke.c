@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../desk_nodes.h"
-#include "../partners/desk_sync.h"
 #include "../report.h"
 #include "../write/confirm.h"
+#include "../write/desk_sync.h"
 #include "../write/team.h"
 #include "../write/team_act.h"
 #include "store/view_rules.h"
@@ -137,7 +137,9 @@ static void advise(const struct revoking *revoking)
     }
     if (!revoking->may_be_stolen &&
         cli_context_view(context, STORE_NOW, &view) == CLI_DONE) {
-        cli_note("To keep as much as this ledger has, add:");
+        cli_note(count == 0 && !context->effect.is_dry_run
+                     ? "To keep all of it, add:"
+                     : "To keep as much as this ledger has, add:");
         list_heads(revoking, view);
     }
     store_view_end(view);

@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "../partners/desk_sync.h"
 #include "../report.h"
 #include "../write/confirm.h"
+#include "../write/desk_sync.h"
 #include "../write/record_builder.h"
 #include "../write/root_keys.h"
 #include "../write/team_act.h"

@@ -2,13 +2,9 @@
 #include "team.h"
 
 #include "../report.h"
+#include "store/acts/planner.h"
 #include "store/teams/grants.h"
 #include "store/view_rules.h"
-
-#include <stdlib.h>
-
-/* A note's body: a salt, a text and their heads. */
-#define NOTE_MAX (ASSAY_TEXT_MAX + 64)
 
 /* False unless one member has that name. */
 static bool find_member(struct store_view *view, const struct assay_id *team,
@@ -64,52 +60,24 @@ enum cli_exit cli_team_draft(const struct assay_profile *profile,
                            : cli_report_err("the team's profile", err, &fault);
 }
 
-static enum assay_err write_note(const char *text, uint8_t *out,
-                                 struct assay_bytes *body_out)
-{
-    struct assay_note note = {.text = assay_bytes_of(text)};
-    struct assay_cbor_writer writer;
-    uint8_t salt[ASSAY_SALT_SIZE];
-
-    cli_signer_salt(salt);
-    assay_cbor_writer_init(&writer, out, NOTE_MAX);
-    assay_note_write(&note, salt, &writer);
-    return assay_cbor_writer_finish(&writer, body_out);
-}
-
 enum cli_exit cli_team_put_note(struct cli_context *context,
                                 struct store_batch *batch,
                                 const struct cli_signer *signer,
                                 struct store_draft *draft, const char *text,
                                 struct assay_id *id_out)
 {
-    uint8_t *body = malloc(NOTE_MAX);
-    enum assay_err err =
-        body == NULL ? ASSAY_E_NOMEM : write_note(text, body, &draft->body);
-    enum cli_exit code =
+    struct store_body body;
+
+    assay_note_write(&(struct assay_note){assay_bytes_of(text)}, body.salt,
+                     store_body_begin(&body));
+    const enum assay_err err =
+        assay_cbor_writer_finish(&body.writer, &draft->body);
+    const enum cli_exit code =
         err == ASSAY_OK
             ? cli_signer_put(context, batch, signer, draft, id_out)
             : cli_report_err(assay_kind_name((uint64_t)draft->kind), err, NULL);
 
     draft->body = ASSAY_BYTES_NONE;
-    free(body);
-    return code;
-}
-
-enum cli_exit cli_team_write_note(struct cli_context *context,
-                                  const struct cli_signer *signer,
-                                  struct store_draft *draft, const char *text)
-{
-    uint8_t *body = malloc(NOTE_MAX);
-    enum assay_err err =
-        body == NULL ? ASSAY_E_NOMEM : write_note(text, body, &draft->body);
-    enum cli_exit code =
-        err == ASSAY_OK
-            ? cli_signer_write(context, signer, draft, NULL)
-            : cli_report_err(assay_kind_name((uint64_t)draft->kind), err, NULL);
-
-    draft->body = ASSAY_BYTES_NONE;
-    free(body);
     return code;
 }
 

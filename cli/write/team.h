@@ -21,13 +21,7 @@ enum cli_exit cli_team_draft(const struct assay_profile *profile,
                              enum assay_kind kind,
                              struct cli_builder *draft_out);
 
-/* Fills a draft whose body is a salt and a text (NULL: none), and writes it;
- * prints the new id. */
-enum cli_exit cli_team_write_note(struct cli_context *context,
-                                  const struct cli_signer *signer,
-                                  struct store_draft *draft, const char *text);
-
-/* The same inside a batch, printing nothing. */
+/* Writes a record whose body is a salt and a text (NULL: none) into a batch. */
 enum cli_exit cli_team_put_note(struct cli_context *context,
                                 struct store_batch *batch,
                                 const struct cli_signer *signer,

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "team_act.h"
 
-#include "../partners/desk_sync.h"
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "admission.h"
 #include "choices.h"
 #include "confirm.h"
+#include "desk_sync.h"
 #include "protocol/kinds/team.h"
 #include "store/keys/node_key.h"
 #include "system/array.h"

@@ -27,6 +27,10 @@ from driver import check, guide, json_form, main, new_desk, new_ledger, same, un
 CHANGED = {}
 
 
+# The same for commands that the test of a guide types by itself.
+TYPED = {"people": [("--signoffs 2", "--signoffs 2 --skip-unreached")]}
+
+
 def upgraded(name, text):
     for old, new in CHANGED.get(name, ()):
         check(old in text, f"{name}.md lacks {old!r}")
@@ -51,6 +55,12 @@ class UpgradedGuide(guide.Guide):
     def __init__(self, name, folder):
         super().__init__(name, folder)
         self.text = upgraded(name, self.text)
+        self.retyped = TYPED.get(name, ())
+
+    def type(self, command, *rest):
+        for old, new in self.retyped:
+            command = command.replace(old, new)
+        return super().type(command, *rest)
 
 
 def tests_of_guides():

@@ -67,6 +67,14 @@ await step("name, website and contact are on the desk's page", async () => {
   await screenshot(reader, "byline-desk");
 });
 
+await step("the only editor is told before she removes herself", async () => {
+  await ann.open("people");
+  await ann.press("people.revoke");
+  await ann.sees("revoke.last-editor", ann);
+  await ann.press("dialog.cancel");
+  await ann.open("settings");
+});
+
 await step("a new rule keeps the name, and removing erases all", async () => {
   await setRule(ann, 1, harbor.codes[0]);
   await ann.open("settings");

@@ -127,7 +127,13 @@ await step("a leaver keeps all work, and loses the code", async () => {
   await ben.sees("file.deputy", ben);
   assert.match(await ben.save("file.deputy.do"), /harbor-desk-ben-ito\.recovery$/);
 
+  // The code belongs to his key, whatever name the note has.
+  const { value } = harbor.ledger.json("log").records.filter(({ kind }) => kind === "note")
+    .map(({ id }) => JSON.parse(harbor.ledger.json("show", id).body.text))
+    .find((note) => note.type === "keepers" && note.value.keys);
+  assert.equal(value.keys.at(-1), team().grants.findLast(({ name }) => name === ben.name).key);
   await ann.control("people.revoke", rowOf(ben)).click();
+  await ann.sees("revoke.keeper", ben);
   await ann.press("revoke.why.left");
   assert.equal(await ann.page.locator("dialog select:visible").count(), 0);
   await ann.fill({ "root.code": harbor.codes[0] });

@@ -11,6 +11,7 @@ import * as drafts from "../../../web/assets/desk/core/drafts.js";
 import { hex } from "../../../web/assets/desk/core/input.js";
 import { fromHex } from "../../../web/assets/verify/bytes.js";
 import { formatId } from "../../../web/assets/verify/id.js";
+import { verify } from "../../../web/assets/verify/index.js";
 import { KIND } from "../../../web/assets/verify/kinds.js";
 import { Ledger, assay, check, newLedger, startNode } from "../../driver/index.js";
 import { signerOf } from "./parity/writers.js";
@@ -128,6 +129,18 @@ for (const [name, act] of Object.entries(ACTS)) {
     assert.deepEqual([addedTo(terminal, from), addedTo(app, from)], [wanted, wanted]);
   });
 }
+
+await check("a proof has no word that was removed", async () => {
+  const ledger = copyOf(first, "words");
+  const proof = `${ledger.folder}.proof`;
+  byRoot(ledger, "team", "profile", "--name", "Harbor Desk", "--word", "false=Lie", "--word", "true=Right");
+  byRoot(ledger, "team", "profile", "--word", "false=");
+  byRoot(ledger, "verdict", "add", claims[0], "--rating", "false", "--rationale", "No.", "--publish");
+  ledger.run("prove", claims[0], "-o", proof);
+  const { chain: { records } } = await verify(new Uint8Array(fs.readFileSync(proof)));
+  const { team: { words }, body } = records.find(({ kind }) => kind === "verdict");
+  assert.deepEqual([words, body.label], [{ true: "Right" }, undefined]);
+});
 
 await check("the root key signs nothing that a node has slipped into a plan", async () => {
   const ledger = withLaptopOf("ben");

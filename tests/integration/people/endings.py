@@ -43,7 +43,7 @@ def stands(ledger, record):
 def a_leavers_work_on_the_server_stays(folder, start):
     office = Office(folder, start)
     claim = office.late_work(office.ben)
-    office.ann.refuses("this ledger has", "team", "revoke", "Ben", code=2)
+    office.ann.refuses("To keep all of it", "team", "revoke", "Ben", code=2)
     office.ann.run("team", "revoke", "Ben", "--last", re.search(r"--last (\w+)", office.ann.said)[1])
     check(stands(office.ann, claim), "his last check has fallen")
 

@@ -51,6 +51,21 @@ def a_partner_that_only_dials_is_missed(folder, start):
     check("Inland Desk" in said and "No peers" not in said, said)
 
 
+def a_partnership_ends_only_with_a_yes_and_a_signature(folder, start):
+    desk = Desk(folder, start)
+    ann, words = desk.ann, ("partner", "remove", "Inland Desk")
+    desk.add_partner()
+    check("public record" in ann.on_terminal(*words, typed=b"n\n", code=1), "no effect is shown")
+    passphrase = ann.folder / "passphrase"
+    passphrase.write_text("a long enough passphrase\n")
+    passphrase.chmod(0o600)
+    ann.run("key", "passphrase", "root", env={"ASSAY_NEW_PASSPHRASE_FILE": str(passphrase)})
+    ann.refuses("passphrase", *words)
+    check("Inland" in ann.run("partner", "list"), "the partnership has ended unsigned")
+    ann.run(*words, env={"ASSAY_PASSPHRASE_FILE": str(passphrase)})
+    same([each["kind"] for each in ann.json("log")["records"]].count("separation"), 1)
+
+
 def replace_node_key(desk):
     """As the manual says after a theft. Returns the thief's ledger."""
     old = desk.ann.node.id
@@ -111,4 +126,4 @@ def a_stolen_node_stays_out(folder, start):
 
 main([a_node_says_that_it_lacks_the_address, a_terminal_offers_to_remember_the_address,
       a_partner_that_only_dials_is_missed, a_laptop_finds_its_partners_new_node,
-      a_stolen_node_stays_out])
+      a_stolen_node_stays_out, a_partnership_ends_only_with_a_yes_and_a_signature])

@@ -23,7 +23,7 @@ def add_laptops(world, dune):
         home = dune if role == "neighbour" else world.office
         added = home.by(world.people[role].name, "desk", "add", world.node_ids[role])
         if role == "removed":
-            home.by("harbor", "team", "revoke", "rex", "--last", added)
+            home.by("harbor", "team", "revoke", "rex", "--last", added, code=5)  # No node runs yet.
 
 
 def make_ties(world):

@@ -59,7 +59,7 @@ def the_page_works(folder, start):
         (ann.path / "keys/root.key").unlink()
 
     def the_desk_goes_on():
-        guide.type(f"assay team profile --team {team} --signoffs 2")
+        guide.type(f"assay team profile --team {team} --signoffs 2 --skip-unreached")
 
     guide.follow(
         before={"A lost or stolen root key": lose_the_root_key},

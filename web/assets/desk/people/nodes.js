@@ -14,8 +14,8 @@ import { fillChoices } from "../show/choices.js";
 const ID_SHOWN = 13;
 const ADDRESS = 2; // The key in a desk record.
 
-/** @type {(overview: Json, node: string) => unknown} */
-export function nodeName(overview, node) {
+/** @type {(overview: Json, node: string, length?: number) => unknown} */
+export function nodeName(overview, node, length = ID_SHOWN) {
   /** @type {Json[]} */
   const entries =
     overview.nodes.filter((/** @type {Json} */ it) => it.body.node === node);
@@ -26,7 +26,7 @@ export function nodeName(overview, node) {
   let words = owner ? t("nodes.of", owner) : t("nodes.of-desk");
   if (address) words = t("nodes.server", { address });
   if (node === overview.node) words = t("nodes.this");
-  return [said(words), " ", h("code", "", node.slice(0, ID_SHOWN))];
+  return [said(words), " ", h("code", "", node.slice(0, length))];
 }
 
 /**

@@ -97,7 +97,7 @@ function servers({ desk, overview }) {
   const remove = (node) =>
     ask("nodes.remove", { send: () => retractAll(node) });
   const rows = [...new Set(nodes.map(({ body }) => body.node))].map((node) => [
-    h("div", { title: node }, nodeName(overview, node)),
+    h("div", "", nodeName(overview, node, node.length)),
     node !== overview.node &&
       quietButton("nodes.remove.do", () => remove(node)),
   ]);

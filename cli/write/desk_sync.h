@@ -6,8 +6,8 @@
  * since a partner may have the desk's later work. The ledger must be open for
  * writing, without a view, and is so afterwards.
  */
-#ifndef ASSAY_CLI_PARTNERS_DESK_SYNC_H
-#define ASSAY_CLI_PARTNERS_DESK_SYNC_H
+#ifndef ASSAY_CLI_WRITE_DESK_SYNC_H
+#define ASSAY_CLI_WRITE_DESK_SYNC_H
 
 #include "../context.h"
 
