@@ -129,11 +129,6 @@ bool cli_confirm_asks(const struct cli_args *args)
            cli_is_terminal(stdout) && cli_is_terminal(stderr);
 }
 
-enum cli_exit cli_confirm_ask(void)
-{
-    return cli_confirm_ask_that("Go ahead");
-}
-
 enum cli_exit cli_confirm_choose(const char *question, bool *is_yes_out)
 {
     char line[64];
@@ -151,10 +146,10 @@ enum cli_exit cli_confirm_choose(const char *question, bool *is_yes_out)
     return CLI_NO;
 }
 
-enum cli_exit cli_confirm_ask_that(const char *question)
+enum cli_exit cli_confirm_ask(void)
 {
     bool is_yes = false;
-    const enum cli_exit code = cli_confirm_choose(question, &is_yes);
+    const enum cli_exit code = cli_confirm_choose("Go ahead", &is_yes);
 
     if (code == CLI_DONE && !is_yes) {
         cli_note("Nothing was saved.");

@@ -20,9 +20,6 @@ bool cli_confirm_asks(const struct cli_args *args);
 /* Asks whether to go ahead. CLI_NO, with a note, for any answer but yes. */
 enum cli_exit cli_confirm_ask(void);
 
-/* The same with another question, which has no question mark. */
-enum cli_exit cli_confirm_ask_that(const char *question);
-
 /* For a question with which the command goes on either way. CLI_NO, with a
  * note, for an answer that is neither yes nor no. */
 enum cli_exit cli_confirm_choose(const char *question, bool *is_yes_out);

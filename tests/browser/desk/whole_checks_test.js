@@ -18,7 +18,6 @@ const WHY = "We can't confirm it.";
 const asDan = (...words) => harbor.ledger.run("--as=dan", ...words);
 const pageOf = async (id) => (await fetch(`${harbor.url}claim/${id}/`)).text();
 const title = async (id) => (await pageOf(id)).match(/<title>(.*)<\/title>/)[1];
-const box = (text) => ann.front.getByRole("checkbox", { name: text });
 const choose = (text, key) =>
   ann.front.getByRole("group", { name: text }).getByRole("radio", { name: ann.t(`choice.${key}`) });
 const group = (key) => ann.front.locator(`h3:text-is("${ann.t(key)}") ~ ul`).first();
