@@ -125,7 +125,7 @@ await check("a key that is revoked meanwhile stores nothing", async () => {
   });
   const before = records();
   await refuses("revoked", sign(leaving, sheet(1)));
-  assert.equal(records(), before + 2, "the revocation, and the profile that keeps drafts");
+  assert.equal(records(), before + 1, "only the revocation");
 });
 
 await check("a node that is killed keeps nothing, and the import is repeated", async () => {
