@@ -5,6 +5,7 @@
 #include "report.h"
 #include "search/index/maintenance.h"
 #include "store/contents.h"
+#include "store/erasure/hidden_list.h"
 #include "store/handle.h"
 #include "store/transfer/upgrade.h"
 #include "store/transfer/whole.h"
@@ -57,6 +58,9 @@ void cli_erasing_finish(struct cli_context *context)
         (void)system_lock_try(folder, SYSTEM_LOCK_SHARED);
         tidy(context, STORE_TIDY_DUE);
         system_lock_release(folder);
+    } else {
+        (void)cli_context_err(
+            context, store_hidden_list_update(context->ledger, context->now_s));
     }
     if (store_ledger_has_erased(ledger) ||
         store_ledger_has_bucket_deletions(ledger)) {
@@ -93,26 +97,22 @@ void cli_erasing_enforce(struct cli_context *context)
     close_ledger(context);
 }
 
-/* The database also knows what is hidden, but may be why there is a restore. */
+/* The database may be why there is a restore, and the lists are for that case.
+ */
 static enum assay_err read_ledger(int folder, struct store_erasures *list)
 {
-    const enum assay_err database =
+    enum assay_err hidden =
         store_erasures_of_backup(list, folder, STORE_PATH_DATA);
     const enum assay_err err =
         store_erasures_of_path(list, folder, STORE_PATH_ERASURES);
 
-    if (database == ASSAY_OK) {
+    if (hidden != ASSAY_OK && hidden != ASSAY_E_FULL) {
+        hidden = store_erasures_of_path(list, folder, STORE_PATH_HIDDEN);
+    }
+    if (hidden == ASSAY_OK) {
         return assay_allow_not_found(err);
     }
-    if (database == ASSAY_E_FULL) {
-        return database;
-    }
-    if (err == ASSAY_OK) {
-        cli_note(
-            "That folder's database can't be read, so what was hidden or taken "
-            "down there may be shown. Its list of erasures is used.");
-    }
-    return err;
+    return hidden == ASSAY_E_NOT_FOUND ? err : hidden;
 }
 
 static enum assay_err read_any(const char *path, struct store_erasures *list)

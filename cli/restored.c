@@ -232,8 +232,8 @@ void cli_restored_tell_takedowns(const struct cli_context *context,
         }
         if (count++ == 0) {
             cli_note("This ledger lacks the takedowns of these records, so the "
-                     "list hides them instead. If an editor shows one again, "
-                     "also run: assay hide RECORD --undo --all");
+                     "list hides them until those arrive. To show one "
+                     "again: assay hide RECORD --undo --all");
         }
         const bool is_held =
             store_view_by_id(view, &stand_in.record, &row) == ASSAY_OK;

@@ -20,6 +20,7 @@ enum {
     MIRROR = STORE_BY_MIRROR,
     RECOVERY = STORE_BY_RECOVERY,
     PAGES = STORE_BY_PAGES,
+    HIDDEN = STORE_BY_HIDDEN_LIST,
     ROOM = REPAIR | MIRROR | PAGES /* For all that a reading room reads. */
 };
 
@@ -47,11 +48,12 @@ static const struct store_sort sorts[] = {
      REPAIR | MIRROR | FOLDER | EXPORT | DESK | RECOVERY, .key_len = ID,
      .has_counter = true, .decisions = AS_ERASED | AS_HIDDEN},
     {"count of erasures", STORE_LOCAL_WIPED, REPAIR, .key_len = 0},
-    {"hiding", STORE_LOCAL_HIDDEN, ROOM | EXPORT | DESK | RECOVERY,
+    {"hiding", STORE_LOCAL_HIDDEN, ROOM | EXPORT | HIDDEN | DESK | RECOVERY,
      .key_len = ID, .value_min = TIME, .has_counter = true,
      .decisions = AS_HIDDEN},
     {"shown or omitted team", STORE_LOCAL_SHOWN,
-     ROOM | EXPORT | LEAVING | RECOVERY, .key_len = ID, .value_min = TIME},
+     ROOM | EXPORT | HIDDEN | LEAVING | RECOVERY, .key_len = ID,
+     .value_min = TIME},
     {"released page", STORE_LOCAL_RELEASED, ROOM | DESK, .key_len = ID,
      .value_min = TIME, .has_counter = true, .decisions = AS_RELEASED},
     /* With the notes of teams/room_notes.h. */
@@ -78,9 +80,10 @@ static const struct store_sort sorts[] = {
     {"undone hiding", STORE_LOCAL_UNDONE, ROOM | DESK, .key_len = 1 + ID,
      .value_min = TIME, .part = STORE_LOCAL_HIDDEN, .has_counter = true,
      .decisions = AS_HIDDEN},
-    {"undone release", STORE_LOCAL_UNDONE, ROOM | EXPORT | DESK | RECOVERY,
-     .key_len = 1 + ID, .value_min = TIME, .part = STORE_LOCAL_RELEASED,
-     .has_counter = true, .decisions = AS_RELEASED},
+    {"undone release", STORE_LOCAL_UNDONE,
+     ROOM | EXPORT | HIDDEN | DESK | RECOVERY, .key_len = 1 + ID,
+     .value_min = TIME, .part = STORE_LOCAL_RELEASED, .has_counter = true,
+     .decisions = AS_RELEASED},
     {"count of decisions", STORE_LOCAL_HEARD, ROOM, .key_len = 1,
      .value_min = 8, .has_counter = true},
     {"waiting decision", STORE_LOCAL_HEARD, REPAIR | PAGES,

@@ -34,6 +34,7 @@ enum store_fate {
 #define STORE_PATH_BUCKET_CACHE STORE_PATH_BUCKET "/cache"
 #define STORE_PATH_REPORTS "reports"
 #define STORE_PATH_ERASURES "erasures"
+#define STORE_PATH_HIDDEN "hidden.list"
 #define STORE_PATH_KEYS "keys"
 #define STORE_PATH_NODE_KEY "node.key"
 #define STORE_PATH_SETTINGS "settings"
@@ -82,6 +83,7 @@ enum store_fate {
     X(STORE_PATH_ASIDE, STORE_DOOMED)                                          \
     X(STORE_PATH_REPAIRING, STORE_RUNNING)                                     \
     X(STORE_PATH_UPLOADS, STORE_RUNNING)                                       \
+    X(STORE_PATH_HIDDEN, STORE_REMADE)                                         \
     X(STORE_PATH_PEER_STATES, STORE_REMADE)                                    \
     X(STORE_PATH_MISSING, STORE_RUNNING)                                       \
     X(STORE_PATH_CONTROL, STORE_RUNNING)                                       \
@@ -129,7 +131,9 @@ enum store_carrier {
     /* From a mirror back to a restored node. */
     STORE_BY_RECOVERY = 1 << 6,
     /* Into kept pages and static sites, which a change makes out of date. */
-    STORE_BY_PAGES = 1 << 7
+    STORE_BY_PAGES = 1 << 7,
+    /* To a restore in the same folder (erasure/hidden_list.h). */
+    STORE_BY_HIDDEN_LIST = 1 << 8
 };
 
 /* In place of a key's length. */

@@ -86,7 +86,7 @@ static enum assay_err print_contents(struct store_ledger *ledger,
     return err;
 }
 
-enum cli_exit cli_rehearsal_check(const char *folder)
+enum cli_exit cli_rehearsal_check(const char *folder, bool is_whole)
 {
     struct store_check_report report = {0};
     struct assay_fault fault = {0, NULL};
@@ -105,6 +105,11 @@ enum cli_exit cli_rehearsal_check(const char *folder)
     cli_watch_end(&watch);
     if (err == ASSAY_OK && report.problems == 0) {
         err = print_contents(ledger, &report);
+    }
+    if (err == ASSAY_OK && !is_whole) {
+        (void)printf(LABEL "keys, settings and readers' reports, which need "
+                           "assay backup --all\n",
+                     "not included");
     }
     store_ledger_close(ledger);
     (void)fflush(stdout);

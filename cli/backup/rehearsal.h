@@ -9,6 +9,6 @@
 
 /* Prints what the ledger has; CLI_NO if it is damaged. It is opened for reading
  * and without its bucket, so nothing leaves the machine. */
-enum cli_exit cli_rehearsal_check(const char *folder);
+enum cli_exit cli_rehearsal_check(const char *folder, bool is_whole);
 
 #endif

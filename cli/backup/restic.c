@@ -19,7 +19,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define WORDS_MAX 16
+#define WORDS_MAX 20
 
 /* A first backup to a distant place can take days. */
 #define RUN_MAX_S (7 * 24 * 3600)

@@ -23,7 +23,7 @@
 #define KEPT "--keep-last=3", "--keep-daily=7", "--keep-weekly=4"
 #define KEPT_S (UINT64_C(4) * 7 * 24 * 3600)
 #define KEPT_AFTER_RESTORE "--keep-within=28d"
-#define PRUNED "--prune", "--max-unused=0"
+#define NOTHING_UNUSED "--max-unused=0"
 
 static enum assay_err make_password(const char *path)
 {
@@ -92,21 +92,35 @@ static bool continues(const struct store_manifest *older, const char *folder)
     return is_same || sodium_is_zero(older->first.hash, ASSAY_ID_SIZE) == 1;
 }
 
+/* Leaves the snapshot's manifest in the output. */
+static bool fetch_manifest(struct cli_restic *restic,
+                           const struct cli_snapshot *snapshot)
+{
+    char path[PATH_MAX];
+
+    (void)snprintf(path, sizeof(path), "%s/" STORE_MANIFEST, snapshot->folder);
+    return cli_restic_run(restic,
+                          CLI_WORDS("dump", "--no-lock", snapshot->id, path));
+}
+
+/* After that has failed. A machine named assay may have backups of other things
+ * in the repository. */
+static bool is_of_other_things(const struct cli_restic *restic)
+{
+    return strstr(restic->reason, "not found in snapshot") != NULL;
+}
+
 /* An empty ledger must not become the newest backup of a lost server. */
 static bool is_own(struct cli_restic *restic, const struct cli_upload *upload)
 {
     struct store_manifest manifest = {.side = 0};
     struct cli_snapshot newest;
-    char path[PATH_MAX];
 
     if (!cli_restic_snapshot(restic, 0, &newest)) {
         return true;
     }
-    (void)snprintf(path, sizeof(path), "%s/" STORE_MANIFEST, newest.folder);
-    if (!cli_restic_run(restic,
-                        CLI_WORDS("dump", "--no-lock", newest.id, path))) {
-        /* A machine named assay may have backups of other things there. */
-        return strstr(restic->reason, "not found in snapshot") != NULL;
+    if (!fetch_manifest(restic, &newest)) {
+        return is_of_other_things(restic);
     }
     const bool is_same =
         store_manifest_parse(&manifest, assay_buffer_bytes(&restic->output)) ==
@@ -137,10 +151,38 @@ static bool may_be_restored(const struct cli_restic *restic,
            cli_restic_snapshot(restic, 0, &snapshot);
 }
 
+/* No new backup displaces those of a former folder, so they expire by their
+ * age. With NULL, every folder is a former one. */
+static bool expire_former(struct cli_restic *restic, const char *folder)
+{
+    struct cli_snapshot snapshot;
+    bool has_forgotten = false;
+    bool is_done = true;
+
+    for (size_t i = 0; is_done && cli_restic_snapshot(restic, i, &snapshot);
+         i++) {
+        if (is_recent(&snapshot) ||
+            (folder != NULL && strcmp(snapshot.folder, folder) == 0)) {
+            continue;
+        }
+        if (fetch_manifest(restic, &snapshot)) {
+            is_done = cli_restic_run(restic, CLI_WORDS("unlock")) &&
+                      cli_restic_run(restic, CLI_WORDS("forget", snapshot.id));
+            has_forgotten = true;
+        } else {
+            is_done = is_of_other_things(restic);
+        }
+    }
+    return is_done &&
+           (!has_forgotten ||
+            cli_restic_run(restic, CLI_WORDS("prune", NOTHING_UNUSED)));
+}
+
 /* A restore may have gone back too far. So for four weeks, the backups of the
  * restored state displace no others, which expire only by their age. The same
  * holds if cache/ was deleted, and after an upgrade from 0.2.0. */
-static bool expire(struct cli_restic *restic, const struct cli_upload *upload)
+static bool expire(struct cli_restic *restic, const struct cli_upload *upload,
+                   const char *folder)
 {
     bool keeps_all = may_be_restored(restic, upload);
     struct cli_snapshot snapshot;
@@ -149,8 +191,11 @@ static bool expire(struct cli_restic *restic, const struct cli_upload *upload)
          i++) {
         keeps_all = snapshot.follows_restore && is_recent(&snapshot);
     }
-    return cli_restic_run(restic,
-                          CLI_WORDS("forget", CLI_RESTIC_HOST, KEPT, PRUNED,
+    return expire_former(restic, folder) &&
+           cli_restic_run(restic,
+                          CLI_WORDS("forget", CLI_RESTIC_HOST, "--path", folder,
+                                    "--group-by=host", KEPT, "--prune",
+                                    NOTHING_UNUSED,
                                     keeps_all ? KEPT_AFTER_RESTORE : NULL));
 }
 
@@ -160,52 +205,27 @@ static void expire_local(const struct cli_upload *upload)
 {
     const char *current = cli_restic_repository();
     struct cli_restic local = {.snapshots = NULL};
-    struct cli_snapshot snapshot;
 
     if (current == NULL || strcmp(current, CLI_RESTIC_LOCAL) == 0 ||
         access(CLI_RESTIC_LOCAL "/config", F_OK) != 0 ||
         setenv("RESTIC_REPOSITORY", CLI_RESTIC_LOCAL, 1) != 0) {
         return;
     }
-    bool is_done = cli_restic_list(&local) && is_own(&local, upload);
+    const bool is_done = cli_restic_list(&local) && is_own(&local, upload) &&
+                         expire_former(&local, NULL);
 
-    for (size_t i = 0; is_done && cli_restic_snapshot(&local, i, &snapshot);
-         i++) {
-        is_done =
-            is_recent(&snapshot) ||
-            (cli_restic_run(&local, CLI_WORDS("unlock")) &&
-             cli_restic_run(&local, CLI_WORDS("forget", PRUNED, snapshot.id)));
-    }
     if (cli_restic_end(&local, is_done) == CLI_ENVIRONMENT) {
         cli_note("This error affects only the old backups in " CLI_RESTIC_LOCAL
                  ". They may have erased text, so delete them when you can.");
     }
 }
 
-/* restic would save a link and not its folder, and only the end of a relative
- * path. Other paths stay, since backups expire in groups of the same path. */
-static const char *path_to_save(const char *folder, char resolved[PATH_MAX])
-{
-    struct stat status;
-
-    if (folder[0] == '/' && folder[strlen(folder) - 1] != '/' &&
-        lstat(folder, &status) == 0 && S_ISDIR(status.st_mode)) {
-        return folder;
-    }
-    return realpath(folder, resolved) != NULL ? resolved : folder;
-}
-
 /* The lock keeps the next backup from changing the folder meanwhile. */
-static bool save(struct cli_restic *restic, const struct cli_upload *upload)
+static bool save(struct cli_restic *restic, const struct cli_upload *upload,
+                 const char *folder)
 {
     const int lock = open(upload->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    char resolved[PATH_MAX];
-    const char *words[] = {"backup",
-                           CLI_RESTIC_HOST,
-                           path_to_save(upload->folder, resolved),
-                           NULL,
-                           NULL,
-                           NULL};
+    const char *words[] = {"backup", CLI_RESTIC_HOST, folder, NULL, NULL, NULL};
     size_t count = 3;
 
     if (upload->is_service) {
@@ -300,10 +320,16 @@ bool cli_upload_open(struct cli_restic *restic, const struct cli_upload *upload)
 
 bool cli_upload_send(struct cli_restic *restic, const struct cli_upload *upload)
 {
+    /* restic would save a link and not its folder, and only the end of a
+     * relative path. */
+    char resolved[PATH_MAX];
+    const char *folder =
+        realpath(upload->folder, resolved) != NULL ? resolved : upload->folder;
     /* A backup that was killed has left its lock. */
     const bool is_done = cli_upload_open(restic, upload) &&
                          cli_restic_run(restic, CLI_WORDS("unlock")) &&
-                         save(restic, upload) && expire(restic, upload) &&
+                         save(restic, upload, folder) &&
+                         expire(restic, upload, folder) &&
                          cli_restic_run(restic, CLI_WORDS("check"));
 
     if (is_done && upload->is_service) {

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* assay backup: a consistent copy of the records, or of everything. */
+/* assay backup: a consistent copy of the records and saved files, or of
+ * everything. */
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -85,20 +86,11 @@ static enum cli_exit report_failure(const char *dir, enum assay_err err,
     return CLI_ENVIRONMENT;
 }
 
-static void tell_of_all(struct store_ledger *ledger, const char *dir,
-                        const struct store_whole_report *report)
+static void tell_of_losses(struct store_ledger *ledger, const char *dir,
+                           const struct store_whole_report *report)
 {
     struct store_files_missing missing;
 
-    cli_note("%s has the ledger with its keys, %" PRIu64
-             " saved page%s and %" PRIu64
-             " file%s of settings. It has drafts and secret keys, so keep it "
-             "private.",
-             dir, report->pages, report->pages == 1 ? "" : "s",
-             report->settings, report->settings == 1 ? "" : "s");
-    if (report->has_bucket) {
-        cli_bucket_tell_of_backup(ledger, report->unfetched_pages);
-    }
     if (report->damaged_pages > 0) {
         cli_note("Damaged saved pages were left out: %" PRIu64
                  ". See: assay check",
@@ -115,6 +107,21 @@ static void tell_of_all(struct store_ledger *ledger, const char *dir,
                  ". See: assay check",
                  missing.own);
     }
+}
+
+static void tell_of_all(struct store_ledger *ledger, const char *dir,
+                        const struct store_whole_report *report)
+{
+    cli_note("%s has the ledger with its keys, %" PRIu64
+             " saved page%s and %" PRIu64
+             " file%s of settings. It has drafts and secret keys, so keep it "
+             "private.",
+             dir, report->pages, report->pages == 1 ? "" : "s",
+             report->settings, report->settings == 1 ? "" : "s");
+    if (report->has_bucket) {
+        cli_bucket_tell_of_backup(ledger, report->unfetched_pages);
+    }
+    tell_of_losses(ledger, dir, report);
 }
 
 /* A folder's name is the one that it has, not "." or that of a link. */
@@ -268,17 +275,18 @@ static enum cli_exit back_up_with_restic(struct cli_context *context,
 }
 
 /* The file replaces nothing, so it stays even if it is damaged. */
-static enum assay_err copy_records(struct store_ledger *ledger,
-                                   const char *path, bool *is_damaged_out)
+static enum assay_err copy_to_file(struct store_ledger *ledger,
+                                   const char *path,
+                                   struct store_whole_report *report)
 {
-    enum assay_err err = store_backup(ledger, path);
+    enum assay_err err = store_file_back_up(ledger, path, report);
 
     if (err != ASSAY_OK) {
         return err;
     }
     err = store_damage_check_copy(ledger, path);
-    *is_damaged_out = err == ASSAY_E_CORRUPT;
-    if (err == ASSAY_OK || *is_damaged_out) {
+    report->is_damaged = err == ASSAY_E_CORRUPT;
+    if (err == ASSAY_OK || report->is_damaged) {
         return ASSAY_OK;
     }
     system_user_begin_writing(-1);
@@ -287,17 +295,17 @@ static enum assay_err copy_records(struct store_ledger *ledger,
     return err;
 }
 
-static enum cli_exit back_up_records(struct cli_context *context,
+static enum cli_exit back_up_to_file(struct cli_context *context,
                                      const struct cli_args *args)
 {
     const char *path = cli_args_positional(args, 0);
     struct cli_watch watch;
-    bool is_damaged = false;
+    struct store_whole_report report;
     enum assay_err err;
 
     cli_watch_begin(&watch, "bytes copied");
     store_ledger_watch(context->ledger, &watch.store);
-    err = copy_records(context->ledger, path, &is_damaged);
+    err = copy_to_file(context->ledger, path, &report);
     store_ledger_watch(context->ledger, NULL);
     cli_watch_end(&watch);
     if (err == ASSAY_E_STOPPED) {
@@ -320,12 +328,12 @@ static enum cli_exit back_up_records(struct cli_context *context,
         (void)cli_report_err(path, err, NULL);
         return CLI_ENVIRONMENT;
     }
-    cli_note("%s contains only the records. To back up the saved pages, keys "
-             "and readers' reports as well: assay backup --all FOLDER",
-             path);
-    if (is_damaged) {
-        warn_of_damage(path);
-    }
+    cli_note("%s has the records and %" PRIu64
+             " saved page%s%s. To back up the keys, settings and readers' "
+             "reports as well: assay backup --all FOLDER",
+             path, report.pages, report.pages == 1 ? "" : "s",
+             report.has_bucket ? ", but not those in the bucket" : "");
+    tell_of_losses(context->ledger, path, &report);
     return CLI_DONE;
 }
 
@@ -362,7 +370,7 @@ static enum cli_exit run(struct cli_context *context,
     if (cli_args_has(args, "restic")) {
         return back_up_with_restic(context, args);
     }
-    return is_all ? back_up_all(context, args) : back_up_records(context, args);
+    return is_all ? back_up_all(context, args) : back_up_to_file(context, args);
 }
 
 static const struct cli_option options[] = {
@@ -383,7 +391,7 @@ const struct cli_command cli_cmd_backup = {
     .name = "backup",
     .expects_damage = true,
     .team = CLI_TEAM_NEEDLESS,
-    .summary = "Back up everything to a folder, or the records to a file.",
+    .summary = "Back up to one file, or with the keys to a folder.",
     .arguments = "PATH",
     .positional_max = 1,
     .options = options,
@@ -393,8 +401,9 @@ const struct cli_command cli_cmd_backup = {
         "keys, readers' reports and settings. Run it again to bring the folder "
         "up to date; the last backup stays until the new one is "
         "whole and has passed its check. So back up a damaged ledger to a new "
-        "folder.\n\nWithout --all, PATH is a new file that gets only the "
-        "records and the list of erasures. Erased texts are in neither.\n\n"
+        "folder.\n\nWithout --all, PATH is a new file that gets the "
+        "records, the saved pages on the ledger's disk and the list of "
+        "erasures, but no keys. Erased texts are in neither.\n\n"
         "--restic keeps the last 3 backups, one for each of 7 days and one for "
         "each of 4 weeks, and checks the repository. Without "
         "$RESTIC_PASSWORD_FILE, it makes a password and keeps it in the "

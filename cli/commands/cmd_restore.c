@@ -19,7 +19,6 @@
 #include "../service_user.h"
 #include "store/contents.h"
 #include "store/transfer/desk_file.h"
-#include "store/transfer/restore.h"
 #include "store/transfer/whole.h"
 #include "store/where.h"
 #include "system/temporary.h"
@@ -57,78 +56,11 @@ static void tell_what_is_next(struct cli_context *context, const char *folder)
     }
 }
 
-/* Says where the erasures came from, if no list was given. */
-static void tell_of_erasures(const char *folder)
+static bool is_folder(const char *path)
 {
-    char path[PATH_MAX];
-    const enum assay_err err = check_lists(folder, path);
+    struct stat status;
 
-    if (err == ASSAY_OK) {
-        cli_note("The list of erasures in %s was applied. What was hidden "
-                 "after the backup is shown. If you have a newer "
-                 "list or backup: assay --ledger %s erasures import FILE",
-                 path, folder);
-        return;
-    }
-    cli_note("No newer list of erasures was given, so any text erased after "
-             "this backup is back, and what was hidden after it is shown. "
-             "Before you start the node, apply a newer "
-             "list or backup: assay --ledger %s erasures import FILE",
-             folder);
-}
-
-static enum cli_exit restore_records(struct cli_context *context,
-                                     const struct cli_args *args,
-                                     const char *path,
-                                     const struct store_erasures *erasures)
-{
-    char *folder = cli_context_folder(context);
-    struct assay_fault fault = {0, NULL};
-    struct cli_watch watch;
-    enum cli_exit code = CLI_DONE;
-    enum assay_err err;
-
-    if (folder == NULL) {
-        return CLI_ENVIRONMENT;
-    }
-    cli_watch_begin(&watch, "bytes copied");
-    err = store_restore(path, folder, erasures, &watch.store, &fault);
-    cli_watch_end(&watch);
-    if (err == ASSAY_E_EXISTS) {
-        cli_report("there is already a ledger at %s. Nothing was changed. To "
-                   "restore to another folder, use --ledger DIR.",
-                   folder);
-        code = CLI_ENVIRONMENT;
-    } else if (err == ASSAY_E_STOPPED) {
-        cli_report(
-            "interrupted. Nothing was left at %s. Run the command again.",
-            folder);
-        code = CLI_INTERRUPTED;
-    } else if (err == ASSAY_E_NOT_FOUND) {
-        cli_report("%s does not exist.", path);
-        code = CLI_ENVIRONMENT;
-    } else if (err == ASSAY_E_CORRUPT) {
-        cli_report("%s is damaged, or is not a file from assay backup.", path);
-        code = CLI_ENVIRONMENT;
-    } else if (err != ASSAY_OK) {
-        (void)cli_report_err(path, err, &fault);
-        code = CLI_ENVIRONMENT;
-    } else if (cli_args_has(args, "rehearse")) {
-        code = cli_rehearsal_check(folder);
-    } else {
-        cli_note("The records were restored to %s. This file has no saved "
-                 "pages and no keys, unlike a backup made with --all. If you "
-                 "also copied captures, keys and node.key, put them there now. "
-                 "To test the ledger: assay --ledger %s check",
-                 folder, folder);
-        if (!cli_args_has(args, "erasures")) {
-            tell_of_erasures(folder);
-        }
-        cli_erasing_enforce(context);
-        tell_what_is_next(context, folder);
-    }
-    free(folder);
-    return code;
+    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
 
 static enum cli_exit report_failure(const struct store_whole_restore *restore,
@@ -149,6 +81,15 @@ static enum cli_exit report_failure(const struct store_whole_restore *restore,
         cli_report("%s already has a ledger or other files. Nothing was "
                    "changed. To restore to another folder, use --ledger DIR.",
                    restore->dir);
+    } else if (err == ASSAY_E_NOT_FOUND && !is_folder(backup)) {
+        cli_report("%s does not exist.", backup);
+    } else if (err == ASSAY_E_CORRUPT && !is_folder(backup)) {
+        cli_report(is_page
+                       ? "%s is damaged: a saved page is cut or changed. No "
+                         "ledger was made. Copy the backup again, or add "
+                         "--skip-damaged-pages."
+                       : "%s is damaged, or is not a file from assay backup.",
+                   backup);
     } else if (err == ASSAY_E_NOT_FOUND && path[0] == '\0') {
         cli_report("%s has no file named manifest, so it is not a whole "
                    "backup. Name a folder from assay backup --all.",
@@ -173,7 +114,9 @@ static enum cli_exit report_failure(const struct store_whole_restore *restore,
                    "room, and run the command again.",
                    restore->dir);
     } else {
-        const char *what = err == ASSAY_E_VERSION ? backup : restore->dir;
+        const char *what = err == ASSAY_E_VERSION || !is_folder(backup)
+                               ? backup
+                               : restore->dir;
 
         (void)cli_report_err(path[0] != '\0' ? path : what, err, fault);
     }
@@ -190,12 +133,18 @@ static void tell_of_password(const char *folder)
     }
 }
 
-static void tell_of_all(const struct store_whole_restore *restore,
-                        const struct store_whole_report *report)
+static void tell_of_ledger(const struct store_whole_restore *restore,
+                           const struct store_whole_report *report)
 {
-    cli_note("The ledger was restored to %s, with its keys and %" PRIu64
-             " saved page%s.",
-             restore->dir, report->pages, report->pages == 1 ? "" : "s");
+    const bool has_keys = is_folder(restore->backup);
+
+    cli_note("The ledger was restored to %s, with %s%" PRIu64
+             " saved page%s.%s",
+             restore->dir, has_keys ? "its keys and " : "", report->pages,
+             report->pages == 1 ? "" : "s",
+             has_keys ? ""
+                      : " The file has no keys. If that folder lacks keys and "
+                        "node.key, put your copies there.");
     if (report->damaged_pages > 0) {
         cli_note("Damaged saved pages were left out: %" PRIu64
                  ". The node asks its peers for them.",
@@ -215,17 +164,27 @@ static void tell_of_all(const struct store_whole_restore *restore,
     }
     cli_note(
         "No backup has the sentence model. If you used one: assay model use");
-    if (restore->erasures->len == 0) {
-        cli_note("What was erased or hidden after this backup may be back. If "
-                 "you have a newer list or backup: assay --ledger %s erasures "
-                 "import FILE",
-                 restore->dir);
-    }
 }
 
-static enum cli_exit restore_all(struct cli_context *context,
+/* Adds what was taken down or hidden in the ledger that was in the folder, and
+ * returns whether that has left any list. The store obeys its erasures. */
+static bool read_own_lists(const char *folder, struct store_erasures *list)
+{
+    char path[PATH_MAX];
+
+    (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_HIDDEN, folder);
+    const enum assay_err err = store_erasures_of_path(list, AT_FDCWD, path);
+
+    if (assay_allow_not_found(err) != ASSAY_OK) {
+        (void)cli_report_err(path, err, NULL);
+        return false;
+    }
+    return err == ASSAY_OK || check_lists(folder, path) == ASSAY_OK;
+}
+
+static enum cli_exit make_ledger(struct cli_context *context,
                                  const struct cli_args *args, const char *path,
-                                 const struct store_erasures *erasures)
+                                 struct store_erasures *erasures)
 {
     char *folder = cli_context_folder(context);
     struct assay_fault fault = {0, NULL};
@@ -243,13 +202,24 @@ static enum cli_exit restore_all(struct cli_context *context,
     if (folder == NULL) {
         return CLI_ENVIRONMENT;
     }
+    const bool has_lists = read_own_lists(folder, erasures);
+
     cli_watch_begin(&watch, "bytes read");
-    const enum assay_err err = store_whole_restore(&restore, &report, &fault);
+    const enum assay_err err =
+        (is_folder(path) ? store_whole_restore
+                         : store_file_restore)(&restore, &report, &fault);
     cli_watch_end(&watch);
     if (err == ASSAY_OK && cli_args_has(args, "rehearse")) {
-        code = cli_rehearsal_check(folder);
+        code = cli_rehearsal_check(folder, is_folder(path));
     } else if (err == ASSAY_OK) {
-        tell_of_all(&restore, &report);
+        tell_of_ledger(&restore, &report);
+        if (!has_lists && !cli_args_has(args, "erasures")) {
+            cli_note("This folder has no list of later erasures and takedowns. "
+                     "If you have a newer "
+                     "list or backup, apply it before you start the node: "
+                     "assay --ledger %s erasures import FILE",
+                     folder);
+        }
         cli_erasing_enforce(context);
         if (report.has_bucket) {
             cli_bucket_recover(context);
@@ -274,28 +244,19 @@ static enum cli_exit choose_folder(const struct cli_context *context)
     return cli_service_user_enter(context);
 }
 
-static bool is_folder(const char *path)
-{
-    struct stat status;
-
-    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
-}
-
 static enum cli_exit restore_from(struct cli_context *context,
                                   const struct cli_args *args, const char *path)
 {
     struct store_erasures erasures = {NULL, 0, 0};
     const size_t count = cli_args_count(args, "erasures");
-    const bool is_all = is_folder(path);
-    enum cli_exit code = is_all ? choose_folder(context) : CLI_DONE;
+    enum cli_exit code = is_folder(path) ? choose_folder(context) : CLI_DONE;
 
     for (size_t i = 0; i < count && code == CLI_DONE; i++) {
         code =
             cli_erasing_read(cli_args_value_at(args, "erasures", i), &erasures);
     }
     if (code == CLI_DONE) {
-        code = (is_all ? restore_all : restore_records)(context, args, path,
-                                                        &erasures);
+        code = make_ledger(context, args, path, &erasures);
     }
     if (code == CLI_DONE) {
         cli_restored_tell_takedowns(context, &erasures);
@@ -377,11 +338,10 @@ static enum cli_exit check_usage(const struct cli_args *args, const char *from)
         return CLI_USAGE;
     }
     if (!is_folder(from) && !cli_fetch_is_repository(from) &&
-        (cli_args_has(args, "config") ||
-         cli_args_has(args, "skip-damaged-pages"))) {
-        cli_report("--config and --skip-damaged-pages need a folder from assay "
-                   "backup --all, and %s is none.",
-                   from);
+        cli_args_has(args, "config")) {
+        cli_report(
+            "--config needs a folder from assay backup --all, and %s is none.",
+            from);
         return CLI_USAGE;
     }
     if (cli_args_has(args, "rehearse") && cli_args_has(args, "config")) {
@@ -461,8 +421,8 @@ const struct cli_command cli_cmd_restore = {
         "file from assay backup. Every file of a folder is checked first. "
         "After a failure there is no ledger, and you can try again.\n\nA "
         "backup still has the texts that were erased or hidden after it was "
-        "made. They are erased and hidden again if you give --erasures. A "
-        "restore into the old ledger's folder erases them, too.\n\nThe node "
+        "made. They are erased and hidden again if you restore into the old "
+        "ledger's folder, or give --erasures.\n\nThe node "
         "then catches up with its peers and mirrors before it serves pages. "
         "Scheduled publications from the backup are on hold until an editor "
         "schedules them again.\n\nA rehearsal is safe beside the running node. "

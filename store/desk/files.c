@@ -5,6 +5,7 @@
 #include "../lists.h"
 #include "../refs.h"
 #include "../teams/own_teams_cache.h"
+#include "../teams/restored.h"
 #include "../write/batch_internal.h"
 #include "protocol/kinds/capture.h"
 #include "system/array.h"
@@ -197,6 +198,15 @@ bool store_files_is_newer_copy(struct store_view *view,
            has_earlier_copy(view, &page.record, true);
 }
 
+/* If neither keys nor its backup tell a ledger's teams, any may be its own. */
+static bool is_own_team(struct store_view *view, const struct store_teams *own,
+                        const struct assay_id *team)
+{
+    return store_teams_have(own, team) || store_restored_was_own(view, team) ||
+           (own->count == 0 &&
+            store_restored_was_own(view, &(struct assay_id){}));
+}
+
 /* all gets the hashes of own, too. Without a desk, the ledger's own teams are
  * meant. Finding them reads every key, so it waits until a file is missing. */
 static enum assay_err find_missing(struct store_view *view,
@@ -228,7 +238,7 @@ static enum assay_err find_missing(struct store_view *view,
             store_log_find(view, assay_record_log(&row.record), &log) ==
                 ASSAY_OK &&
             (desk != NULL ? assay_id_equal(desk, &log.team)
-                          : store_teams_have(&teams, &log.team));
+                          : is_own_team(view, &teams, &log.team));
         if (is_own) {
             SYSTEM_ARRAY_ADD(own, hash);
         }

@@ -128,7 +128,7 @@ enum assay_err store_erasures_add_notes(struct store_erasures *list,
             err = add_tag(list, view, tag);
         }
     }
-    if (err == ASSAY_OK && carrier == STORE_BY_ERASURES_EXPORT) {
+    if (err == ASSAY_OK && carrier != STORE_BY_ERASURES_FOLDER) {
         err = store_takedown_notes_add(list, view);
     }
     return err;

@@ -22,7 +22,8 @@ enum assay_err store_erasures_add_local(struct store_erasures *list,
                                         struct assay_bytes key,
                                         struct assay_bytes value);
 
-/* Adds the notes that the folder of erasures, or an exported list, carries. */
+/* Adds the notes that the folder of erasures, the list of what is hidden, or an
+ * exported list carries. */
 ASSAY_MUST_CHECK
 enum assay_err store_erasures_add_notes(struct store_erasures *list,
                                         struct store_view *view,

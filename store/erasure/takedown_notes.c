@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "takedown_notes.h"
 
+#include "../captures/appended.h"
 #include "../teams/choices.h"
 #include "system/array.h"
 #include "system/files.h"
@@ -13,6 +14,9 @@
 
 /* Other notes begin with a tag of the table local. */
 #define TAKEDOWN_NOTE 255
+
+/* The reason of a stand-in's hiding, which the takedown's id follows. */
+#define REASON "Taken down after the backup by "
 
 /* What a note has in place of a reason (docs/engineers/store.md). */
 struct fields {
@@ -63,7 +67,9 @@ static enum assay_err copy_database(int from, const char *dir)
     const int to = openat(folder, "../" STORE_PATH_DATA,
                           O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 
-    err = to < 0 ? system_files_err(errno) : system_files_copy(from, to);
+    err = to < 0 ? system_files_err(errno)
+                 : store_appended_copy_database(
+                       &(struct store_appended){.fd = from}, to, &(bool){});
     system_files_close(to);
     system_files_close(folder);
     return err;
@@ -140,12 +146,15 @@ enum assay_err store_takedown_notes_take(struct store_batch *batch,
 {
     struct store_view *view = store_batch_view(batch);
     const struct assay_id *team = &stand_in->takedown.team;
-    const struct store_decision hiding = {
-        .sort = STORE_DECISION_HIDDEN,
-        .id = stand_in->record,
-        .at_s = stand_in->takedown.time_s,
-        .is_on = true,
-        .value = assay_bytes_of("Taken down after the backup.")};
+    char reason[sizeof(REASON) + ASSAY_ID_TEXT_MAX] = REASON;
+
+    assay_id_format(ASSAY_ID_RECORD, stand_in->takedown.id.hash,
+                    reason + strlen(REASON));
+    const struct store_decision hiding = {.sort = STORE_DECISION_HIDDEN,
+                                          .id = stand_in->record,
+                                          .at_s = stand_in->takedown.time_s,
+                                          .is_on = true,
+                                          .value = assay_bytes_of(reason)};
     struct store_decision heard = hiding;
 
     if (!stand_in->is_foreign) {
@@ -156,4 +165,63 @@ enum assay_err store_takedown_notes_take(struct store_batch *batch,
         return ASSAY_OK;
     }
     return store_heard_put(view, team, &hiding);
+}
+
+/* Whether a hiding stands in for a takedown that the ledger has by now. */
+static bool is_relieved(struct store_view *view, struct assay_bytes reason)
+{
+    const size_t len = strlen(REASON);
+    struct assay_id_prefix named;
+    struct assay_id id;
+    struct store_row row;
+
+    if (reason.len <= len || memcmp(reason.data, REASON, len) != 0 ||
+        assay_id_parse(
+            (struct assay_bytes){reason.data + len, reason.len - len}, &named,
+            nullptr) != ASSAY_OK) {
+        return false;
+    }
+    memcpy(id.hash, named.bytes, ASSAY_ID_SIZE);
+    return store_view_by_id(view, &id, &row) == ASSAY_OK;
+}
+
+static enum assay_err end_heard(struct store_view *view,
+                                const struct assay_id *desk)
+{
+    struct store_decision heard = {.sort = STORE_DECISION_HIDDEN};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_heard_next(view, desk, &heard)) == ASSAY_OK) {
+        if (heard.is_on && is_relieved(view, heard.value)) {
+            err = store_heard_put(
+                view, desk,
+                &(struct store_decision){.sort = STORE_DECISION_HIDDEN,
+                                         .id = heard.id,
+                                         .at_s = heard.at_s + 1});
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err store_takedown_notes_end(struct store_batch *batch)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct store_choice hiding = {};
+    struct assay_id desk = {};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_choice_next(view, STORE_CHOICE_HIDDEN, &hiding)) ==
+               ASSAY_OK) {
+        if (is_relieved(view, hiding.value)) {
+            err = store_choice_remove(batch, STORE_CHOICE_HIDDEN, &hiding.id);
+        }
+    }
+    err = assay_allow_not_found(err);
+    while (err == ASSAY_OK &&
+           (err = store_heard_next_desk(view, &desk)) == ASSAY_OK) {
+        err = end_heard(view, &desk);
+    }
+    return assay_allow_not_found(err);
 }

@@ -33,4 +33,9 @@ ASSAY_MUST_CHECK
 enum assay_err store_takedown_notes_take(struct store_batch *batch,
                                          const struct store_stand_in *stand_in);
 
+/* Undoes those hidings whose takedown has arrived, so that its desk can show
+ * the record again. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedown_notes_end(struct store_batch *batch);
+
 #endif

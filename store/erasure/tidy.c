@@ -9,6 +9,7 @@
 #include "../write/batch_internal.h"
 #include "../write/erase_aside.h"
 #include "../write/erase_list.h"
+#include "hidden_list.h"
 #include "notes.h"
 #include "system/files.h"
 #include "system/lock.h"
@@ -308,13 +309,12 @@ static enum assay_err save_and_wipe(int lock, struct store_ledger *ledger,
     return store_batch_end(tidying.batch, err);
 }
 
-enum assay_err store_tidy(struct store_ledger *ledger,
-                          enum store_tidy_mode mode, uint64_t now_s)
+static enum assay_err tidy_erasures(struct store_ledger *ledger,
+                                    enum store_tidy_mode mode, uint64_t now_s)
 {
     enum assay_err err;
 
-    if (ledger->mode != STORE_WRITE ||
-        !store_tidy_is_due(ledger, mode, now_s)) {
+    if (!store_tidy_is_due(ledger, mode, now_s)) {
         return ASSAY_OK;
     }
     err = store_decisions_settle(ledger, now_s);
@@ -344,4 +344,17 @@ enum assay_err store_tidy(struct store_ledger *ledger,
     system_lock_release(lock);
     system_files_close(lock);
     return err;
+}
+
+enum assay_err store_tidy(struct store_ledger *ledger,
+                          enum store_tidy_mode mode, uint64_t now_s)
+{
+    if (ledger->mode != STORE_WRITE) {
+        return ASSAY_OK;
+    }
+    /* The list comes first, since a wipe can take long. */
+    const enum assay_err list_err = store_hidden_list_update(ledger, now_s);
+    const enum assay_err err = tidy_erasures(ledger, mode, now_s);
+
+    return err == ASSAY_OK ? list_err : err;
 }

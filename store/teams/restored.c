@@ -8,7 +8,14 @@
 #include <sodium.h>
 #include <string.h>
 
-enum part { PART_STATE, PART_NODE, PART_SUSPENDED, PART_TEAM, PART_SHIFT };
+enum part {
+    PART_STATE,
+    PART_NODE,
+    PART_SUSPENDED,
+    PART_TEAM,
+    PART_SHIFT,
+    PART_OWN
+};
 
 #define KEY_SIZE (1 + ASSAY_ID_SIZE)
 
@@ -272,4 +279,16 @@ enum assay_err store_restored_note_team(struct store_batch *batch,
                                         unsigned bits)
 {
     return put(batch, PART_TEAM, team->hash, (uint8_t)bits);
+}
+
+enum assay_err store_restored_note_own(struct store_batch *batch,
+                                       const struct assay_id *team)
+{
+    return put(batch, PART_OWN, team->hash, 1);
+}
+
+bool store_restored_was_own(struct store_view *view,
+                            const struct assay_id *team)
+{
+    return get(view, PART_OWN, team->hash) != 0;
 }

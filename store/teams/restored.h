@@ -97,4 +97,12 @@ enum assay_err store_restored_note_team(struct store_batch *batch,
                                         const struct assay_id *team,
                                         unsigned bits);
 
+/* A backup in one file has no keys, so it names the ledger's own teams. Zeros
+ * stand for a backup that doesn't. */
+ASSAY_MUST_CHECK
+enum assay_err store_restored_note_own(struct store_batch *batch,
+                                       const struct assay_id *team);
+bool store_restored_was_own(struct store_view *view,
+                            const struct assay_id *team);
+
 #endif

@@ -18,12 +18,13 @@
 #include "../teams/restored.h"
 #include "../workers.h"
 #include "../write/batch_end.h"
+#include "backup_files.h"
 #include "protocol/check.h"
 #include "restore.h"
 #include "system/aside.h"
 #include "system/files.h"
+#include "system/tree.h"
 
-#define PATH_SIZE 4096
 #define COPY_CHUNK 65536
 
 /* A copy on its way: LMDB writes it into a pipe, on a thread of its own, and
@@ -132,7 +133,9 @@ static enum assay_err copy_now(struct store_ledger *ledger, int fd)
     return err == ASSAY_OK ? copying.err : err;
 }
 
-enum assay_err store_backup(struct store_ledger *ledger, const char *path)
+/* With a report, the saved files follow the database. */
+static enum assay_err back_up(struct store_ledger *ledger, const char *path,
+                              struct store_whole_report *report)
 {
     struct system_aside aside = {.fd = -1};
     struct stat status;
@@ -155,6 +158,9 @@ enum assay_err store_backup(struct store_ledger *ledger, const char *path)
         err = store_wipe(aside.fd);
         err = err == ASSAY_E_CORRUPT ? ASSAY_OK : err;
     }
+    if (err == ASSAY_OK && report != NULL) {
+        err = store_backup_files_add(ledger, aside.fd, report);
+    }
     if (err == ASSAY_OK) {
         err = system_aside_place(&aside, folder, name, SYSTEM_ASIDE_NEW);
     }
@@ -163,33 +169,33 @@ enum assay_err store_backup(struct store_ledger *ledger, const char *path)
     return err;
 }
 
-/* Puts the copy where a new ledger's database is to be. */
-static enum assay_err copy_back(const char *path, const char *dir,
-                                const struct store_watch *watch)
+enum assay_err store_backup(struct store_ledger *ledger, const char *path)
 {
-    char target[PATH_SIZE];
-    struct stat status = {.st_size = 0};
-    int from = -1;
-    int to = -1;
-    enum assay_err err = ASSAY_OK;
+    return back_up(ledger, path, NULL);
+}
 
-    if (snprintf(target, sizeof(target), "%s/" STORE_PATH_DATA, dir) >=
-        (int)sizeof(target)) {
-        return ASSAY_E_LIMIT;
-    }
-    from = open(path, O_RDONLY | O_CLOEXEC);
-    if (from < 0) {
-        return store_err_from_errno(errno);
-    }
-    to = open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (to < 0) {
+enum assay_err store_file_back_up(struct store_ledger *ledger, const char *path,
+                                  struct store_whole_report *report)
+{
+    *report = (struct store_whole_report){};
+    return back_up(ledger, path, report);
+}
+
+/* Puts the copy where a new ledger's database is to be. */
+static enum assay_err copy_back(struct store_appended *from,
+                                const struct store_new_database *database,
+                                bool *has_items_out)
+{
+    const int to =
+        openat(database->folder, STORE_NEW_DATABASE "/" STORE_PATH_DATA,
+               O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    enum assay_err err =
+        to < 0 ? store_err_from_errno(errno)
+               : store_appended_copy_database(from, to, has_items_out);
+
+    if (err == ASSAY_OK && fsync(to) != 0) {
         err = store_err_from_errno(errno);
-    } else if (fstat(from, &status) != 0 || status.st_size < 0) {
-        err = ASSAY_E_IO;
-    } else {
-        err = copy(from, to, watch, (uint64_t)status.st_size);
     }
-    system_files_close(from);
     system_files_close(to);
     return err;
 }
@@ -244,26 +250,56 @@ enum assay_err store_restore_finish(struct store_new_database *database,
     return err == ASSAY_OK ? store_new_database_place(database) : err;
 }
 
-enum assay_err store_restore(const char *path, const char *dir,
-                             const struct store_erasures *erasures,
-                             const struct store_watch *watch,
-                             struct assay_fault *fault_out)
+void store_restore_end(struct store_new_database *database)
 {
-    struct store_new_database database;
-    struct stat status;
-    enum assay_err err;
+    const struct store_content *content = NULL;
 
-    if (stat(path, &status) != 0) {
-        return store_err_from_errno(errno);
+    for (size_t i = 0;
+         database->is_new && (content = store_contents_at(i)) != NULL; i++) {
+        const enum assay_err err =
+            system_tree_remove(database->folder, content->path);
+
+        (void)err; /* The next try can use what is left. */
     }
-    err = store_new_database_begin(dir, &database, fault_out);
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    err = copy_back(path, database.path, watch);
+    store_new_database_end(database);
+}
+
+static enum assay_err fill(const struct store_whole_restore *restore,
+                           struct store_appended *from,
+                           struct store_new_database *database,
+                           struct store_whole_report *report)
+{
+    bool has_items = false;
+    enum assay_err err = copy_back(from, database, &has_items);
+
     if (err == ASSAY_OK) {
-        err = store_restore_finish(&database, erasures);
+        err = obey_lists(database, restore->erasures);
     }
-    store_new_database_end(&database);
+    if (err == ASSAY_OK) {
+        err = store_backup_files_take(database, has_items ? from : NULL,
+                                      restore->skips_damaged_pages, report);
+    }
+    return err == ASSAY_OK ? store_new_database_place(database) : err;
+}
+
+enum assay_err store_file_restore(const struct store_whole_restore *restore,
+                                  struct store_whole_report *report,
+                                  struct assay_fault *fault_out)
+{
+    struct store_appended from = {
+        .fd = open(restore->backup, O_RDONLY | O_CLOEXEC),
+        .watch = restore->watch};
+    struct store_new_database database;
+    enum assay_err err =
+        from.fd < 0
+            ? store_err_from_errno(errno)
+            : store_new_database_begin(restore->dir, &database, fault_out);
+
+    *report = (struct store_whole_report){};
+    if (from.fd >= 0 && err == ASSAY_OK) {
+        err = fill(restore, &from, &database, report);
+        store_restore_end(&database);
+    }
+    system_files_close(from.fd);
     return err;
 }

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * whole.h - a backup of all that contents.h says is kept, in a folder, and a
- * ledger made from it. Not installed.
+ * whole.h - a backup of all that contents.h says is kept, in a folder, or of
+ * the records and saved files in one file; and a ledger made from either. Not
+ * installed.
  */
 #ifndef ASSAY_STORE_TRANSFER_WHOLE_H
 #define ASSAY_STORE_TRANSFER_WHOLE_H
@@ -54,6 +55,12 @@ enum assay_err store_whole_back_up(struct store_ledger *ledger,
                                    const struct store_whole_backup *backup,
                                    struct store_whole_report *report);
 
+/* Writes a new file with the database and the saved files on the ledger's disk,
+ * as store_backup writes the database alone. has_bucket: some are not there. */
+ASSAY_MUST_CHECK
+enum assay_err store_file_back_up(struct store_ledger *ledger, const char *path,
+                                  struct store_whole_report *report);
+
 struct store_whole_restore {
     const char *backup;
     const char *dir;
@@ -69,13 +76,20 @@ struct store_whole_restore {
  * may use the same folder. Tidy the ledger afterwards (erasure/tidy.h).
  *
  * ASSAY_E_NOT_FOUND: not a backup. ASSAY_E_CORRUPT: a file is missing, cut
- * or changed. ASSAY_E_KEY: dir has another key under the same name. And the
- * codes of store_restore.
+ * or changed. ASSAY_E_KEY: dir has another key under the same name.
+ * ASSAY_E_EXISTS: it has a ledger.
  */
 ASSAY_MUST_CHECK
 enum assay_err store_whole_restore(const struct store_whole_restore *restore,
                                    struct store_whole_report *report,
                                    struct assay_fault *fault_out);
+
+/* The same from one file, which may be a database alone. The report's path is
+ * set if only saved files are damaged. */
+ASSAY_MUST_CHECK
+enum assay_err store_file_restore(const struct store_whole_restore *restore,
+                                  struct store_whole_report *report,
+                                  struct assay_fault *fault_out);
 
 /* Adds the erasures of a whole backup. ASSAY_E_NOT_FOUND if it is none. */
 ASSAY_MUST_CHECK

@@ -239,20 +239,6 @@ static enum assay_err fill(struct restoring *restoring)
                : err;
 }
 
-/* A folder that was made for the ledger goes again, with all in it. */
-static void take_back(const struct store_new_database *database)
-{
-    const struct store_content *content = NULL;
-
-    for (size_t i = 0;
-         database->is_new && (content = store_contents_at(i)) != NULL; i++) {
-        const enum assay_err err =
-            system_tree_remove(database->folder, content->path);
-
-        (void)err; /* The next try can use what is left. */
-    }
-}
-
 /* The lock keeps the next backup from removing files meanwhile. */
 static enum assay_err open_backup(const char *path, int *folder_out,
                                   struct store_manifest *manifest)
@@ -294,8 +280,7 @@ enum assay_err store_whole_restore(const struct store_whole_restore *restore,
     }
     if (err == ASSAY_OK) {
         err = fill(&restoring);
-        take_back(&restoring.database);
-        store_new_database_end(&restoring.database);
+        store_restore_end(&restoring.database);
     }
     system_files_close(restoring.settings);
     system_files_close(restoring.backup);

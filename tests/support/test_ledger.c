@@ -4,6 +4,7 @@
 #include "protocol/check.h"
 #include "protocol/kinds/claim.h"
 #include "store/check/check.h"
+#include "store/transfer/whole.h"
 #include "store/write/author.h"
 #include "testing.h"
 
@@ -26,6 +27,19 @@ void test_ledger_remove(struct test_ledger *test)
 {
     store_ledger_close(test->ledger);
     test_folder_remove(test->folder);
+}
+
+enum assay_err test_restore(const char *path, const char *dir,
+                            const struct store_watch *watch)
+{
+    const struct store_whole_restore restore = {.backup = path,
+                                                .dir = dir,
+                                                .erasures =
+                                                    &(struct store_erasures){},
+                                                .watch = watch};
+    struct store_whole_report report;
+
+    return store_file_restore(&restore, &report, NULL);
 }
 
 void test_ledger_reopen(struct test_ledger *test, enum store_mode mode)

@@ -21,6 +21,11 @@ struct test_ledger {
 void test_ledger_make(struct test_ledger *test);
 void test_ledger_remove(struct test_ledger *test);
 
+/* Restores a backup's file without a list of erasures. watch may be NULL. */
+struct store_watch;
+enum assay_err test_restore(const char *path, const char *dir,
+                            const struct store_watch *watch);
+
 /* Closes and opens it again. */
 void test_ledger_reopen(struct test_ledger *test, enum store_mode mode);
 

@@ -111,7 +111,8 @@ def a_day_is_chosen_and_only_that_node_goes_on(folder, _start):
     other.env["RESTIC_PASSWORD_FILE"] = str(desk.password)
     back_up(other, code=4)
     check("another node" in other.said, other.said)
-    same(len(json.loads(restic(desk, "snapshots", "--json"))), 3)
+    # That of 2021 was from a former folder, and has expired.
+    same(len(json.loads(restic(desk, "snapshots", "--json"))), 2)
     same(os.listdir(desk.temporary), [])
 
 
@@ -161,6 +162,20 @@ def newer_backups_outlast_a_restore_for_four_weeks(folder, _start):
     shutil.rmtree(desk.repository)
     back_up(desk, code=4)
     check("Mount its disk" in desk.said and not desk.repository.exists(), desk.said)
+
+
+def the_backups_of_a_former_folder_expire(folder, _start):
+    desk = with_repository(new_desk(folder))
+    former, other = desk.folder / "former", desk.folder / "other"
+    desk.run("backup", "--all", "--restic", former)
+    other.mkdir()
+    for year in range(2018, 2022):
+        for path in former, other:
+            restic(desk, "backup", "--host=assay", f"--time={year}-03-04 03:00:00", path)
+    back_up(desk)
+    left = [os.path.basename(each["paths"][0]) for each in json.loads(restic(desk, "snapshots", "--json"))]
+    # A machine named assay may keep other things there.
+    same(sorted(left), ["desk-copy", "former"] + 4 * ["other"])
 
 
 def a_rehearsal_changes_nothing_and_finds_damage(folder, start):
@@ -229,5 +244,6 @@ main([the_node_backs_up_at_its_hour_and_after_a_missed_one,
       a_day_is_chosen_and_only_that_node_goes_on,
       a_repository_filled_by_hand_is_not_called_empty,
       newer_backups_outlast_a_restore_for_four_weeks,
+      the_backups_of_a_former_folder_expire,
       a_rehearsal_changes_nothing_and_finds_damage,
       a_silent_repository_holds_up_neither_ctrl_c_nor_the_node])

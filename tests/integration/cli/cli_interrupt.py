@@ -229,7 +229,7 @@ def test_restore(work):
     work.run("--ledger", work.full, "backup", backup)
     ledger = work.path("restored")
     words = ["--ledger", ledger, "restore", backup]
-    at_progress(work, words, b"bytes copied", "Run the command again",
+    at_progress(work, words, b"bytes read", "Run the command again",
                 lambda: shutil.rmtree(ledger, ignore_errors=True))
     assert not os.path.exists(ledger)
     work.run(*words)

@@ -93,11 +93,11 @@ def a_restore_of_an_older_backup(folder, _):
         expect_clean(ledger)
     shutil.rmtree(f"{desk.path}/db")
     desk.run("restore", f"{older}.mdb")
-    check("was applied" in desk.said, desk.said)
+    check("erasures import" not in desk.said, desk.said)
     expect_clean(desk)
     bare = Ledger(folder, "bare")
     bare.run("restore", f"{older}.mdb")
-    check("No newer list" in bare.said and traces_in(bare), bare.said)
+    check("erasures import" in bare.said and traces_in(bare), bare.said)
     bare.run("erasures", "import", f"{folder}/list")
     expect_clean(bare)
     listed = document(bare.run("--json", "erasures", "list"))["erasures"]

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "store/check/check.h"
-#include "store/transfer/restore.h"
 
 #include "raw_table.h"
 #include "test_ledger.h"
@@ -55,9 +54,7 @@ static uint64_t count_restored(const char *path)
     test_folder_make(restored.folder);
     test_path(restored.dir, restored.folder, "ledger");
     restored.ledger = NULL;
-    assert_int_equal(store_restore(path, restored.dir,
-                                   &(struct store_erasures){}, NULL, NULL),
-                     ASSAY_OK);
+    assert_int_equal(test_restore(path, restored.dir, NULL), ASSAY_OK);
     test_ledger_reopen(&restored, STORE_WRITE);
     assert_int_equal(store_check(restored.ledger, &hooks, &report), ASSAY_OK);
     assert_int_equal(report.problems, 0);
@@ -260,14 +257,10 @@ static void what_is_stopped_leaves_nothing(void **state)
 
     was_told = false;
     assert_int_equal(store_backup(test.ledger, path), ASSAY_OK);
-    assert_int_equal(
-        store_restore(path, dir, &(struct store_erasures){}, &stops, NULL),
-        ASSAY_E_STOPPED);
+    assert_int_equal(test_restore(path, dir, &stops), ASSAY_E_STOPPED);
     assert_true(was_told);
     assert_int_equal(count_entries(test.folder), before + 1);
-    assert_int_equal(
-        store_restore(path, dir, &(struct store_erasures){}, NULL, NULL),
-        ASSAY_OK);
+    assert_int_equal(test_restore(path, dir, NULL), ASSAY_OK);
 }
 
 static void a_restore_overwrites_nothing(void **state)
@@ -280,9 +273,7 @@ static void a_restore_overwrites_nothing(void **state)
     in_folder(path, "copy");
     assert_int_equal(store_backup(test.ledger, path), ASSAY_OK);
     test_ledger_fill(&test, history, (size_t[]){5}, 1);
-    assert_int_equal(
-        store_restore(path, test.dir, &(struct store_erasures){}, NULL, NULL),
-        ASSAY_E_EXISTS);
+    assert_int_equal(test_restore(path, test.dir, NULL), ASSAY_E_EXISTS);
     test_ledger_reopen(&test, STORE_READ);
     assert_int_equal(test_ledger_count(&test), 6);
     in_folder(other, "other");
@@ -290,9 +281,7 @@ static void a_restore_overwrites_nothing(void **state)
     test_path(path, other, "file");
     test_file_write(path, "mine", 4, 0600);
     in_folder(path, "copy");
-    assert_int_equal(
-        store_restore(path, other, &(struct store_erasures){}, NULL, NULL),
-        ASSAY_E_EXISTS);
+    assert_int_equal(test_restore(path, other, NULL), ASSAY_E_EXISTS);
     assert_int_equal(count_entries(other), 3);
 }
 
@@ -310,15 +299,11 @@ static void what_is_no_backup_is_refused(void **state)
     static const size_t lens[] = {0, 11, 4096, sizeof(garbage)};
     for (size_t index = 0; index < sizeof(lens) / sizeof(lens[0]); index++) {
         test_file_write(path, garbage, lens[index], 0600);
-        assert_int_not_equal(
-            store_restore(path, dir, &(struct store_erasures){}, NULL, NULL),
-            ASSAY_OK);
+        assert_int_not_equal(test_restore(path, dir, NULL), ASSAY_OK);
         assert_int_not_equal(stat(dir, &status), 0);
     }
     in_folder(path, "nowhere");
-    assert_int_equal(
-        store_restore(path, dir, &(struct store_erasures){}, NULL, NULL),
-        ASSAY_E_NOT_FOUND);
+    assert_int_equal(test_restore(path, dir, NULL), ASSAY_E_NOT_FOUND);
     assert_int_not_equal(stat(dir, &status), 0);
 }
 
@@ -339,9 +324,7 @@ static void a_cut_backup_is_refused(void **state)
     assert_true(len > 8 * 4096 && len < sizeof(data));
     for (size_t cut = 1; cut < 8; cut++) {
         test_file_write(path, data, len * cut / 8, 0600);
-        assert_int_not_equal(
-            store_restore(path, dir, &(struct store_erasures){}, NULL, NULL),
-            ASSAY_OK);
+        assert_int_not_equal(test_restore(path, dir, NULL), ASSAY_OK);
         assert_int_not_equal(stat(dir, &status), 0);
     }
 }
@@ -357,9 +340,7 @@ static void a_newer_backup_is_refused(void **state)
     in_folder(path, "copy");
     in_folder(dir, "made");
     assert_int_equal(store_backup(test.ledger, path), ASSAY_OK);
-    assert_int_equal(
-        store_restore(path, dir, &(struct store_erasures){}, NULL, NULL),
-        ASSAY_E_VERSION);
+    assert_int_equal(test_restore(path, dir, NULL), ASSAY_E_VERSION);
     assert_int_not_equal(stat(dir, &status), 0);
 }
 

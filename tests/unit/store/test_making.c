@@ -4,7 +4,6 @@
  * process makes one, and where there is one already.
  */
 #include "store/check/check.h"
-#include "store/transfer/restore.h"
 
 #include "child.h"
 #include "test_ledger.h"
@@ -97,9 +96,7 @@ static void a_try_that_was_killed_is_cleared_away(void **state)
     make_folder(".partial-ledger/db");
     make_file(".partial-ledger/db/data.mdb", 65536);
     make_file(".partial-ledger/db/lock.mdb", 100);
-    assert_int_equal(
-        store_restore(backup, test.dir, &(struct store_erasures){}, NULL, NULL),
-        ASSAY_OK);
+    assert_int_equal(test_restore(backup, test.dir, NULL), ASSAY_OK);
     expect_new_ledger(1);
 }
 
@@ -151,14 +148,10 @@ static void a_failure_leaves_the_folder_as_it_was(void **state)
     test_path(garbage, test.folder, "garbage");
     test_file_write(garbage, "none", 4, 0600);
     test_path(dir, test.folder, "dir");
-    assert_int_not_equal(
-        store_restore(garbage, dir, &(struct store_erasures){}, NULL, NULL),
-        ASSAY_OK);
+    assert_int_not_equal(test_restore(garbage, dir, NULL), ASSAY_OK);
     assert_int_not_equal(access(dir, F_OK), 0);
     assert_int_equal(mkdir(dir, 0700), 0);
-    assert_int_not_equal(
-        store_restore(garbage, dir, &(struct store_erasures){}, NULL, NULL),
-        ASSAY_OK);
+    assert_int_not_equal(test_restore(garbage, dir, NULL), ASSAY_OK);
     assert_int_equal(rmdir(dir), 0); /* It is there, and empty. */
 }
 
