@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "bucket.h"
 
+#include "formats/text/shell.h"
 #include "report.h"
 #include "store/handle.h"
 #include "workflow/bucket/backup.h"
@@ -172,15 +173,16 @@ void cli_bucket_recover(struct cli_context *context)
         cli_note("More saved files are in %s. This ledger uses that bucket "
                  "read-only. If it replaces the old one, run: assay --ledger "
                  "%s files move --take-over",
-                 session.settings.address.url, folder);
+                 session.settings.address.url, fmt_shell_word(folder).text);
     } else if (err != ASSAY_E_NOT_FOUND) {
         cli_note("Saved files that only the bucket has count as missing for "
                  "now: %s. "
                  "To try again: assay --ledger %s files move",
-                 bucket_session_why(&session, err), folder);
+                 bucket_session_why(&session, err),
+                 fmt_shell_word(folder).text);
         cli_note("If the bucket is gone for good: assay --ledger %s files move "
                  "disk --abandon",
-                 folder);
+                 fmt_shell_word(folder).text);
     }
     bucket_session_clear(&session);
     store_ledger_close(context->ledger);

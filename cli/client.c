@@ -2,6 +2,7 @@
 #include "client.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,6 +11,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "formats/text/shell.h"
 #include "optional_ledger.h"
 #include "report.h"
 #include "store/contents.h"
@@ -79,12 +81,16 @@ static void say_why(const struct cli_context *context, const char *path,
 {
     if (number == ENOENT || number == ECONNREFUSED) {
         const char *name = strrchr(path, '/');
-        bool is_in_ledger = name != NULL && strcmp(name, SOCKET) == 0;
+        char folder[PATH_MAX] = "DIR";
 
+        if (name != NULL && strcmp(name, SOCKET) == 0) {
+            (void)snprintf(folder, sizeof(folder), "%.*s", (int)(name - path),
+                           path);
+        }
         cli_report(
-            "no node is running at %s. Start one with: assayd --ledger %.*s%s",
-            path, is_in_ledger ? (int)(name - path) : 3,
-            is_in_ledger ? path : "DIR", cli_client_http_option(context).text);
+            "no node is running at %s. Start one with: assayd --ledger %s%s",
+            path, fmt_shell_word(folder).text,
+            cli_client_http_option(context).text);
     } else if (number == EACCES) {
         cli_report("the node at %s belongs to another user. Run this command "
                    "as that user.",
@@ -110,9 +116,9 @@ struct cli_http_option cli_client_http_option(const struct cli_context *context)
     struct store_dialled dialled;
 
     if (store_dialled_read(ledger, &dialled)) {
-        (void)snprintf(option.text, sizeof(option.text),
-                       dialled.listen[0] == '[' ? " --http '%s'" : " --http %s",
-                       dialled.listen);
+        (void)snprintf(option.text, sizeof(option.text), " --http %.*s",
+                       (int)(sizeof(option.text) - sizeof(" --http ")),
+                       fmt_shell_word(dialled.listen).text);
     }
     if (ledger != context->ledger) {
         store_ledger_close(ledger);

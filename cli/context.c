@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "formats/text/characters.h"
+#include "formats/text/shell.h"
 #include "hints.h"
 #include "interrupt.h"
 #include "private_details.h"
@@ -68,7 +69,7 @@ static void report_no_ledger(const char *folder)
 
     cli_report(
         "there is no ledger at %s. Create one with: assay --ledger %s init",
-        folder, folder);
+        folder, fmt_shell_word(folder).text);
     if (stat(STORE_SERVICE_LEDGER, &service) == 0 && geteuid() == 0) {
         cli_note("To make this machine a server for desks instead: assay host "
                  "setup DOMAIN");
@@ -88,7 +89,8 @@ static enum cli_exit report_open(const char *folder, enum assay_err err,
             "the ledger at %s must be owned by the user who runs this, "
             "but its owner is %s. Run the command as that user: %s -u %s "
             "-- assay --ledger %s ...",
-            folder, owner, geteuid() == 0 ? "runuser" : "sudo", owner, folder);
+            folder, owner, geteuid() == 0 ? "runuser" : "sudo",
+            fmt_shell_word(owner).text, fmt_shell_word(folder).text);
     } else if (err == ASSAY_E_CORRUPT) {
         cli_report("%s: %s", folder, fault->rule);
     } else {
@@ -545,11 +547,11 @@ enum cli_exit cli_context_keys_err(const struct cli_context *context,
     } else if ((info.st_mode & OTHERS_BITS) != 0) {
         cli_report("other users can read the folder with the keys (its "
                    "permissions are %03o). Run: chmod 700 %s",
-                   (unsigned)info.st_mode & 0777U, path);
+                   (unsigned)info.st_mode & 0777U, fmt_shell_word(path).text);
     } else if (name != NULL) {
         cli_report("the key file must be yours, and no other user may read it. "
                    "Run: chmod 600 %s/%s.key",
-                   path, name);
+                   fmt_shell_word(path).text, fmt_shell_word(name).text);
     } else {
         return cli_report_err(path, err, NULL);
     }

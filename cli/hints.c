@@ -5,6 +5,7 @@
 #include <strings.h>
 #include <sys/stat.h>
 
+#include "formats/text/shell.h"
 #include "options.h"
 #include "protocol/id.h"
 #include "protocol/id_prefix.h"
@@ -220,12 +221,12 @@ static void report_file(const char *path, uint64_t kind)
     if (kind == ASSAY_KIND_CAPTURE) {
         cli_report("%s is a file, and an id is needed here. To store the file "
                    "and get its id: assay capture %s",
-                   path, path);
+                   path, fmt_shell_word(path).text);
     } else {
         cli_report("%s is a file, and an id is needed here. To check an "
                    "exported file: assay verify %s. To add its records to this "
                    "ledger: assay import %s",
-                   path, path, path);
+                   path, fmt_shell_word(path).text, fmt_shell_word(path).text);
     }
 }
 
@@ -235,16 +236,16 @@ static void report_address(const char *url, uint64_t kind)
         cli_report("%s is a web address, and an id is needed here. To cite the "
                    "page without a saved copy, use --url. To save the page and "
                    "get its id: assay capture %s",
-                   url, url);
+                   url, fmt_shell_word(url).text);
     } else if (kind == ASSAY_KIND_SOURCE) {
         cli_report("%s is a web address, and a source's id is needed here. To "
-                   "see the ids: assay chain '%s'",
-                   url, url);
+                   "see the ids: assay chain %s",
+                   url, fmt_shell_word(url).text);
     } else {
         cli_report("%s is a web address, and an id is needed here. To find its "
-                   "claims: assay search '%s'. To add a claim from that page: "
+                   "claims: assay search %s. To add a claim from that page: "
                    "assay claim add --url %s",
-                   url, url, url);
+                   url, fmt_shell_word(url).text, fmt_shell_word(url).text);
     }
 }
 

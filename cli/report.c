@@ -20,19 +20,46 @@
 /* Later lines of a message begin so far in. */
 #define HANG_WIDTH 2
 
+/* A line break in a command that a person is to copy would end it early. */
+struct place {
+    char last;       /* The last byte that is no blank. */
+    bool is_command; /* Within such a command, */
+    bool is_quoted;  /* and there within quotes. */
+};
+
 /* Where a message is on its way to standard error. */
 struct message {
     struct cli_cells cells;
     size_t width; /* Columns of a line; SIZE_MAX: however long. */
     size_t column;
-    char last;       /* The byte written last. */
-    bool is_command; /* Within a command that it says to run. */
+    struct place place;
 };
+
+static void move_past(struct place *place, const struct cli_cell *cell)
+{
+    const char byte = cell->bytes[cell->len - 1];
+
+    if (place->is_command && byte == '\'' &&
+        (place->is_quoted || place->last != '\\')) {
+        place->is_quoted = !place->is_quoted;
+    }
+    if (cell->kind != CLI_CELL_SPACE) {
+        place->last = byte;
+    }
+}
+
+/* Whether a blank here is within a command, which ends with its sentence. */
+static bool goes_on(struct place place)
+{
+    return place.is_quoted || (place.is_command && place.last != '.');
+}
 
 /* Whether a command begins here that a person is to copy: "See: assay help". */
 static bool begins_command(const struct cli_cells *cells, char last)
 {
-    static const char *const names[] = {"assay ", "assayd ", "chmod "};
+    static const char *const names[] = {"assay ", "assayd ",   "chmod ",
+                                        "chown ", "restic ",   "runuser ",
+                                        "sudo ",  "systemctl "};
     const char *text = (const char *)cells->text.data + cells->pos;
     const size_t len = cells->text.len - cells->pos;
 
@@ -47,17 +74,16 @@ static bool begins_command(const struct cli_cells *cells, char last)
 
 /* Columns up to where the next line may begin: behind the word, or behind the
  * sentence where that is a command. cells is a copy, which is used up. */
-static size_t width_ahead(struct cli_cells cells, bool is_command)
+static size_t width_ahead(struct cli_cells cells, struct place place)
 {
     struct cli_cell cell;
     size_t width = 0;
-    char last = ' ';
 
     while (cli_cells_next(&cells, &cell) && cell.kind != CLI_CELL_BREAK &&
-           (cell.kind != CLI_CELL_SPACE || (is_command && last != '.'))) {
+           (cell.kind != CLI_CELL_SPACE || goes_on(place))) {
         width += cell.width;
-        last = cell.bytes[cell.len - 1];
-        if (cell.kind == CLI_CELL_WIDE && !is_command) {
+        move_past(&place, &cell);
+        if (cell.kind == CLI_CELL_WIDE && !place.is_command) {
             break;
         }
     }
@@ -68,23 +94,23 @@ static void begin_line(struct message *message, size_t indent)
 {
     (void)fprintf(stderr, "\n%*s", (int)indent, "");
     message->column = indent;
-    message->last = ' ';
 }
 
 /* Whether a line ends here, instead of the blank or before the ideograph. */
 static bool ends_line(struct message *message, const struct cli_cell *cell)
 {
+    struct place *place = &message->place;
+
     if (cell->kind == CLI_CELL_WIDE) {
-        return message->column + cell->width > message->width;
+        return !place->is_command &&
+               message->column + cell->width > message->width;
     }
-    if (cell->kind != CLI_CELL_SPACE ||
-        (message->is_command && message->last != '.')) {
+    if (cell->kind != CLI_CELL_SPACE || goes_on(*place)) {
         return false;
     }
-    message->is_command = begins_command(&message->cells, message->last);
+    place->is_command = begins_command(&message->cells, place->last);
     return message->column > HANG_WIDTH &&
-           message->column + 1 +
-                   width_ahead(message->cells, message->is_command) >
+           message->column + 1 + width_ahead(message->cells, *place) >
                message->width;
 }
 
@@ -100,7 +126,6 @@ static void write_harmless(const char *text, size_t column)
                   .is_utf8 = look.is_utf8},
         .width = cli_is_terminal(stderr) ? look.width : SIZE_MAX,
         .column = column,
-        .last = ' ',
     };
     struct cli_charset charset;
     struct cli_cell cell;
@@ -109,6 +134,10 @@ static void write_harmless(const char *text, size_t column)
     while (cli_cells_next(&message.cells, &cell)) {
         if (cell.kind == CLI_CELL_BREAK) {
             begin_line(&message, 0);
+            message.place.is_quoted = false;
+            message.place.is_command =
+                message.place.last == '&' ||
+                begins_command(&message.cells, message.place.last);
             continue;
         }
         if (ends_line(&message, &cell)) {
@@ -119,7 +148,7 @@ static void write_harmless(const char *text, size_t column)
         }
         (void)fwrite(cell.bytes, 1, cell.len, stderr);
         message.column += cell.width;
-        message.last = cell.bytes[cell.len - 1];
+        move_past(&message.place, &cell);
     }
     cli_charset_close(&charset);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "run_assayd.h"
 
+#include "formats/text/shell.h"
 #include "report.h"
 #include "system/process.h"
 
@@ -64,7 +65,7 @@ static enum cli_exit run_child(struct sync sync)
     if (code > CLI_ENVIRONMENT) {
         cli_report(
             "assayd was killed or could not start. To try again: assay sync %s",
-            sync.address);
+            fmt_shell_word(sync.address).text);
         return CLI_ENVIRONMENT;
     }
     return (enum cli_exit)code;

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "subfolder.h"
 
+#include "formats/text/shell.h"
 #include "formats/url/split.h"
 #include "report.h"
 #include "store/teams/hosted.h"
+
+#include <stdio.h>
 
 enum cli_exit cli_subfolder_refuse(struct assay_bytes url)
 {
@@ -11,10 +14,13 @@ enum cli_exit cli_subfolder_refuse(struct assay_bytes url)
         return CLI_DONE;
     }
     const struct assay_bytes site = fmt_url_site(url);
+    char name[FMT_SHELL_WORD_MAX];
+
+    (void)snprintf(name, sizeof(name), "checks.%.*s", (int)site.len, site.data);
     cli_report("%.*s is a subfolder, where any other page of the site could "
                "sign with the members' keys. A new desk needs a host name of "
-               "its own. For example: assay host setup checks.%.*s",
-               (int)url.len, url.data, (int)site.len, site.data);
+               "its own. For example: assay host setup %s",
+               (int)url.len, url.data, fmt_shell_word(name).text);
     return CLI_REFUSED;
 }
 

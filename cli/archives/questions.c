@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "check_text.h"
+#include "formats/text/shell.h"
 #include "formats/url/split.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
@@ -256,6 +257,23 @@ static void put_question(struct cli_term *term, struct import_job *job,
     }
 }
 
+/* A key may have the words of a cell. Mere letters and digits keep the double
+ * quotes that scripts look for. */
+static const char *answer_option(struct import_job *job, const char *key,
+                                 const char *answer)
+{
+    const char *value = fmt_table_say(&job->table, "%s=%s", key, answer);
+    const char *quote = strchr(key, ' ') != NULL ? "\"" : "";
+
+    if (key[strspn(key, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ01"
+                        "23456789- ")] == '\0') {
+        return fmt_table_say(&job->table, "--answer %s%s%s", quote, value,
+                             quote);
+    }
+    return fmt_table_say(&job->table, "--answer %s",
+                         fmt_shell_word(value).text);
+}
+
 static void put_hints(struct cli_term *term,
                       const struct import_question *question, bool as_options)
 {
@@ -296,8 +314,6 @@ static void put_hints(struct cli_term *term,
 static void put_answers(struct cli_term *term, struct import_job *job,
                         const struct import_question *question, bool as_options)
 {
-    const char *quote = strchr(question->key, ' ') != NULL ? "\"" : "";
-
     if (question->doubt == IMPORT_DOUBT_UNRATED) {
         cli_putf(term, CLI_BOLD, "--answer \"%s=RATING\"",
                  import_asked_key(job, next_open(question->rows)));
@@ -312,8 +328,7 @@ static void put_answers(struct cli_term *term, struct import_job *job,
         }
         const char *name = import_answer_name(answer);
         if (as_options) {
-            name = fmt_table_say(&job->table, "--answer %s%s=%s%s", quote,
-                                 question->key, name, quote);
+            name = answer_option(job, question->key, name);
         }
         cli_put_text(term, CLI_BOLD, assay_bytes_of(name), CLI_LINE);
         cli_putf(term, CLI_PLAIN, ": %s", meaning_of(question, answer));

@@ -6,6 +6,7 @@
 #include "upload.h"
 
 #include "../report.h"
+#include "formats/text/shell.h"
 #include "store/transfer/manifest.h"
 #include "system/aside.h"
 #include "system/lock.h"
@@ -253,7 +254,8 @@ static bool refuse_missing(struct cli_restic *restic)
         restic,
         "the repository with the earlier backups is gone. Mount its disk. If "
         "it is lost, begin a new one: restic init%s%s",
-        password != NULL ? " -p " : "", password != NULL ? password : "");
+        password != NULL ? " -p " : "",
+        password != NULL ? fmt_shell_word(password).text : "");
 }
 
 bool cli_upload_use_password(struct cli_restic *restic, const char *path)

@@ -14,6 +14,7 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "../service_user.h"
+#include "formats/text/shell.h"
 #include "store/check/damage.h"
 #include "store/desk/files.h"
 #include "store/transfer/last_backup.h"
@@ -206,7 +207,8 @@ static enum cli_exit back_up_all(struct cli_context *context,
     }
     tell_of_all(ledger, backup.dir, &report);
     if (!cli_args_has(args, "restic")) {
-        cli_note("To get it back: assay restore %s", backup.dir);
+        cli_note("To get it back: assay restore %s",
+                 fmt_shell_word(backup.dir).text);
     }
     return CLI_DONE;
 }

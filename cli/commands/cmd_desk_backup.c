@@ -8,6 +8,7 @@
 #include "../output_file.h"
 #include "../report.h"
 #include "formats/text/display.h"
+#include "formats/text/shell.h"
 #include "store/transfer/desk_file.h"
 
 #define PIECE_SIZE ((size_t)1 << 20)
@@ -65,7 +66,7 @@ static void tell(const char *path, const struct store_desk_file *file)
              " saved page%s. It has the desk's drafts and members' names, but "
              "no keys. To get the desk back: assay desk restore %s",
              path, size, file->record_count, file->record_count == 1 ? "" : "s",
-             pages, pages == 1 ? "" : "s", path);
+             pages, pages == 1 ? "" : "s", fmt_shell_word(path).text);
     if (file->missing + file->place.damaged > 0) {
         cli_note("Saved pages that are missing or damaged here are not in it: "
                  "%" PRIu64 ". See: assay check",

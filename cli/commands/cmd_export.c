@@ -12,6 +12,7 @@
 #include "../team_option.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
+#include "formats/text/shell.h"
 #include "store/public/cover.h"
 #include "store/teams/follows.h"
 #include "store/teams/profile.h"
@@ -34,7 +35,8 @@ static void tell_size(const char *path, uint64_t count, off_t size,
     fmt_size((uint64_t)size, words);
     cli_note("%" PRIu64
              " record%s in %s (%s). To check the file: assay verify %s",
-             count, count == 1 ? " is" : "s are", path, words, path);
+             count, count == 1 ? " is" : "s are", path, words,
+             fmt_shell_word(path).text);
     if (is_claim) {
         cli_note("Another ledger can import the file. For a small file to show "
                  "to readers: assay prove");

@@ -2,6 +2,7 @@
 #include "../bucket.h"
 #include "../report.h"
 #include "formats/input/size.h"
+#include "formats/text/shell.h"
 #include "store/captures/remote.h"
 #include "store/contents.h"
 #include "workflow/bucket/backup.h"
@@ -132,7 +133,7 @@ static enum cli_exit report_abandoned(struct cli_bucket *bucket,
         "This ledger no longer uses the bucket, so files that you erase are "
         "not deleted there. Make a new backup now. If the bucket works again, "
         "this brings its files back: assay files move %s --take-over",
-        session->settings.address.url);
+        fmt_shell_word(session->settings.address.url).text);
     return session->lost_count > 0 ? CLI_NO : CLI_DONE;
 }
 

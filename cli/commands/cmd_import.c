@@ -15,6 +15,7 @@
 #include "../report.h"
 #include "../restored.h"
 #include "../verify/undecided.h"
+#include "formats/text/shell.h"
 #include "protocol/kinds/ratings.h"
 #include "store/contents.h"
 #include "store/transfer/desk_file.h"
@@ -153,7 +154,7 @@ static enum cli_exit fill_ledger(const char *folder, struct store_fresh *fresh,
         cli_report("%s is incomplete, so no ledger was created. Get the file "
                    "again. To import the part that is there, first run: assay "
                    "--ledger %s init",
-                   job->path, folder);
+                   job->path, fmt_shell_word(folder).text);
         return CLI_REFUSED;
     }
     if (err == ASSAY_OK) {
@@ -242,7 +243,7 @@ static enum cli_exit refuse_options(const char *path,
         if (cli_args_has(args, at->name)) {
             cli_report("--%s doesn't apply to a file of signed records. To "
                        "check the file without importing it: assay verify %s",
-                       at->name, path);
+                       at->name, fmt_shell_word(path).text);
             return CLI_USAGE;
         }
     }
@@ -289,7 +290,7 @@ static enum cli_exit run_import(struct cli_context *context,
     }
     if (store_desk_file_is_at(job.path)) {
         cli_report("this is the file of one desk. Use: assay desk restore %s",
-                   job.path);
+                   fmt_shell_word(job.path).text);
         return CLI_USAGE;
     }
     if (strcmp(job.path, "-") != 0) {

@@ -11,6 +11,7 @@
 #include "../write/found.h"
 #include "../write/profile.h"
 #include "../write/team.h"
+#include "formats/text/shell.h"
 #include "store/contents.h"
 #include "store/keys/keyfile.h"
 #include "store/teams/follows.h"
@@ -86,7 +87,7 @@ static enum cli_exit fill_ledger(struct cli_context *context,
     if (code != CLI_DONE) {
         cli_note("The ledger is ready, but has no key yet. Go on with: assay "
                  "key new --name %s",
-                 key);
+                 fmt_shell_word(key).text);
         return code;
     }
     code = cli_context_err(
@@ -128,7 +129,7 @@ static enum cli_exit check_no_desk(const struct cli_context *context,
                store_keyring_find(ledger, key, &info) == ASSAY_OK) {
         cli_report("the ledger and the key are there already. Go on with: "
                    "assay team found --as %s --name NAME",
-                   key);
+                   fmt_shell_word(key).text);
         code = CLI_ENVIRONMENT;
     }
     store_teams_clear(&own);

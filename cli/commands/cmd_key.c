@@ -9,6 +9,7 @@
 #include "../terminal/lines.h"
 #include "../write/found.h"
 #include "../write/input.h"
+#include "formats/text/shell.h"
 #include "store/keys/keyfile.h"
 
 static struct assay_bytes bytes_of(const char *data, size_t len)
@@ -97,12 +98,12 @@ static enum cli_exit print_json(const struct store_key_info *keys, size_t count)
 static void print_unusable(const struct store_key_info *info)
 {
     char head[STORE_KEY_NAME_MAX + 1];
-    char advice[STORE_KEY_NAME_MAX + 64];
+    char advice[FMT_SHELL_WORD_MAX + 64];
 
     (void)snprintf(head, sizeof(head), "%-20s", info->name);
     (void)snprintf(advice, sizeof(advice),
                    "this key file cannot be used. See: assay key show %s",
-                   info->name);
+                   fmt_shell_word(info->name).text);
     cli_term_entry(stdout, head, assay_bytes_of(advice));
 }
 

@@ -8,6 +8,7 @@
 #include "../write/covers.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
+#include "formats/text/shell.h"
 #include "store/transfer/prove.h"
 #include "web/pages/file.h"
 
@@ -17,7 +18,7 @@ static enum cli_exit report(const char *text, enum assay_err err)
     if (err == ASSAY_E_LIMIT) {
         cli_report("the proof of %s would be longer than 8 MiB. Write the file "
                    "with whole logs instead: assay export %s -o FILE",
-                   text, text);
+                   text, fmt_shell_word(text).text);
         return CLI_REFUSED;
     }
     return cli_report_err(text, err, NULL);
@@ -44,7 +45,7 @@ static enum cli_exit write_file(const struct cli_args *args,
     } else if (code == CLI_DONE) {
         cli_note("The proof is in %s (%s). Anyone can check it with: assay "
                  "verify %s",
-                 path, size, path);
+                 path, size, fmt_shell_word(path).text);
     }
     return code;
 }

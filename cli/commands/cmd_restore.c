@@ -17,6 +17,7 @@
 #include "../report.h"
 #include "../restored.h"
 #include "../service_user.h"
+#include "formats/text/shell.h"
 #include "store/contents.h"
 #include "store/transfer/desk_file.h"
 #include "store/transfer/whole.h"
@@ -218,7 +219,7 @@ static enum cli_exit make_ledger(struct cli_context *context,
                      "If you have a newer "
                      "list or backup, apply it before you start the node: "
                      "assay --ledger %s erasures import FILE",
-                     folder);
+                     fmt_shell_word(folder).text);
         }
         cli_erasing_enforce(context);
         if (report.has_bucket) {
@@ -334,7 +335,7 @@ static enum cli_exit check_usage(const struct cli_args *args, const char *from)
 {
     if (store_desk_file_is_at(from)) {
         cli_report("this is the file of one desk. Use: assay desk restore %s",
-                   from);
+                   fmt_shell_word(from).text);
         return CLI_USAGE;
     }
     if (!is_folder(from) && !cli_fetch_is_repository(from) &&
@@ -355,7 +356,7 @@ static enum cli_exit check_usage(const struct cli_args *args, const char *from)
             cli_report("--erasures can't read a restic repository. Restore its "
                        "newest backup into another folder, and give that "
                        "folder: assay --ledger FOLDER restore %s",
-                       list);
+                       fmt_shell_word(list).text);
             return CLI_ENVIRONMENT;
         }
     }

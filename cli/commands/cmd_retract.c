@@ -7,6 +7,7 @@
 #include "../write/choices.h"
 #include "../write/covers.h"
 #include "../write/statement.h"
+#include "formats/text/shell.h"
 #include "store/write/erase_aside.h"
 #include "store/write/trial.h"
 #include "workflow/import/erasure_marks.h"
@@ -97,7 +98,7 @@ static void tell_of_erasure(const struct cli_statement *statement)
                  "seven days, in case a stolen key erased it. To delete it "
                  "here now%s: assay erase %s%s",
                  is_whole ? ", along with your reason" : "",
-                 cli_args_positional(statement->args, 0),
+                 fmt_shell_word(cli_args_positional(statement->args, 0)).text,
                  is_whole ? " --all" : "");
     }
 }

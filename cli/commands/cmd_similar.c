@@ -2,6 +2,7 @@
 #include "../query/image_option.h"
 #include "../query/search_options.h"
 #include "../report.h"
+#include "formats/text/shell.h"
 #include "formats/url/claim_page.h"
 #include "search/marks/long_text.h"
 #include "search/words/url_terms.h"
@@ -59,7 +60,7 @@ static void note_unread(const struct cli_args *args, struct assay_bytes text)
         S_ISREG(info.st_mode)) {
         cli_note("Only the name was compared. For the text in that file, run: "
                  "assay similar - <%s",
-                 first);
+                 fmt_shell_word(first).text);
     } else if (search_text_is_long(text)) {
         cli_note("To see which sentences of a long text have been checked, "
                  "run: assay thread FILE");

@@ -15,6 +15,7 @@
 #include "../run_assayd.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
+#include "formats/text/shell.h"
 #include "formats/url/split.h"
 #include "system/array.h"
 
@@ -327,7 +328,7 @@ static enum cli_exit run(struct cli_context *context,
     if (cli_rooms_find(context, text, &node)) {
         cli_note("You read this room already. To trust teams that are new "
                  "there: assay trust add %s",
-                 text);
+                 fmt_shell_word(text).text);
     } else {
         const enum cli_exit code = cli_rooms_add(context, args, &node);
 

@@ -5,6 +5,7 @@
 #include "../render/unsettled.h"
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
+#include "formats/text/shell.h"
 #include "store/log.h"
 #include "web/desk/follow.h"
 #include "web/desk/inbox_sources.h"
@@ -250,7 +251,7 @@ static void add_url(struct writer *writer)
 
     for (size_t i = 0; i < count; i++) {
         if (follows[i].lsn == writer->item->order) {
-            cli_shell_quote(&writer->line, assay_bytes_of(follows[i].url));
+            fmt_shell_quote(&writer->line, assay_bytes_of(follows[i].url));
         }
     }
 }
@@ -262,7 +263,7 @@ static void add_source(struct writer *writer)
         web_inbox_import_source(&writer->inbox->call, writer->item);
     const struct assay_bytes name = fmt_doc_text(source, "name");
 
-    cli_shell_quote(&writer->line,
+    fmt_shell_quote(&writer->line,
                     name.len > 1 ? name : assay_bytes_of("FILE"));
     cli_shell_add(&writer->line, " --map ", fmt_doc_text(source, "map"));
     if (json_is_true(json_object_get(source, "is_own"))) {
@@ -358,7 +359,7 @@ static void write_command(struct writer *writer, const char *command,
     }
     if (inbox->needs_key && (flags & SIGNS) != 0) {
         add(writer, " --as ");
-        cli_shell_quote(&writer->line,
+        fmt_shell_quote(&writer->line,
                         assay_bytes_of(writer->member->key.name));
     }
 }

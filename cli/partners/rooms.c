@@ -10,6 +10,7 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../write/confirm.h"
+#include "formats/text/shell.h"
 #include "formats/url/claim_page.h"
 #include "formats/url/split.h"
 #include "store/teams/trust.h"
@@ -105,7 +106,7 @@ static enum cli_exit check_node_is_free(const struct cli_context *context,
             cli_report("that room names the same node as %s, which this ledger "
                        "already syncs from. To use the new address instead, "
                        "first run: assay peer remove %s",
-                       other, other);
+                       other, fmt_shell_word(other).text);
             code = CLI_REFUSED;
         }
     }

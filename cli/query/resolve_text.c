@@ -15,6 +15,7 @@
 #include "../report.h"
 #include "candidates.h"
 #include "formats/text/display.h"
+#include "formats/text/shell.h"
 #include "protocol/text.h"
 #include "search/similar/keywords.h"
 #include "search/similar/phrase.h"
@@ -408,9 +409,9 @@ static enum cli_exit report_none(const struct choice *choice)
         cli_replaced_tell(&near.replaced);
     } else if (search_address_is(assay_bytes_of(text))) {
         cli_report("no claim in this ledger was made at that address. To find "
-                   "saved copies and sources: assay search '%s'. To add a "
-                   "claim: assay claim add --url '%s'",
-                   text, text);
+                   "saved copies and sources: assay search %s. To add a "
+                   "claim: assay claim add --url %s",
+                   fmt_shell_word(text).text, fmt_shell_word(text).text);
     } else if (choice->may_guess) {
         cli_report("no claim fits \"%s\". See: assay list claims", text);
     } else {

@@ -8,6 +8,7 @@
 #include "../erasing.h"
 #include "../interrupt.h"
 #include "../report.h"
+#include "formats/text/shell.h"
 #include "local_node.h"
 #include "search/index/index.h"
 #include "store/check/losses.h"
@@ -106,7 +107,7 @@ static enum cli_exit report_repair(const char *folder, enum assay_err err,
     } else if (err == ASSAY_E_NOT_FOUND) {
         cli_report(
             "there is no ledger at %s. Create one with: assay --ledger %s init",
-            folder, folder);
+            folder, fmt_shell_word(folder).text);
     } else {
         (void)cli_report_err(folder, err, fault);
     }

@@ -2,6 +2,7 @@
 #include "former_names.h"
 
 #include "../report.h"
+#include "formats/text/shell.h"
 #include "machine.h"
 #include "node_settings.h"
 
@@ -37,7 +38,7 @@ static enum cli_exit add(struct cli_former_names *names, const char *name)
     if (is_wanted && names->count == CLI_FORMER_NAMES_MAX) {
         cli_report("a server can keep %d former names. Give one up, for "
                    "example with: --drop %s",
-                   CLI_FORMER_NAMES_MAX, names->list[0]);
+                   CLI_FORMER_NAMES_MAX, fmt_shell_word(names->list[0]).text);
         return CLI_REFUSED;
     }
     if (is_wanted) {
@@ -194,7 +195,7 @@ void cli_former_names_finish(const struct cli_former_names *names,
                  names->list[i],
                  has_caddy ? "its DNS entry points to this server"
                            : "your web server passes it on to the node",
-                 names->list[i]);
+                 fmt_shell_word(names->list[i]).text);
     }
     if (names->left[0] != '\0' && strcmp(names->left, names->dropped) != 0) {
         cli_note("Members need to save their key files at the old address, "

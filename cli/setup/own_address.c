@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "domain.h"
+#include "formats/text/shell.h"
 #include "machine.h"
 #include "web_server.h"
 
@@ -109,7 +110,7 @@ static void explain(const struct probe *probe, bool has_caddy)
     if (!has_caddy) {
         cli_note(
             "For the lines that nginx needs: assay host setup %s --print nginx",
-            probe->domain);
+            fmt_shell_word(probe->domain).text);
     }
 }
 

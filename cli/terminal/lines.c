@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "lines.h"
 
+#include "formats/text/shell.h"
+
 /* Columns that an entry's text begins further in: what a paragraph's later
  * lines have, too. */
 #define INDENT 2
@@ -49,29 +51,6 @@ void cli_term_entry(FILE *out, const char *head, struct assay_bytes text)
     cli_term_close(&term);
 }
 
-void cli_shell_quote(struct assay_buffer *command, struct assay_bytes text)
-{
-    static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
-                                "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:";
-    size_t len = 0;
-
-    while (len < text.len &&
-           memchr(plain, text.data[len], sizeof(plain) - 1) != NULL) {
-        len++;
-    }
-    if (len > 0 && len == text.len) {
-        assay_buffer_add(command, text);
-        return;
-    }
-    assay_buffer_add(command, assay_bytes_of("'"));
-    for (size_t i = 0; i < text.len; i++) {
-        assay_buffer_add(command, text.data[i] == '\''
-                                      ? assay_bytes_of("'\\''")
-                                      : (struct assay_bytes){text.data + i, 1});
-    }
-    assay_buffer_add(command, assay_bytes_of("'"));
-}
-
 void cli_shell_begin(struct assay_buffer *command, const char *ledger)
 {
     assay_buffer_add(command, assay_bytes_of("assay"));
@@ -83,7 +62,7 @@ void cli_shell_add(struct assay_buffer *command, const char *words,
 {
     if (value.data != NULL) {
         assay_buffer_add(command, assay_bytes_of(words));
-        cli_shell_quote(command, value);
+        fmt_shell_quote(command, value);
     }
 }
 

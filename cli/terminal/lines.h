@@ -25,10 +25,6 @@ void cli_print_id(enum assay_id_type type, const uint8_t *bytes);
  */
 void cli_term_entry(FILE *out, const char *head, struct assay_bytes text);
 
-/* Adds a text to a suggested command, quoted so that a shell reads it as it is.
- */
-void cli_shell_quote(struct assay_buffer *command, struct assay_bytes text);
-
 /* Begins a suggested command with "assay", and with the --ledger that this
  * command was given, which may be NULL. */
 void cli_shell_begin(struct assay_buffer *command, const char *ledger);

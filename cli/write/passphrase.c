@@ -14,6 +14,7 @@
 
 #include "../interrupt.h"
 #include "../report.h"
+#include "formats/text/shell.h"
 #include "input.h"
 #include "store/keys/keyfile.h"
 
@@ -55,7 +56,8 @@ static enum cli_exit from_file(const char *variable, const char *path,
                !store_passphrase_is_private(path, &status)) {
         cli_report("other users can read %s (its permissions are %03o). Run: "
                    "chmod 600 %s",
-                   path, (unsigned)status.st_mode & 0777U, path);
+                   path, (unsigned)status.st_mode & 0777U,
+                   fmt_shell_word(path).text);
         code = CLI_ENVIRONMENT;
     } else if (!read_line(fd, out, len_out)) {
         cli_report("%s does not contain a passphrase of at most %d bytes.",

@@ -11,6 +11,7 @@
 
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "formats/text/shell.h"
 #include "input.h"
 #include "protocol/id_prefix.h"
 #include "store/log.h"
@@ -190,7 +191,7 @@ void cli_root_keys_keep(struct cli_context *context, const char *base,
              "new file:\n  "
              "%.*s key export %s -o FILE &&\n  rm %s/keys/%s.key",
              name, (int)program.len, (const char *)program.data, name,
-             store_ledger_dir(context->ledger), name);
+             fmt_shell_word(store_ledger_dir(context->ledger)).text, name);
     assay_buffer_clear(&program);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "monitor_network.h"
 
+#include "formats/text/shell.h"
 #include "formats/url/split.h"
 #include "store/chain/chain.h"
 #include "store/teams/dialled.h"
@@ -350,8 +351,9 @@ static void look_at_address(const struct survey *survey)
         store_dialled_read(survey->ledger, &dialled) &&
         !serves(monitor->served, dialled.listen) &&
         store_dialled_has_callers(survey->ledger)) {
-        (void)snprintf(detail, sizeof(detail), "It lacks --http %s",
-                       dialled.listen);
+        (void)snprintf(detail, sizeof(detail), "It lacks --http %.*s",
+                       (int)(sizeof(detail) - sizeof("It lacks --http ")),
+                       fmt_shell_word(dialled.listen).text);
     }
     workflow_condition_set(survey->ledger, WORKFLOW_ADDRESS_NOT_SERVED,
                            detail[0] != '\0' ? detail : NULL, survey->now_s);

@@ -12,6 +12,7 @@ assay_script_test(NAME cli_forks
   COMMAND "${ASSAY_PYTHON3}" cli_forks.py LABELS asan extra TIMEOUT 600)
 assay_script_test(NAME cli_from_file
   COMMAND "${ASSAY_PYTHON3}" cli_from_file.py)
+assay_script_test(NAME cli_pasting COMMAND "${ASSAY_PYTHON3}" cli_pasting.py)
 assay_script_test(NAME cli_guesses COMMAND "${ASSAY_PYTHON3}" cli_guesses.py)
 assay_script_test(NAME cli_host_setup
   COMMAND "${ASSAY_PYTHON3}" cli_host_setup.py)
