@@ -80,11 +80,13 @@ static void find_place(struct store_view *view, const struct assay_id *team,
     while (store_desk_peers_next(view, &cursor, &peer) == ASSAY_OK) {
         if (assay_key_equal(&peer.node, &node->key)) {
             set_place(node, assay_bytes_of(peer.place));
+            node->is_remembered = true;
         }
     }
     memcpy(synced.name.hash, node->key.bytes, ASSAY_KEY_SIZE);
     if (store_access_find(view, 0, &synced) == ASSAY_OK) {
         set_place(node, synced.text);
+        node->is_remembered = false;
     }
 }
 

@@ -19,7 +19,8 @@ struct cli_desk_node {
     char label[CLI_NODE_LABEL_SIZE];
     /* What follows the "@" where it may be dialled; or empty. */
     char place[ASSAY_ADDRESS_MAX + 1];
-    bool is_announced; /* A desk record gives partners its address. */
+    bool is_remembered; /* Only a desk peer's entry gives that place. */
+    bool is_announced;  /* A desk record gives partners its address. */
 };
 
 /* Fills in a node of a team, which need not be part of its desk. */

@@ -148,10 +148,12 @@ void cli_schedules_tell(const struct cli_publishing *publishing)
 }
 
 /* Adds the servers, as struct cli_desk_node. Without a running node, any that
- * "assay sync" could dial is one. */
+ * "assay sync" could dial is one. A node that is only remembered gets the plan
+ * if it answers, but may be a laptop that is shut, so it need not. */
 static enum cli_exit list_servers(struct cli_context *context,
                                   const struct assay_id *team,
-                                  struct assay_buffer *nodes)
+                                  struct assay_buffer *nodes,
+                                  bool *must_answer_out)
 {
     struct store_servers servers = {};
     struct store_view *view = nullptr;
@@ -167,10 +169,13 @@ static enum cli_exit list_servers(struct cli_context *context,
     for (size_t i = 0; i < servers.list.len / sizeof(*list); i++) {
         cli_desk_node_describe(context->ledger, view, team, &list[i].key,
                                &node);
+        const bool is_dialled = store_servers_dials(&servers, &list[i]);
+
         if (!cli_desk_nodes_have(nodes, &node.key) &&
-            (store_servers_dials(&servers, &list[i]) ||
+            (is_dialled ||
              (!servers.peers.is_running && node.place[0] != '\0'))) {
             SYSTEM_ARRAY_ADD(nodes, node);
+            *must_answer_out |= is_dialled || !node.is_remembered;
         }
     }
     store_servers_clear(&servers);
@@ -184,10 +189,11 @@ enum cli_exit cli_schedules_sync(struct cli_context *context,
                                  const struct assay_id *team, bool is_signed)
 {
     struct assay_buffer left = {};
-    enum cli_exit code = list_servers(context, team, &left);
+    bool must_answer = false;
+    enum cli_exit code = list_servers(context, team, &left, &must_answer);
     const size_t len = left.len;
 
-    if (code == CLI_DONE && len > 0) {
+    if (code == CLI_DONE && len > 0 && (must_answer || is_signed)) {
         code = cli_desk_nodes_sync(context, args, &left);
     }
     const bool is_reached = len == 0 || left.len < len;
@@ -195,6 +201,13 @@ enum cli_exit cli_schedules_sync(struct cli_context *context,
     assay_buffer_clear(&left);
     if (code != CLI_DONE || is_reached) {
         return code;
+    }
+    if (!must_answer) {
+        if (is_signed) {
+            cli_note("No other node has the schedule yet. To publish it, run "
+                     "assayd here, or send it: assay sync");
+        }
+        return CLI_DONE;
     }
     if (!is_signed) {
         return cli_refusal_report(

@@ -253,6 +253,14 @@ def a_remembered_node_that_is_off_holds_up_no_schedule(folder, start):
         ledger.node.kill()
 
 
+def a_remembered_node_that_answers_gets_the_schedule(folder, start):
+    team = Team(folder, start, signoffs=0)
+    team.ann.run("team", "profile", "--hold", "yes")
+    team.admit_ben()
+    claim = team.ben.add_claim("The ferry is free.")
+    check(team.ann.has_record(team.ben.run("publish", claim, "--at", int(time.time()) + HOUR)), "it lacks it")
+
+
 def a_desk_peer_is_remembered_until_it_is_removed(folder, start):
     ann, ben = new_desk(folder, "ann"), new_ledger(folder, "ben")
     stranger = start(new_desk(folder, "inland"), "--allow=open")
@@ -292,6 +300,7 @@ if __name__ == "__main__":
           an_earlier_link_ends_the_wait_too, a_member_without_the_root_key_cannot_invite,
           bad_links_leave_nothing_behind, a_link_works_for_one_person,
           both_go_on_after_ctrl_c_and_after_a_no, a_removed_member_loses_the_connection,
-          a_remembered_node_that_is_off_holds_up_no_schedule, a_desk_peer_is_remembered_until_it_is_removed,
+          a_remembered_node_that_is_off_holds_up_no_schedule,
+          a_remembered_node_that_answers_gets_the_schedule, a_desk_peer_is_remembered_until_it_is_removed,
           only_a_clear_answer_after_the_characters_counts, a_foreign_link_makes_no_peer,
           inviting_says_what_it_sets_up_and_what_is_missing, a_newcomer_is_told_to_wait])
