@@ -224,7 +224,7 @@ static void report_file(const char *path, uint64_t kind)
                    path, fmt_shell_word(path).text);
     } else {
         cli_report("%s is a file, and an id is needed here. To check an "
-                   "exported file: assay verify %s. To add its records to this "
+                   "exported file: assay verify %s\nTo add its records to this "
                    "ledger: assay import %s",
                    path, fmt_shell_word(path).text, fmt_shell_word(path).text);
     }
@@ -243,7 +243,7 @@ static void report_address(const char *url, uint64_t kind)
                    url, fmt_shell_word(url).text);
     } else {
         cli_report("%s is a web address, and an id is needed here. To find its "
-                   "claims: assay search %s. To add a claim from that page: "
+                   "claims: assay search %s\nTo add a claim from that page: "
                    "assay claim add --url %s",
                    url, fmt_shell_word(url).text, fmt_shell_word(url).text);
     }

@@ -409,7 +409,7 @@ static enum cli_exit report_none(const struct choice *choice)
         cli_replaced_tell(&near.replaced);
     } else if (search_address_is(assay_bytes_of(text))) {
         cli_report("no claim in this ledger was made at that address. To find "
-                   "saved copies and sources: assay search %s. To add a "
+                   "saved copies and sources: assay search %s\nTo add a "
                    "claim: assay claim add --url %s",
                    fmt_shell_word(text).text, fmt_shell_word(text).text);
     } else if (choice->may_guess) {

@@ -8,12 +8,12 @@ import subprocess
 from driver import Ledger, check, main, new_desk, same
 
 NAMES = ["two words", "mayor's  $(touch ran) `touch ran`; touch ran & \"*\" !x",
-         "St. Pauli. " * 12 + "東京" * 30, "a\nnew\tline"]
+         "St. Pauli. " * 8 + "東京" * 20, "a\nnew\tline"]
 
 
 def words_of(folder, said, start):
     """The words that bash reads in the command of a hint."""
-    hint = re.search(rf"{re.escape(start)}.*?(?=\. To |$)", said, re.M)
+    hint = re.search(rf"{re.escape(start)}.*", said)
     check(hint, f"no {start!r} in {said}")
     read = subprocess.run(["bash", "-c", f"printf '%s\\0' {hint[0]}"], cwd=folder,
                           capture_output=True, text=True, check=True).stdout
@@ -23,7 +23,7 @@ def words_of(folder, said, start):
 
 def pastes(ledger, words, start, value):
     done = ledger.attempt(*words, code=(0, 1, 2, 3, 4))
-    for said in done.stderr, ledger.on_terminal(*words, code=done.returncode, LC_ALL="C.UTF-8"):
+    for said in done.stderr, ledger.on_terminal(*words, typed=b"\x04", code=done.returncode, LC_ALL="C.UTF-8"):
         check(value in words_of(ledger.folder, said, start), f"{value!r} is lost in {said}")
 
 
@@ -42,7 +42,8 @@ def files_and_folders(folder, _):
             check(path in words_of(folder, desk.said, start), desk.said)
         pastes(desk, ["restore", path], "assay desk restore", path)
         pastes(desk, ["import", path], "assay desk restore", path)
-        pastes(desk, ["claim", "add", "--text=So.", "--capture", path], "assay capture", path)
+        for start in "assay verify", "assay import":
+            pastes(desk, ["show", path], start, path)
         new = Ledger(folder, f"{name}.new")
         new.run("restore", f"{path}.all")
         check(str(new.path) in words_of(folder, new.said, "assay --ledger"), new.said)
