@@ -37,9 +37,9 @@ def a_team_whose_work_nobody_uses_still_goes(folder, _):
     same([host.has_record(guest.team), host.has_record(claim)], [True, False])
 
 
-def an_order_for_all_erases_later_minor_edits(folder, _):
+def an_order_for_a_claim_erases_later_minor_edits(folder, _):
     guest, host, claim, _ = scene(folder)
-    host.run("erase", claim, "--all", "--reason", "A court's order.", "--yes")
+    host.run("erase", claim, "--reason", "A court's order.", "--yes")
     for end in ("bell.", "bell!"):
         guest.run("edit", claim, "--text", f"{NAME} stole the {end}", "--rationale",
                   f"{NAME} was abroad{end[-1] * 2}", "--minor")
@@ -50,13 +50,5 @@ def an_order_for_all_erases_later_minor_edits(folder, _):
     host.run("check")
 
 
-def other_erasures_cover_what_they_did(folder, _):
-    guest, host, claim, _ = scene(folder)
-    host.run("erase", claim, "--reason", "A court's order.", "--yes")
-    guest.run("edit", claim, "--text", f"{NAME} stole the bell.", "--minor")
-    pass_on(guest, host)
-    same(host.state(newest_claim(guest))["body"], "held")
-
-
 main([a_drop_keeps_the_removals_of_what_stays, a_team_whose_work_nobody_uses_still_goes,
-      an_order_for_all_erases_later_minor_edits, other_erasures_cover_what_they_did])
+      an_order_for_a_claim_erases_later_minor_edits])

@@ -144,7 +144,7 @@ def a_translation_shows_the_verdict_on_its_original(folder, start):
                        "--text", "Ajos curan gripes.")
     for words in ("similar", "Ajos curan gripes"), ("chain", better):
         check("On that original:\nFALSE" in corpus.run(*words), words)
-    corpus.by("harbor", "retract", better, "--reason", "It was right.")
+    corpus.by("harbor", "retract", better, "--reason", "It was right.", "--go-back")
     node = start(corpus, "--http", "127.0.0.1:0")
     hit, = ask(node, q="ajo")["hits"]
     same((hit["claim"]["verdicts"], hit["original"]["verdicts"][0]["rating"]), ([], "false"))
