@@ -4,6 +4,7 @@
 #include "edit.h"
 #include "judge.h"
 #include "merge.h"
+#include "old_words.h"
 #include "wordings.h"
 
 #include <stdlib.h>
@@ -53,7 +54,8 @@ static bool leaves_draft(const struct store_editing *editing)
 }
 
 static enum store_import_obstacle
-obstacle_of(const struct store_editing *editing, bool rewords)
+obstacle_of(const struct store_editing *editing,
+            const struct assay_bytes *speaker)
 {
     const struct store_edited_claim *claims = editing->claims;
     const struct store_edited_verdict *verdicts = editing->verdicts;
@@ -73,16 +75,18 @@ obstacle_of(const struct store_editing *editing, bool rewords)
         editing->head_count > 1) {
         return STORE_IMPORT_DRAFT_WAITS;
     }
-    return !rewords || store_editing_may_reword(editing)
+    return speaker == NULL || (store_editing_may_reword(editing) &&
+                               !store_act_would_leave_speaker(
+                                   editing->act,
+                                   &editing->claims[STORE_NEWEST].id, *speaker))
                ? STORE_IMPORT_MAY_EDIT
                : STORE_IMPORT_FIXED_CLAIM;
 }
 
-enum assay_err
-store_import_obstacle_find(struct store_view *view,
-                           const struct assay_id *grant,
-                           const struct assay_id *verdict, bool rewords,
-                           enum store_import_obstacle *obstacle_out)
+enum assay_err store_import_obstacle_find(
+    struct store_view *view, const struct assay_id *grant,
+    const struct assay_id *verdict, const struct assay_bytes *speaker,
+    enum store_import_obstacle *obstacle_out)
 {
     struct store_edit edit = {.from_verdict = verdict};
     struct store_act act;
@@ -91,7 +95,7 @@ store_import_obstacle_find(struct store_view *view,
     struct store_editing *editing = begin(&act, &edit);
 
     if (editing != NULL) {
-        *obstacle_out = obstacle_of(editing, rewords);
+        *obstacle_out = obstacle_of(editing, speaker);
     }
     end(editing);
     return act.err == ASSAY_E_REFUSED ? ASSAY_OK : act.err;

@@ -16,18 +16,18 @@ enum store_import_obstacle {
     STORE_IMPORT_MAY_EDIT,
     STORE_IMPORT_DRAFT_WAITS,
     STORE_IMPORT_HAS_RIVALS,
-    STORE_IMPORT_FIXED_CLAIM /* It is another desk's, or has too many wordings.
-                              */
+    /* It is another desk's, has too many wordings, or its parts would keep a
+     * speaker that it loses. */
+    STORE_IMPORT_FIXED_CLAIM
 };
 
-/* Whether a member's import may edit a verdict, and perhaps reword its claim.
- * The errors are the view's. */
+/* Whether a member's import may edit a verdict, and reword its claim unless
+ * speaker, that of the new wording, is NULL. The errors are the view's. */
 ASSAY_MUST_CHECK
-enum assay_err
-store_import_obstacle_find(struct store_view *view,
-                           const struct assay_id *grant,
-                           const struct assay_id *verdict, bool rewords,
-                           enum store_import_obstacle *obstacle_out);
+enum assay_err store_import_obstacle_find(
+    struct store_view *view, const struct assay_id *grant,
+    const struct assay_id *verdict, const struct assay_bytes *speaker,
+    enum store_import_obstacle *obstacle_out);
 
 struct store_import_edit {
     struct assay_id

@@ -81,6 +81,22 @@ static bool is_misattributed(struct store_act *act,
             has_speaker(act, &edit->claim, STORE_FOR_PUBLIC, own));
 }
 
+bool store_act_would_leave_speaker(struct store_act *act,
+                                   const struct assay_id *whole,
+                                   struct assay_bytes speaker)
+{
+    const struct assay_claim wording = {.speaker = speaker};
+    const struct store_edit edit = {.claim = *whole, .wording = &wording};
+    const struct store_part_list parts = list_parts(act, whole);
+    bool has_any = false;
+
+    for (size_t i = 0; i < parts.count; i++) {
+        has_any |= is_misattributed(act, &edit, &parts.items[i]);
+    }
+    free(parts.items);
+    return has_any;
+}
+
 static bool has_waiting_source(struct store_act *act,
                                const struct assay_id *claim)
 {

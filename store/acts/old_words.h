@@ -21,6 +21,11 @@ void store_act_settle_headline(struct store_act *act,
 void store_act_correct_parts(struct store_act *act,
                              const struct store_edit *edit, bool rewords);
 
+/* Whether a part has the speaker that its whole would lose for this one. */
+bool store_act_would_leave_speaker(struct store_act *act,
+                                   const struct assay_id *whole,
+                                   struct assay_bytes speaker);
+
 /* Refuses to publish a new speaker while a part's correction still waits. */
 void store_act_check_parts(struct store_act *act,
                            const struct store_release *plan);

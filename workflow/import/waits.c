@@ -27,7 +27,7 @@ static const struct {
                        "The row has changed, but its check has two current "
                        "versions. Settle that with assay edit."},
     [IMPORT_FIXED_CLAIM] =
-        {"question", "The row's claim has changed, but your desk can't reword "
+        {"question", "The row's claim has changed, but an import can't reword "
                      "that claim. Make the change with assay edit."},
     [IMPORT_IS_COVERED] =
         {"covered",
@@ -358,9 +358,12 @@ static enum import_obstacle ask_planner(struct import_job *job,
         rewords |= !loss->is_source;
     }
     if (entry->known->is_verdict && entry->known->state == IMPORT_LIVE) {
-        fmt_table_fail(&job->table, store_import_obstacle_find(
-                                        job->room.view, &job->signer.grant,
-                                        &entry->record, rewords, &obstacle));
+        fmt_table_fail(
+            &job->table,
+            store_import_obstacle_find(
+                job->room.view, &job->signer.grant, &entry->record,
+                rewords ? &entry->check.texts[FMT_CHECK_SPEAKER] : NULL,
+                &obstacle));
     }
     return of_planner[obstacle];
 }

@@ -146,7 +146,22 @@ def a_removed_part_is_no_obstacle(folder, _):
     same(speakers(desk, first, second), ["Olm", "Elm"])
 
 
-main([a_script_corrects_the_parts, options_and_answers_keep_parts,
+def an_import_leaves_the_speaker_of_a_split_claim_to_an_edit(folder, _):
+    desk = new_desk(folder)
+    row = "claim,rating,url,speaker,rationale\nIt is all.,False,https://desk.example/a,{},No.\n"
+    desk.run("import", desk.write("checks.csv", row.format("Ann Olm")), "--own")
+    whole, = desk.claims()
+    part = add_part(desk, whole, "It is one.", "Ann Olm")
+    sheet = desk.write("checks.csv", row.format("Ben Elm"))
+    said = desk.run("import", sheet, "--own", code=5) + desk.said
+    check("assay edit" in " ".join(said.split()), said)
+    same(speakers(desk, whole, part), ["Ann Olm"] * 2)
+    desk.run("edit", whole, "--speaker", "Ben Elm", "--correction", "Not Olm.")
+    desk.run("import", sheet, "--own")
+    same(speakers(desk, whole, part), ["Ben Elm"] * 2)
+
+
+main([an_import_leaves_the_speaker_of_a_split_claim_to_an_edit, a_script_corrects_the_parts, options_and_answers_keep_parts,
       a_part_with_drafts_needs_a_decision, a_schedule_needs_a_decision,
       a_part_does_not_go_out_before_an_hour_that_is_kept,
       the_whole_is_not_approved_before_its_parts, a_part_that_is_a_draft_stays_one,
