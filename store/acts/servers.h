@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * servers.h - the nodes to which a ledger leaves its scheduled publications
- * (RECORDS 12.3, "Which node publishes"). Not installed.
+ * (docs/engineers/records.md, section 12.3). Not installed.
  */
 #ifndef ASSAY_STORE_ACTS_SERVERS_H
 #define ASSAY_STORE_ACTS_SERVERS_H

@@ -42,7 +42,8 @@ def files_and_folders(folder, _):
             check(path in words_of(folder, desk.said, start), desk.said)
         pastes(desk, ["restore", path], "assay desk restore", path)
         pastes(desk, ["import", path], "assay desk restore", path)
-        for start in "assay verify", "assay import":
+        # An argument that may be words is made one line first.
+        for start in ("assay verify", "assay import") if "\n" not in name else ():
             pastes(desk, ["show", path], start, path)
         new = Ledger(folder, f"{name}.new")
         new.run("restore", f"{path}.all")

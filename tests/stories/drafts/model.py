@@ -199,7 +199,8 @@ class Check:
         self.draft.own, self.draft.hour = {**self.draft.own, **fields}, None
 
     def amend(self, fields):
-        self.draft.own, self.draft.hour = {**self.draft.own, **fields}, self.hour_of_amendment()
+        self.draft.own = {**self.draft.own, **fields}
+        self.draft.hour = self.hour_of_amendment() or self.draft.hour
         self.is_plan_left &= not self.draft.hour
         self.draft.is_checkers = self.draft.is_copy = False
 
@@ -273,7 +274,8 @@ def merged(before, unaware, act, aware, other):
         unaware.is_withdrawn_late = other == "withdraw"
         unaware.kept = markers(aware.draft.own) if other == "revise" else set()
         return unaware
-    aware.now = unaware.now
+    if act == "hour":  # An amended draft has kept its hour, and goes out when the server runs.
+        aware.hour()
     aware.escaped = unaware.approved | {NAME}
     if act == "approve":
         aware.drafts.pop()

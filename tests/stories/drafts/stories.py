@@ -30,7 +30,7 @@ from driver.runner import passes
 
 import judging
 import model
-from desk import Desk, claims
+from desk import Desk, claims, listed
 
 STARTS = {"waiting": ["first"], "announced": ["announce", "first"],
           "published": ["first", "approve"]}
@@ -83,6 +83,9 @@ class Story:
                   "the editor is not told")
         if "--at" in words:
             self.desk.schedule = done.stdout.split()[-1]
+        elif act == "amend" and meant.draft.hour:
+            (self.desk.schedule,) = (each["schedule"] for each in listed(ledger, "waiting")
+                                     if each["id"] == done.stdout.strip())
         return True
 
     def act(self, ledger, meant, act):
