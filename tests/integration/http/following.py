@@ -85,7 +85,11 @@ def a_hiding_after_a_restore_is_told(folder, start):
     follower = Follower(serve(room, start))
     room.run("hide", one)
     follower.follow()
-    restore(room, backup, start)
+    # As on a new machine, nothing remembers that hiding.
+    room.node.end()
+    shutil.rmtree(room.path)
+    room.run("restore", backup)
+    serve(room, start)
     room.run("hide", two)
     same(follower.follow(), {two})
 
