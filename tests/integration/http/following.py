@@ -87,9 +87,8 @@ def a_hiding_after_a_restore_is_told(folder, start):
     follower.follow()
     # As on a new machine, nothing remembers that hiding.
     room.node.end()
-    shutil.rmtree(room.path)
-    room.run("restore", backup)
-    serve(room, start)
+    (room.path / "hidden.list").unlink()
+    restore(room, backup, start)
     room.run("hide", two)
     same(follower.follow(), {two})
 
