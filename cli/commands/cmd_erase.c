@@ -186,7 +186,7 @@ static enum cli_exit run(struct cli_context *context,
     const bool is_undo = cli_args_has(args, "undo");
     struct erasing erasing = {
         .context = context,
-        .order = {.takes_all = cli_args_has(args, "all"), .is_undo = is_undo}};
+        .order = {.takes_all = cli_choices_take_all(args), .is_undo = is_undo}};
     struct store_order_request *order = &erasing.order;
     struct assay_buffer erased = {0};
     struct cli_text reason = {

@@ -154,10 +154,8 @@ static const char *why_it_stays(const struct store_part *part)
     if (part->is_foreign) {
         return "it is not by the claim's desk";
     }
-    if (part->is_shared) {
-        return "it also belongs to another claim";
-    }
-    return part->is_draft ? "it is a draft" : "you keep it or its whole";
+    return part->is_shared ? "it also belongs to another claim"
+                           : "you keep it or its whole";
 }
 
 static void tell_of_parts(struct store_visibility *room,

@@ -149,7 +149,7 @@ static enum cli_exit run_one(struct cli_context *context,
         .plan = plan,
         .warn = warn,
         .then = tell};
-    const bool has_all = cli_args_has(args, "all");
+    const bool has_all = cli_choices_take_all(args);
     const bool has_versions = cli_args_has(args, "versions");
     struct request request = {
         .withdrawal = {.reach = has_versions ? STORE_WITH_VERSIONS

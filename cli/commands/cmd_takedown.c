@@ -73,8 +73,7 @@ static void tell_reach(struct cli_statement *statement,
     (void)statement;
     (void)outcome;
     if (code == CLI_DONE) {
-        cli_note("Nodes before version 0.6.0 go on showing it; ask them to "
-                 "hide it. Other ledgers keep the text; to remove it, see: "
+        cli_note("Other ledgers keep the text; to remove it, see: "
                  "assay help retract. If you serve static files, write them "
                  "again with assay site.");
     }

@@ -67,7 +67,7 @@ static const struct group losses[] = {
 static const struct group reasons[] = {
     {"left-out", "These records belong to it and would stay:",
      "These records belong to it and were not changed:",
-     "To take them along, add --all. A colleague's record needs an editor."},
+     REMOVE_ONE " A colleague's record needs an editor."},
     {"shared", "These would stay, because other records use them:",
      "These stay, because other records use them:", REMOVE_ONE},
     {"part", "These parts of the claim would stay, as checks of their own:",

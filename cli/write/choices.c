@@ -406,14 +406,20 @@ enum cli_exit cli_choices_check(struct cli_context *context,
     return CLI_REFUSED;
 }
 
+bool cli_choices_take_all(const struct cli_args *args)
+{
+    return cli_args_has(args, "all") || (cli_args_has(args, "with-parts") &&
+                                         !cli_args_has(args, "keep-check"));
+}
+
 bool cli_choices_keeps_check(const struct cli_context *context)
 {
-    const struct list met = list_of(&context->effect.choices);
+    const struct list answers = list_of(&context->effect.answers);
     bool keeps = false;
 
-    for (size_t i = 0; i < met.count; i++) {
-        keeps |= met.items[i].sort != STORE_KEEP_PART &&
-                 met.items[i].chosen == STORE_CHOSEN_KEEP;
+    for (size_t i = 0; i < answers.count; i++) {
+        keeps |= answers.items[i].sort != STORE_KEEP_PART &&
+                 answers.items[i].chosen == STORE_CHOSEN_KEEP;
     }
     return keeps;
 }

@@ -22,7 +22,7 @@
     CLI_KEEP_OPTION
 
 #define CLI_CHECK_OPTION \
-    {"keep-check", NULL, "erase only a wording that was corrected", \
+    {"keep-check", NULL, "erase only this wording of the claim", \
      false, false}
 
 #define CLI_HEADLINE_OPTION \
@@ -56,6 +56,9 @@ struct store_choosing cli_choices_begin(struct cli_context *context);
  * decide it. Also refuses an option that names what is no choice. */
 enum cli_exit cli_choices_check(struct cli_context *context,
                                 struct store_view *view);
+
+/* Whether the options ask for all that belongs to a record. */
+bool cli_choices_take_all(const struct cli_args *args);
 
 /* Whether the member has chosen to leave a check, and erase one wording. */
 bool cli_choices_keeps_check(const struct cli_context *context);

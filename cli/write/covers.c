@@ -117,6 +117,18 @@ void cli_cover_tell_copy(const struct cli_context *context,
     }
 }
 
+/* A link may lead to another check that is down. */
+static bool is_covered(struct store_view *view, const struct assay_id *id)
+{
+    struct store_row row;
+    struct store_log log;
+
+    return store_view_by_id(view, id, &row) == ASSAY_OK &&
+           row.record.payload.kind != ASSAY_KIND_LINK &&
+           find_log(view, id, &log) &&
+           store_cover_is_any(store_cover_of(view, &log.team, id));
+}
+
 /* Whether the ledger's newest record is covered, or publishes one that is. */
 static bool is_newest_covered(const struct cli_context *context)
 {
@@ -126,18 +138,16 @@ static bool is_newest_covered(const struct cli_context *context)
         context->ledger != NULL &&
         store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
         store_view_by_lsn(view, store_view_last_lsn(view), &row) == ASSAY_OK;
+    bool has_any = is_found && is_covered(view, &row.record.id);
 
-    store_view_end(view);
     for (size_t i = 0; is_found && i < row.record.payload.about_count; i++) {
         const struct assay_about *about = &row.record.payload.about[i];
 
-        if (about->relation == ASSAY_REL_RELEASES &&
-            store_cover_is_any(cli_cover_of(context, &about->id))) {
-            return true;
-        }
+        has_any |= about->relation == ASSAY_REL_RELEASES &&
+                   is_covered(view, &about->id);
     }
-    return is_found &&
-           store_cover_is_any(cli_cover_of(context, &row.record.id));
+    store_view_end(view);
+    return has_any;
 }
 
 void cli_cover_tell_unseen(struct cli_context *context)

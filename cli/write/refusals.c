@@ -136,7 +136,8 @@ static const struct row {
      "verdict review --end, or write a new verdict."},
     {STORE_REFUSAL_NO_WAY_BACK, CLI_REFUSED, NULL,
      "there is no version to go back to: the earlier ones are for other words, "
-     "or readers don't get them. Leave --go-back out."},
+     "for another speaker than the claim's parts, or readers don't get them. "
+     "Leave --go-back out."},
     {STORE_REFUSAL_WHOLE_IS_DOWN, CLI_REFUSED, "link",
      "{id} is taken down, and readers get the claim that would be its part. "
      "Take that down first, or show the whole again."},

@@ -7,8 +7,11 @@
 #include "choices.h"
 #include "confirm.h"
 #include "desk_sync.h"
+#include "formats/text/display.h"
 #include "protocol/kinds/team.h"
+#include "store/desk/schedule.h"
 #include "store/keys/node_key.h"
+#include "store/lists.h"
 #include "system/array.h"
 
 /* Moves to the act's next record of a kind; begin with a row of zeros. */
@@ -54,6 +57,32 @@ static void plan_choices(void *team_act, struct store_batch *batch)
     plan(team_act, batch, &(struct store_act){});
 }
 
+/* A schedule is work that was done under the old terms. */
+static void tell_of_schedules(struct store_act *act,
+                              const struct assay_id *grant)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_SCHEDULE};
+    struct store_view *view = store_act_view(act);
+    struct store_schedule schedule;
+    char id[ASSAY_ID_TEXT_MAX];
+    char when[FMT_TIME_MAX];
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_list_next(view, &query, &lsn, &row) == ASSAY_OK) {
+        if (assay_id_equal(assay_record_log(&row.record), grant) &&
+            store_schedule_of(view, &row, &schedule) == ASSAY_OK &&
+            schedule.state == STORE_SCHEDULE_SET) {
+            fmt_time_words(schedule.at_s, when);
+            fmt_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
+            cli_note("What they have scheduled for %s still goes out. To "
+                     "cancel it: assay retract %s",
+                     when, id);
+        }
+    }
+}
+
 static void tell_of_terms(struct store_act *act)
 {
     struct store_row row = {};
@@ -70,6 +99,8 @@ static void tell_of_terms(struct store_act *act)
                      (int)name.text.len, (const char *)name.text.data,
                      assay_role_name(terms.role),
                      cli_admission_needs(terms.signoffs).text);
+            tell_of_schedules(
+                act, assay_record_about(&row.record, ASSAY_REL_SUCCEEDS));
         }
     }
 }

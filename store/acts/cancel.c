@@ -199,6 +199,11 @@ static void cancel_check(struct store_act *act, const struct assay_id *part,
     }
 }
 
+void store_act_cancel_check(struct store_act *act, const struct assay_id *claim)
+{
+    cancel_check(act, claim, ENDED);
+}
+
 void store_act_cancel_others(struct store_act *act, const struct assay_id *id)
 {
     struct store_target named;

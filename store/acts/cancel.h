@@ -17,6 +17,10 @@
 bool store_act_has_stopped(struct store_act *act,
                            const struct store_schedule *schedule);
 
+/* Cancels the schedules of a check that has not changed itself. */
+void store_act_cancel_check(struct store_act *act,
+                            const struct assay_id *claim);
+
 /* Comes after the retraction of a schedule, and cancels the others of its
  * check, which colleagues may have made before they synced. */
 void store_act_cancel_others(struct store_act *act, const struct assay_id *id);

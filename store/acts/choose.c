@@ -62,6 +62,15 @@ enum store_chosen store_choose(const struct store_choosing *choosing,
     return choice.chosen;
 }
 
+enum store_chosen store_choose_unasked(const struct store_choosing *choosing,
+                                       enum store_keep sort)
+{
+    const struct store_choosing given = {choosing->answers,
+                                         choosing->answer_count, nullptr};
+
+    return store_choose(&given, sort, &(struct assay_id){}, STORE_CHOSEN_TAKE);
+}
+
 bool store_act_is_kept(struct store_act *act, enum store_keep sort,
                        enum store_chosen chosen)
 {
@@ -114,13 +123,16 @@ static enum store_chosen choose_part(const struct store_choosing *choosing,
              &(struct store_act_choice){STORE_KEEP_PART, part->id,
                                         STORE_CHOSEN_KEEP, true});
     }
-    return store_part_goes_along(part) &&
-                   (choice->is_due == nullptr ||
-                    choice->is_due(choice->context, item))
-               ? store_choose(choosing, STORE_KEEP_PART, &part->id,
-                              part->is_draft ? STORE_CHOSEN_TAKE
-                                             : choice->proposal)
-               : STORE_CHOSEN_KEEP;
+    if (!store_part_goes_along(part) ||
+        (choice->is_due != nullptr && !choice->is_due(choice->context, item))) {
+        return STORE_CHOSEN_KEEP;
+    }
+    /* Only its copy in the folder aside is left to erase. */
+    if (choice->query.purpose == STORE_TO_ERASE && item->row->is_erased) {
+        return STORE_CHOSEN_TAKE;
+    }
+    return store_choose(choosing, STORE_KEEP_PART, &part->id,
+                        part->is_draft ? STORE_CHOSEN_TAKE : choice->proposal);
 }
 
 enum assay_err store_choose_parts(struct store_view *view,
@@ -175,18 +187,24 @@ bool store_is_waiting_edit(struct store_view *view,
            store_wordings_public(view, &claim->id, &published) == ASSAY_OK;
 }
 
-/* Finds the wording that readers get, if more than minor edits lead to it. */
+/* Finds a check's wording, if more than minor edits lead to it from a claim. */
 static bool find_corrected(struct store_view *view, const struct assay_id *id,
                            struct assay_id *current_out)
 {
+    struct store_wordings wordings;
     struct store_item item;
     struct store_row row;
+    const enum store_scope scope =
+        store_wordings_public(view, id, current_out) == ASSAY_OK
+            ? STORE_FOR_PUBLIC
+            : STORE_FOR_DESK;
 
-    if (store_wordings_public(view, id, current_out) != ASSAY_OK ||
-        store_item_find(view, current_out, &row, &item) != ASSAY_OK ||
+    if (store_wordings_find(view, id, scope, &wordings) != ASSAY_OK ||
+        store_item_find(view, &wordings.current, &row, &item) != ASSAY_OK ||
         !store_item_is_live(&item)) {
         return false;
     }
+    *current_out = wordings.current;
     while (!assay_id_equal(&row.record.id, id)) {
         const struct assay_id *mended =
             assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF);
@@ -215,5 +233,5 @@ enum store_chosen store_choose_check(struct store_view *view,
     return find_corrected(view, &item->id, &current)
                ? store_choose(choosing, STORE_KEEP_CHECK, &current,
                               STORE_CHOSEN_NOTHING)
-               : STORE_CHOSEN_TAKE;
+               : store_choose_unasked(choosing, STORE_KEEP_CHECK);
 }

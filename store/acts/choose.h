@@ -22,6 +22,10 @@ enum store_chosen store_choose(const struct store_choosing *choosing,
                                enum store_keep sort, const struct assay_id *id,
                                enum store_chosen proposal);
 
+/* For what nobody is asked about: it goes, unless all of its sort are kept. */
+enum store_chosen store_choose_unasked(const struct store_choosing *choosing,
+                                       enum store_keep sort);
+
 /* Refuses the act if a choice is undecided. */
 bool store_act_is_kept(struct store_act *act, enum store_keep sort,
                        enum store_chosen chosen);

@@ -28,7 +28,7 @@ enum store_keep {
     STORE_KEEP_NODE,      /* A desk node that an ending key has added. */
     STORE_KEEP_OWN_NODE,  /* The same, if it is the ledger's own. */
     STORE_KEEP_UNREACHED, /* A node's work that is not here: the act waits. */
-    STORE_KEEP_CHECK, /* If an erasure names a wording that was corrected. */
+    STORE_KEEP_CHECK,     /* The rest of a check whose wording is erased. */
     STORE_KEEP_COUNT
 };
 

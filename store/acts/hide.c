@@ -206,12 +206,6 @@ static void add_part(struct store_walk *walk, struct store_visibility *room,
     }
 }
 
-static bool is_published(void *context, const struct store_item *part)
-{
-    (void)context;
-    return !part->is_waiting;
-}
-
 /* The parts stay as long as readers have the whole in a later wording. */
 static void add_parts(struct store_walk *walk, struct store_visibility *room,
                       struct targets *targets)
@@ -235,8 +229,7 @@ static void add_parts(struct store_walk *walk, struct store_visibility *room,
         .query = {.team = log.team,
                   .purpose = STORE_TO_HIDE,
                   .has_former = order->is_undo},
-        .proposal = STORE_CHOSEN_TAKE,
-        .is_due = is_published};
+        .proposal = STORE_CHOSEN_TAKE};
 
     targets->whole_count = targets->ids.len / ASSAY_ID_SIZE;
     (void)store_walk_ok(

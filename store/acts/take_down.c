@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Takes a check or record down, and shows it again (RECORDS 15.2). */
+#include "cancel.h"
 #include "choose.h"
 
 #include "../chain/withheld.h"
@@ -290,6 +291,8 @@ static void take_parts_down(struct store_act *act, const struct assay_id *whole,
         if (store_is_published(store_act_view(act), &ids[i])) {
             act->outcome.id = put_takedown(act, &ids[i], NULL);
             has_any = true;
+        } else {
+            store_act_cancel_check(act, &ids[i]);
         }
     }
     (void)store_act_need(act, has_any, STORE_REFUSAL_NOT_PUBLISHED, whole);

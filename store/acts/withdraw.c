@@ -14,7 +14,9 @@
 #include "../chain/wordings.h"
 #include "../fact_check/parts.h"
 #include "../public/cover.h"
+#include "../refs.h"
 #include "cancel.h"
+#include "old_words.h"
 #include "retract.h"
 #include "system/array.h"
 
@@ -26,14 +28,11 @@ static bool is_late(struct store_act *act, const struct assay_id *id)
 /* Refuses the act if the member has asked to go back, and there is no way. */
 static void need_no_way_back(struct store_act *act)
 {
-    const struct store_choosing given = {act->choosing.answers,
-                                         act->choosing.answer_count, nullptr};
-
-    (void)store_act_need(act,
-                         store_choose(&given, STORE_KEEP_VERSION,
-                                      &(struct assay_id){},
-                                      STORE_CHOSEN_TAKE) != STORE_CHOSEN_KEEP,
-                         STORE_REFUSAL_NO_WAY_BACK, nullptr);
+    (void)store_act_need(
+        act,
+        store_choose_unasked(&act->choosing, STORE_KEEP_VERSION) !=
+            STORE_CHOSEN_KEEP,
+        STORE_REFUSAL_NO_WAY_BACK, nullptr);
 }
 
 /* Counts the versions of a verdict's check that count, and finds the newest. */
@@ -178,6 +177,47 @@ static void withdraw_parts(struct store_retracting *retracting)
     assay_buffer_clear(&parts);
 }
 
+/* The ratings that were given for a wording can't stand beside the earlier one.
+ */
+static void withdraw_ratings(struct store_retracting *retracting)
+{
+    struct store_act *act = retracting->act;
+    struct store_view *view = store_act_view(act);
+    const struct assay_id claim = retracting->request.id;
+    struct store_retracting rating = *retracting;
+    struct store_target verdict;
+    uint64_t lsn = 0;
+
+    while (
+        store_act_found(act, store_refs_next(view, &claim, ASSAY_KIND_VERDICT,
+                                             &lsn, &verdict.row)) &&
+        store_act_ok(
+            act, store_item_fill(view, &verdict.row, false, &verdict.item))) {
+        if (store_item_is_live(&verdict.item) && !verdict.item.is_waiting &&
+            store_act_is_own(act, &verdict.item)) {
+            rating.request.id = verdict.item.id;
+            store_retracting_begin(&rating);
+        }
+    }
+    act->outcome.subject = claim;
+}
+
+/* Not while the parts have the speaker that the claim would lose. */
+static void check_way_back(struct store_act *act, const struct assay_id *claim,
+                           const struct assay_id *earlier)
+{
+    struct assay_claim fields;
+    struct store_target wording;
+
+    if (store_act_find(act, earlier, 0, &wording) &&
+        store_act_ok(
+            act, assay_claim_read(wording.row.record.body, &fields, nullptr))) {
+        (void)store_act_need(
+            act, !store_act_would_leave_speaker(act, claim, fields.speaker),
+            STORE_REFUSAL_NO_WAY_BACK, nullptr);
+    }
+}
+
 static void withdraw_claim(struct store_retracting *retracting,
                            const struct store_item *claim)
 {
@@ -205,7 +245,13 @@ static void withdraw_claim(struct store_retracting *retracting,
         !store_is_waiting_edit(store_act_view(act), claim)) {
         withdraw_parts(retracting);
     }
+    if (goes_back) {
+        check_way_back(act, &claim->id, &earlier);
+    }
     store_retracting_begin(retracting);
+    if (goes_back) {
+        withdraw_ratings(retracting);
+    }
 }
 
 void store_act_withdraw(struct store_act *act,

@@ -16,8 +16,6 @@
 #define TAKEDOWN_NOTE 255
 
 /* The reason of a stand-in's hiding, which the takedown's id follows. */
-#define REASON "Taken down after the backup by "
-
 /* What a note has in place of a reason (docs/engineers/store.md). */
 struct fields {
     uint8_t tag;
@@ -146,10 +144,11 @@ enum assay_err store_takedown_notes_take(struct store_batch *batch,
 {
     struct store_view *view = store_batch_view(batch);
     const struct assay_id *team = &stand_in->takedown.team;
-    char reason[sizeof(REASON) + ASSAY_ID_TEXT_MAX] = REASON;
+    char reason[sizeof(STORE_CHOICE_STAND_IN) + ASSAY_ID_TEXT_MAX] =
+        STORE_CHOICE_STAND_IN;
 
     assay_id_format(ASSAY_ID_RECORD, stand_in->takedown.id.hash,
-                    reason + strlen(REASON));
+                    reason + strlen(STORE_CHOICE_STAND_IN));
     const struct store_decision hiding = {.sort = STORE_DECISION_HIDDEN,
                                           .id = stand_in->record,
                                           .at_s = stand_in->takedown.time_s,
@@ -170,12 +169,13 @@ enum assay_err store_takedown_notes_take(struct store_batch *batch,
 /* Whether a hiding stands in for a takedown that the ledger has by now. */
 static bool is_relieved(struct store_view *view, struct assay_bytes reason)
 {
-    const size_t len = strlen(REASON);
+    const size_t len = strlen(STORE_CHOICE_STAND_IN);
     struct assay_id_prefix named;
     struct assay_id id;
     struct store_row row;
 
-    if (reason.len <= len || memcmp(reason.data, REASON, len) != 0 ||
+    if (reason.len <= len ||
+        memcmp(reason.data, STORE_CHOICE_STAND_IN, len) != 0 ||
         assay_id_parse(
             (struct assay_bytes){reason.data + len, reason.len - len}, &named,
             nullptr) != ASSAY_OK) {

@@ -119,10 +119,12 @@ static void find_wordings(struct store_walk *walk,
     store_lineage_clear(&wordings);
 }
 
-/* The desk may have saved a page again only to show that it has changed. */
+/* The desk may have saved a page again only to show that it has changed. A
+ * draft takes no copy that was published by itself. */
 static void find_newer_copies(struct store_walk *walk,
                               const struct assay_record *from)
 {
+    const struct gathering *gathering = walk->context;
     struct assay_capture page;
     struct store_row row;
 
@@ -138,7 +140,9 @@ static void find_newer_copies(struct store_walk *walk,
 
     while (
         store_walk_ok(walk, store_list_next(walk->view, &query, &lsn, &row))) {
-        if (store_parts_is_whole_page(&row.record)) {
+        if (store_parts_is_whole_page(&row.record) &&
+            (!gathering->is_draft || store_why_withheld(walk->view, &row.record,
+                                                        STORE_IS_DRAFT) != 0)) {
             store_walk_take(walk, &row);
         }
     }

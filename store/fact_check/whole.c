@@ -188,6 +188,26 @@ static bool is_kept(struct store_view *view, const struct store_wordings *part,
     return is_found;
 }
 
+/* A restored ledger hides what it knows to be taken down. */
+static bool has_stand_in(struct store_view *view,
+                         const struct store_wordings *wordings)
+{
+    const struct assay_bytes start = assay_bytes_of(STORE_CHOICE_STAND_IN);
+    struct store_choice hiding;
+    bool is_found = false;
+
+    for (size_t i = 0; !is_found && i < wordings->all.count; i++) {
+        is_found =
+            store_choice_get(view, STORE_CHOICE_HIDDEN,
+                             &wordings->all.claims[i].id,
+                             &hiding) == ASSAY_OK &&
+            hiding.value.len > start.len &&
+            assay_bytes_equal(
+                (struct assay_bytes){hiding.value.data, start.len}, start);
+    }
+    return is_found;
+}
+
 bool store_whole_holds_back(struct store_view *view,
                             const struct assay_id *team,
                             const struct assay_record *draft,
@@ -209,10 +229,11 @@ bool store_whole_holds_back(struct store_view *view,
              ASSAY_OK &&
          find_wordings(view, &query, whole_out, &above) == ASSAY_OK;
          depth++) {
-        if (find_takedown(view, team, &above, &takedown)) {
+        if (find_takedown(view, team, &above, &takedown) ||
+            has_stand_in(view, &above)) {
             return store_wordings_public(view, &draft->id,
                                          &(struct assay_id){}) != ASSAY_OK &&
-                   !is_kept(view, &part, &takedown);
+                   (takedown.lsn == 0 || !is_kept(view, &part, &takedown));
         }
     }
     return false;

@@ -19,6 +19,10 @@ enum store_choice_list {
     STORE_CHOICE_DOMAIN = 15    /* A team; the host that confirmed it. */
 };
 
+/* Begins the reason of a hiding that stands in for a takedown
+ * (../erasure/takedown_notes.h). */
+#define STORE_CHOICE_STAND_IN "Taken down after the backup by "
+
 enum store_shows {
     STORE_SHOWS_VERDICTS = 1, /* With claims, sources and links. */
     STORE_SHOWS_OBJECTIONS = 2,

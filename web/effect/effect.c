@@ -70,8 +70,11 @@ static enum assay_err add_own(struct web_comparison *comparison,
                               const struct assay_id *id,
                               struct store_parts *parts)
 {
-    enum assay_err err = store_parts_gather(comparison->before.view, id,
-                                            STORE_TO_WITHDRAW, true, parts);
+    struct store_view *view = comparison->before.view;
+    const bool has_signed =
+        store_view_last_lsn(comparison->after.view) > store_view_last_lsn(view);
+    enum assay_err err = store_parts_gather(
+        view, id, has_signed ? STORE_TO_WITHDRAW : STORE_TO_ERASE, true, parts);
 
     for (size_t i = 0; err == ASSAY_OK && i < parts->own.count; i++) {
         err = store_lsn_set_add(&comparison->records, parts->own.list[i]);

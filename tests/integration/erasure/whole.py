@@ -2,6 +2,7 @@
 """To erase a claim is to erase its check, wherever its words have got to."""
 
 import pathlib
+import re
 
 from driver import check, files_with, main, new_desk, same
 from integration.erasure.removing import NAME, WHY, newsroom, public, send, write_check
@@ -40,6 +41,22 @@ def a_corrected_wording_needs_a_decision(folder, _):
             same(public(copy, NAME, "zzreason"), left)
         desk.on_terminal(*words, first, *WHY, typed=b"n\ny\n")
         same(public(desk, NAME, "zzreason"), {"zzreason"})
+
+
+def a_check_that_is_kept_stays_whatever_its_wording(folder, _):
+    for name, words in ERASURES.items():
+        desk = new_desk(folder, name)
+        first = desk.add_claim(f"{NAME} stole the ferry.")
+        desk.add_verdict(first, "false", "It is zzreason.")
+        desk.run("edit", first, "--text", "A pupil stole the ferry.", "--minor")
+        desk.run(*words, first, *WHY, "--keep-check")
+        same(public(desk, NAME, "zzreason"), {"zzreason"})
+        desk.run("team", "profile", "--hold", "yes")
+        draft = desk.add_claim(f"{NAME} took the bus.")
+        newer = desk.run("claim", "correct", draft, "--text", "A pupil took the bus.")
+        desk.refuses("--keep-check", *words, draft, *WHY, code=3)
+        desk.run(*words, draft, *WHY, "--keep-check")
+        same([desk.state(each)["body"] for each in (draft, newer)], ["erased", "held"])
 
 
 def what_another_check_or_desk_uses_stays_and_is_listed(folder, _):
@@ -98,13 +115,35 @@ def a_black_out_takes_a_reason_with_the_words(folder, _):
     same(held(desk), set())
 
 
+def the_printed_command_deletes_what_lies_aside_of_the_parts(folder, _):
+    desk = new_desk(folder)
+    whole, part = (write_check(desk, by=None)[0] for _ in range(2))
+    desk.run("link", part, "part-of", whole)
+    desk.run("retract", whole, "--erase", "--with-parts", *WHY)
+    desk.run(*re.search(r"assay (erase \w+ --all)", " ".join(desk.said.split()))[1].split(), *WHY)
+    same(files_with(desk, NAME), [])
+
+
 def a_newer_copy_of_a_page_goes_along(folder, _):
     desk = DeskWithSecret(folder).add_check()
     page = desk.write("newer.html", PAGE.replace("rows", "sails"))
     newer = desk.sign("capture", str(page), "--url", "https://a.example/")
+    listed = desk.json("erase", desk.claim, "--dry-run")["records"]
+    check(newer in [each["id"] for each in listed], listed)
     desk.sign("retract", desk.claim, "--erase", *WHY)
     same(desk.state(newer)["body"], "erased")
     same(traces_in(desk), {"aside"})
+
+
+def a_draft_takes_no_copy_that_is_published(folder, _):
+    desk = new_desk(folder)
+    desk.run("team", "profile", "--hold", "yes")
+    own, other = (desk.run("capture", desk.write(f"{word}.html", PAGE + word), "--url", "https://a.example/")
+                  for word in ("old", "new"))
+    draft = desk.add_claim("He rows.", "--capture", own)
+    desk.run("publish", other)
+    desk.run("retract", draft, "--erase", *WHY)
+    same([desk.state(each)["body"] for each in (own, other)], ["erased", "held"])
 
 
 def an_opened_copy_goes_along(folder, _):
@@ -118,9 +157,12 @@ def an_opened_copy_goes_along(folder, _):
 
 main([any_wording_names_the_whole_check,
       a_corrected_wording_needs_a_decision,
+      a_check_that_is_kept_stays_whatever_its_wording,
       what_another_check_or_desk_uses_stays_and_is_listed,
       an_earlier_retraction_loses_its_reason_and_still_counts,
       an_erased_reason_returns_if_the_erasers_key_falls,
       a_black_out_takes_a_reason_with_the_words,
+      the_printed_command_deletes_what_lies_aside_of_the_parts,
       a_newer_copy_of_a_page_goes_along,
+      a_draft_takes_no_copy_that_is_published,
       an_opened_copy_goes_along])

@@ -127,7 +127,17 @@ def a_desk_goes_on_keeping_drafts(folder, _):
         check("Not published" in desk.said, desk.said)
 
 
-main([a_promotion_revokes_only_what_allows_more, the_archivists_role_replaces_nothing,
+def new_terms_name_what_is_scheduled(folder, _):
+    desk = new_desk(folder)
+    desk.run("team", "profile", "--hold", "yes")
+    desk.add_member("ed", "editor", "--signoffs", "0", by="desk")
+    claim = desk.add_claim("The ferry is free.", by="ed")
+    schedule = desk.add_verdict(claim, "false", "No.", "--at=2099-01-01T00:00:00Z", by="ed")
+    desk.by("desk", "team", "member", "ed", "--name=Ed", "--role=checker", "--signoffs=1")
+    check(f"assay retract {schedule[:14]}" in " ".join(desk.said.split()), desk.said)
+
+
+main([new_terms_name_what_is_scheduled, a_promotion_revokes_only_what_allows_more, the_archivists_role_replaces_nothing,
       new_terms_keep_the_byline_unless_it_was_removed, a_rule_binds_the_checkers,
       an_emptied_detail_is_gone_and_no_word_has_two_ratings,
       a_script_makes_an_editor_a_checker, a_promoted_member_keeps_his_node,

@@ -186,6 +186,8 @@ def a_script_must_decide_about_the_parts(folder, _):
             copy = desk.copy(name + options[0])
             copy.run(*words, whole, *WHY, *options)
             same(shown(copy), left)
+        copy.run(*words, whole, *WHY, "--with-parts")
+        same(shown(copy), set())
 
 
 def a_part_that_is_a_draft_goes_unasked(folder, _):
@@ -253,6 +255,7 @@ def a_script_withdraws_all_versions_unless_it_goes_back(folder, _):
         for options, left in ((), []), (("--yes",), []), (("--go-back",), ["true"]):
             copy = desk.copy(name + "".join(options))
             copy.run("retract", verdict, *WHY, *options)
+            check("add --all" not in said(copy), copy.said)
             same(ratings(copy), left)
     desk.run("retract", mended, "--go-back", *WHY)
     desk.refuses("no version", "retract", first, "--go-back", *WHY, code=3)
@@ -354,10 +357,60 @@ def no_part_goes_out_while_its_whole_is_down(folder, _):
     desk.refuses("taken down", "publish", now, code=3)
     desk.refuses("taken down", "publish", now, "--at", "2040-01-01T10:00:00Z", code=3)
     desk.run("publish", kept)
+    check("won't see it" not in said(desk), desk.said)
     same(shown(desk, "zzlater", "zznow", "zzkept"), {"kept"})
     desk.run("takedown", whole, "--undo")
     desk.run("publish", now)
     same(shown(desk, "zzlater", "zznow"), {"whole", "first", "second", "now"})
+
+
+def a_whole_that_is_a_draft_takes_its_parts_down(folder, _):
+    desk = new_desk(folder)
+    part = desk.add_claim("It is zzfirst.")
+    desk.add_verdict(part, "false", "No.")
+    desk.run("team", "profile", "--hold", "yes")
+    whole = desk.add_claim("It is zzwhole.")
+    desk.run("link", part, "part-of", whole)
+    desk.run("publish", add_part(desk, whole, "zzlater"), "--at", "2040-01-01T10:00:00Z")
+    effect = desk.json("takedown", whole, "--dry-run")
+    same([each["goes_out"] for each in effect["schedules"]], [False])
+    desk.run("takedown", whole)
+    same(shown(desk), set())
+    desk.run("publish", whole)
+    same(shown(desk), {"whole"})
+
+
+def a_restored_ledger_still_holds_a_part_back(folder, _):
+    desk, whole, *_ = split(folder)
+    desk.run("team", "profile", "--hold", "yes")
+    draft = add_part(desk, whole, "zzdraft")
+    desk.run("backup", desk.folder / "backup")
+    desk.run("takedown", whole)
+    (desk.path / "db").rename(desk.folder / "db")
+    desk.run("restore", desk.folder / "backup")
+    desk.refuses("taken down", "publish", draft, code=3)
+
+
+def going_back_to_a_wording_takes_the_newer_rating(folder, _):
+    desk, whole, *_ = split(folder)
+    desk.add_verdict(whole, "false", "No.")
+    desk.run("edit", whole, "--text", "It was zzwhole.", "--rating", "true", "--correction", "Oh.")
+    desk.run("retract", desk.json("chain", whole)["replaced_by"], "--go-back", *WHY)
+    same(ratings(desk), ["false"] * 3)
+    desk.run("edit", whole, "--speaker", "Elm", "--correction", "Not Olm.")
+    desk.refuses("another speaker", "retract", desk.json("chain", whole)["replaced_by"], "--go-back",
+                 *WHY, code=3)
+
+
+def a_hiding_takes_a_part_that_is_a_draft(folder, _):
+    desk, whole, *_ = split(folder)
+    desk.run("team", "profile", "--hold", "yes")
+    draft = add_part(desk, whole, "zzdraft")
+    desk.run("hide", whole)
+    desk.run("publish", draft)
+    same(shown(desk, "zzdraft"), set())
+    desk.run("hide", whole, "--undo")
+    same(shown(desk, "zzdraft"), {"whole", "first", "second", "draft"})
 
 
 def a_published_claim_becomes_no_part_of_a_whole_that_is_down(folder, _):
@@ -454,6 +507,10 @@ main([parts_go_and_return_with_their_whole,
       undoing_names_the_part_that_stays_hidden,
       a_draft_is_no_other_whole,
       no_part_goes_out_while_its_whole_is_down,
+      a_whole_that_is_a_draft_takes_its_parts_down,
+      a_restored_ledger_still_holds_a_part_back,
+      going_back_to_a_wording_takes_the_newer_rating,
+      a_hiding_takes_a_part_that_is_a_draft,
       a_published_claim_becomes_no_part_of_a_whole_that_is_down,
       a_part_is_erased_in_all_its_wordings,
       erasing_all_versions_erases_them_all,

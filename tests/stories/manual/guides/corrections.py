@@ -16,7 +16,7 @@ def the_page_works(folder, _start):
         check(claim[:14] in ann.run("erasures", "list"), "nothing is kept aside")
 
     guide.follow(after={"Correct a check": is_rated("mostly-false"),
-                        "Withdraw a verdict": is_rated("false"),
+                        "Withdraw a verdict": lambda: check("Harbor Desk: false" not in ann.run("chain", claim, "--brief"), "it is back"),
                         "Taking a check down": lambda: guide.type("assay prove claim1... -o proof"),
                         "Hide or erase on your own server": lambda: same(ann.hidden(), []),
                         "A whole check": is_erased})

@@ -239,14 +239,16 @@ export async function checkWithdrawn(plan, retraction) {
 
 /**
  * Whether a record is a version of the act's verdict that may go with it. If
- * the member goes back, only its minor edits do.
+ * the member goes back, only its minor edits do, or the verdicts on a wording.
  * @type {(plan: Plan, record: SignedRecord) => Promise<boolean>}
  */
 async function isVersion(plan, record) {
   const [subject] = await plan.find([plan.id]);
 
-  if (record.kind !== KIND.verdict || subject.kind !== KIND.verdict ||
-    plan.waits(subject.id)) return false;
+  if (record.kind !== KIND.verdict || plan.waits(subject.id)) return false;
+  if (subject.kind !== KIND.verdict) {
+    return keepsAny(plan, "version") && named(record, on)[0] === subject.id;
+  }
   return keepsAny(plan, "version")
     ? (await plan.mended(record.id)).has(subject.id)
     : plan.hadWording(named(record, on)[0]);
