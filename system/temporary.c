@@ -29,6 +29,11 @@ const char *system_temporary_parent(void)
     return parent == NULL || parent[0] == '\0' ? "/tmp" : parent;
 }
 
+enum assay_err system_temporary_folder_at(char *path)
+{
+    return mkdtemp(path) != NULL ? ASSAY_OK : ASSAY_E_IO;
+}
+
 enum assay_err system_temporary_folder(const char *purpose, char **path_out)
 {
     char *path = template_of(purpose);
@@ -36,7 +41,7 @@ enum assay_err system_temporary_folder(const char *purpose, char **path_out)
     if (path == NULL) {
         return ASSAY_E_NOMEM;
     }
-    if (mkdtemp(path) == NULL) {
+    if (system_temporary_folder_at(path) != ASSAY_OK) {
         free(path);
         return ASSAY_E_IO;
     }

@@ -17,6 +17,10 @@ const char *system_temporary_parent(void);
 ASSAY_MUST_CHECK
 enum assay_err system_temporary_folder(const char *purpose, char **path_out);
 
+/* The same at a path that ends with XXXXXX, which it fills in. ASSAY_E_IO. */
+ASSAY_MUST_CHECK
+enum assay_err system_temporary_folder_at(char *path);
+
 /* Removes a folder with all that is in it. ASSAY_E_IO if something is left. */
 ASSAY_MUST_CHECK
 enum assay_err system_temporary_remove(const char *dir);

@@ -344,7 +344,7 @@ BEGIN {
     fill(may_supersede, "protocol/rules/overtaken.c", 1)
     fill(may_supersede, "protocol/rules/standing.c store/view_rules.c", 1)
     # The writers.
-    fill(may_supersede, "store/acts/edit.c store/acts/edit_minor.c", 1)
+    fill(may_supersede, "store/acts/edit.c store/acts/edit_minor.c store/acts/old_words.c", 1)
     fill(may_supersede, "store/acts/edit_versions.c store/acts/judge.c", 1)
     fill(may_supersede, "store/fact_check/verdicts.c workflow/blackout/write.c", 1)
     fill(may_supersede, "store/publish/mark_new_record.c store/write/author.c", 1)

@@ -182,9 +182,7 @@ enum assay_err store_cache_make_opened(struct store_ledger *ledger,
 
     system_files_close(folder);
     path_of_opened(ledger, OPENED "XXXXXX", path_out);
-    return err == ASSAY_OK && mkdtemp(path_out) == NULL
-               ? system_files_err(errno)
-               : err;
+    return err == ASSAY_OK ? system_temporary_folder_at(path_out) : err;
 }
 
 static enum assay_err remove_entry(struct store_ledger *ledger,

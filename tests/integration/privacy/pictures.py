@@ -62,7 +62,7 @@ def pictures_stay_after_corrections(folder, _):
     desk = new_desk(folder)
     page = desk.run("capture", desk.write("post.html", f"<p>{QUOTE}"))
     claim, photo = new_check(desk, "--capture", page, "--quote", QUOTE)
-    desk.run("retract", desk.run("claim", "correct", claim, "--speaker", "Ole"), "--reason", "No.")
+    desk.run("retract", desk.run("claim", "correct", claim, "--speaker", "Ole"), "--reason", "No.", "--go-back")
     better = desk.run("claim", "correct", claim, "--speaker", "Mia")
     desk.run("claim", "correct", better, "--capture",
              desk.run("capture", desk.write("post.txt", QUOTE)))

@@ -4,8 +4,8 @@
  * on a terminal who accepts each proposal. Node takes longer to start a command
  * than that takes to run, and has no terminals.
  */
-#ifndef ASSAY_TESTS_PARITY_COMMAND_H
-#define ASSAY_TESTS_PARITY_COMMAND_H
+#ifndef ASSAY_TESTS_INTEGRATION_DESK_PARITY_COMMAND_H
+#define ASSAY_TESTS_INTEGRATION_DESK_PARITY_COMMAND_H
 
 #include <stddef.h>
 
