@@ -2,6 +2,7 @@
 #include "hidden_list.h"
 
 #include "../internal.h"
+#include "../lists.h"
 #include "../teams/choices.h"
 #include "../write/batch_end.h"
 #include "notes.h"
@@ -22,21 +23,30 @@ static void add_number(struct assay_hasher *hasher, uint64_t number)
 static enum assay_err find_stamp(struct store_view *view,
                                  struct assay_id *stamp_out)
 {
+    const struct store_list_query takedowns = {.list = STORE_LIST_KIND,
+                                               .kind = ASSAY_KIND_TAKEDOWN,
+                                               .newest_first = true};
     const uint64_t choices = store_heard_changes(view);
     struct store_choice shown = {};
     struct assay_hasher hasher;
     struct store_meta meta;
-    const enum assay_err err = store_meta_get(view->ledger, view->txn, &meta);
+    struct store_row row;
+    uint64_t takedown_lsn = 0;
+    enum assay_err err = store_meta_get(view->ledger, view->txn, &meta);
 
+    if (err == ASSAY_OK) {
+        err = assay_allow_not_found(
+            store_list_next(view, &takedowns, &takedown_lsn, &row));
+    }
     if (err != ASSAY_OK) {
         return err;
     }
     const uint64_t *counts = meta.stats.by_kind;
-    bool is_blank = choices == 0 && counts[ASSAY_KIND_TAKEDOWN] == 0;
+    bool is_blank = choices == 0 && takedown_lsn == 0;
 
     assay_hasher_init(&hasher);
     add_number(&hasher, choices);
-    add_number(&hasher, counts[ASSAY_KIND_TAKEDOWN]);
+    add_number(&hasher, takedown_lsn);
     add_number(&hasher, counts[ASSAY_KIND_RETRACT] + counts[ASSAY_KIND_REVOKE] +
                             counts[ASSAY_KIND_ROTATE]);
     while (store_choice_next(view, STORE_CHOICE_TEAM, &shown) == ASSAY_OK) {

@@ -162,6 +162,7 @@ static struct assay_id add_public_check(const struct assay_place *place)
     store_act_judge(&act, &judgement);
     (void)named("replaced", act.outcome.id);
     judgement.verdict.rating = ASSAY_RATING_FALSE;
+    judgement.verdict.headline = assay_bytes_of("It cost much more");
     judgement.verdict.change = (struct assay_change){
         ASSAY_CAUSE_ERROR, assay_bytes_of("We misread it.")};
     store_act_judge(&act, &judgement);

@@ -76,7 +76,7 @@ def the_late_edit_can_be_let_out(folder, _start):
 def an_edited_check_can_be_corrected_again(folder, _start):
     desk = unpack(folder)
     desk.by("cyd", "edit", CHECKS["corrected"]["wordings"][-1], "--text", "The bridge is shut.",
-            "--rating", "mixed", "--correction", "One lane is open.", "--publish")
+            "--rating", "mixed", "--clear", "headline", "--correction", "One lane is open.", "--publish")
     check_headings(write_site(desk), corrected="Mixed The bridge is shut.")
     check_whole(desk)
 

@@ -63,7 +63,7 @@ def a_dry_run_needs_no_secret_and_leaves_nothing(folder, _):
     check(changes(tried(desk, "cyd", "erase", one.verdict)) == {one.verdict: "erased"},
           "an operator's erasure")
     check(tried(desk, "harbor", "team", "rotate")["checks"] == [], "a rotation")
-    check(files() == before, "a dry run has changed a file")
+    check(files() == before, f"a dry run has changed {set(dict(files().items() ^ before.items()))}")
 
 
 def a_terminal_is_asked_first(folder, _):

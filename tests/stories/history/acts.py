@@ -91,9 +91,12 @@ ACTS = {
                                     f"The {['logbook', 'log book', 'log'][m.turn]}."),
     "withdraw-source": lambda m: ["retract", m.story.source, "--reason", "It is forged."],
     "retract": lambda m: ["retract", m.story.verdict(), "--reason", "We mixed up two boats."],
-    "go-back": lambda m: ["retract", m.story.verdict(), "--reason", m.note],
-    "withdraw": lambda m: ["retract", m.story.handle, "--all", "--reason", "Nobody said it."],
-    "erase": lambda m: ["retract", m.story.handle, "--all", "--erase", "--reason", "A minor."],
+    "go-back": lambda m: ["retract", m.story.verdict(), "--reason", m.note,
+                          *(["--go-back"] if m.meant.findings else [])],
+    "withdraw": lambda m: ["retract", m.story.handle, "--all", "--keep-parts", "--reason",
+                           "Nobody said it."],
+    "erase": lambda m: ["retract", m.story.handle, "--all", "--erase", "--keep-parts", "--reason",
+                        "A minor."],
     "erase-earlier": lambda m: ["erase", m.story.finding_ids[-2], "--reason", "A court order."],
     "takedown": lambda m: m.cover("takedown", m.story.handle),
     "takedown-verdict": lambda m: m.cover("takedown", m.story.verdict()),
@@ -109,8 +112,6 @@ ACTS = {
     "import": lambda m: importing(m.ledger, [row(
         m.story, model.sheet_rating(m.before), model.HEADLINES[m.turn], m.turn)]),
 }
-# A person does these on a terminal, and accepts what is proposed.
-ON_TERMINAL = {"retract"}
 
 CHANGES = {"mend-claim", "mend-reasons", "reword", "speaker", "reverse", "update"}
 OF_VERDICT = CHANGES | {"undo", "unhide"}

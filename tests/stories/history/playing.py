@@ -3,13 +3,11 @@
 
 import json
 import random
-import select
-import subprocess
 
-from driver import TIMEOUT_S, new_desk, terminal
+from driver import new_desk
 
 import model
-from acts import ACTS, ON_TERMINAL, Move, importing, row
+from acts import ACTS, Move, importing, row
 
 
 def invented(letters, syllables=6):
@@ -137,8 +135,8 @@ class Stage:
     def do(self, ledger, moves, commands=None):
         """Runs the commands, and notes each move's outcome."""
         keys = {self.server: "harbor", self.laptop: "editor", self.partner: "valley"}
-        ends = [perform(move, commands[move] if commands else ACTS[move.act](move),
-                        keys[move.ledger]) for move in moves]
+        ends = [move.ledger.attempt(*(commands[move] if commands else ACTS[move.act](move)),
+                                    by=keys[move.ledger]) for move in moves]
         known = set(self.owners)
         changed = self.note_ids(ledger)
         for move, end in zip(moves, ends):
@@ -200,20 +198,6 @@ class Stage:
         for desk, file in zip(desks, files[::-1]):
             desk.run("import", file)
         return list(zip(desks, partners))
-
-
-def perform(move, words, key):
-    if move.act not in ON_TERMINAL:
-        return move.ledger.attempt(*words, by=key)
-    session = terminal.Session(move.ledger.command("--as", key, *words))
-    while select.select([session.fd], [], [], TIMEOUT_S)[0] and (
-            more := terminal.read_some(session.fd)):
-        session.seen += more
-        if session.seen.endswith(b"/n)? "):
-            # Enter takes a proposal. The last question has none.
-            session.type("y" if session.seen.endswith(b"(y/n)? ") else "")
-    code = session.process.wait(TIMEOUT_S)
-    return subprocess.CompletedProcess(words, code, session.end(code), "")
 
 
 def judge_act(move, is_done, end):

@@ -52,7 +52,7 @@ class Story:
 
 def a_retracted_correction_stays_out_while_other_fields_change(story):
     story.change(rating="true", reasons=SECRET)
-    story.act("retract", story.newest("verdicts"), "--reason=We erred.")
+    story.act("retract", story.newest("verdicts"), "--reason=We erred.", "--go-back")
     same(story.desk.imports("--quiet").stderr, "")
     for fields in {"speaker": "Omar Vell"}, {"new link": model.LINKS["new link"]}, {}:
         story.change(**fields)
@@ -61,10 +61,18 @@ def a_retracted_correction_stays_out_while_other_fields_change(story):
     story.readers_get(rating="misleading", reasons="We looked again.")
 
 
+def a_withdrawn_rating_stays_away(story):
+    story.change(rating="true", reasons=SECRET)
+    story.act("retract", story.newest("verdicts"), "--reason=We erred.")
+    for fields in {}, {"speaker": "Omar Vell"}:
+        story.change(**fields)
+        same(story.desk.for_readers()[0], [])
+
+
 def a_new_address_does_not_bring_back_a_correction(story):
     for rating, how in ("true", []), ("mixed", ["--erase"]):
         story.change(rating=rating, reasons=f"{SECRET} It is {rating}.")
-        story.act("retract", story.newest("verdicts"), "--reason=We erred.", *how)
+        story.act("retract", story.newest("verdicts"), "--reason=We erred.", "--go-back", *how)
         story.row["address"] = f"/bridge-{rating}"
         story.desk.keep(story.row, BYSTANDER)
         for _ in range(3):
@@ -92,7 +100,7 @@ def erased_reasons_are_neither_printed_nor_signed_again(story):
 def an_erased_wording_leaves_cron_quiet(story):
     erased = story.newest("claims")
     story.act("edit", erased, "--speaker=A resident", "--correction=Private.", "--publish")
-    story.act("retract", erased, "--erase", "--reason=Private.")
+    story.act("retract", erased, "--erase", "--keep-check", "--reason=Private.")
     story.change()
     story.readers_get(speaker="A resident")
 
@@ -172,14 +180,14 @@ def a_row_that_is_down_stays_out_step_by_step(story):
 
 def retracted_reasons_need_an_answer(story):
     story.change(rating="true", reasons=SECRET)
-    story.act("retract", story.newest("verdicts"), "--reason=We erred.")
+    story.act("retract", story.newest("verdicts"), "--reason=We erred.", "--go-back")
     story.change(code=5, rating="mostly-true")
     story.readers_get(rating="false", reasons=model.FIRST["reasons"])
 
 
 def a_retracted_rating_returns_when_the_source_says_it_anew(story):
     story.change(rating="true")
-    story.act("retract", story.newest("verdicts"), "--reason=We erred.")
+    story.act("retract", story.newest("verdicts"), "--reason=We erred.", "--go-back")
     for rating in "false", "true":
         story.change(rating=rating)
         story.readers_get(rating=rating)
@@ -243,7 +251,7 @@ def with_both(test):
 
 main([a_stale_sheet_undoes_no_correction_of_the_website, *map(with_both, [
     a_retracted_correction_stays_out_while_other_fields_change,
-    a_new_address_does_not_bring_back_a_correction,
+    a_withdrawn_rating_stays_away, a_new_address_does_not_bring_back_a_correction,
     erased_reasons_are_neither_printed_nor_signed_again, an_erased_wording_leaves_cron_quiet,
     a_checkers_import_is_not_published_by_cron,
     a_claim_that_is_written_anew_keeps_an_edited_speaker,

@@ -47,8 +47,8 @@ class Room:
         return self.edit("--rating", rating, "--rationale", f"So it is {rating}.",
                          "--correction", note, claim=claim)
 
-    def retract(self, verdict, reason):
-        self.desk.run("retract", verdict, "--reason", reason)
+    def retract(self, verdict, reason, *options):
+        self.desk.run("retract", verdict, "--reason", reason, *options)
 
     def get(self, path):
         status, data = self.node.get(path)
@@ -102,7 +102,8 @@ def a_correction_outlasts_an_update_a_rewording_and_a_retraction(folder, start):
 
 def going_back_is_told_above_the_rating_that_returns(folder, start):
     room = Room(folder, start)
-    room.retract(room.correct("true", "We misread the tariff."), "The new tariff was a draft.")
+    room.retract(room.correct("true", "We misread the tariff."), "The new tariff was a draft.",
+                 "--go-back")
     told = [f"{TAKEN_BACK} The new tariff was a draft. The rating was True.",
             f"{CORRECTED} We misread the tariff. The rating was False."]
     room.expect(*told)
@@ -117,7 +118,7 @@ def going_back_is_told_above_the_rating_that_returns(folder, start):
 def going_back_to_the_same_rating_names_none(folder, start):
     room = Room(folder, start)
     update = room.edit("--rationale", "The port confirms it.", "--update", "It has answered.")
-    room.retract(update, "That was another port.")
+    room.retract(update, "That was another port.", "--go-back")
     room.expect(f"{TAKEN_BACK} That was another port.")
     room.verify()
 
@@ -194,7 +195,7 @@ def an_erased_wording_takes_its_note_along(folder, start):
     room = Room(folder, start)
     middle = room.desk.run("claim", "correct", room.claim, "--text", "It is free.", "--note", "Ann.")
     room.desk.run("claim", "correct", middle, "--text", "It is dear.", "--note", "We misheard.")
-    room.desk.run("erase", middle, "--reason", "A court order.")
+    room.desk.run("erase", middle, "--keep-check", "--reason", "A court order.")
     room.expect("Claim corrected Read the first wording We misheard.")
     room.verify()
 

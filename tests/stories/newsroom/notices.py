@@ -76,7 +76,8 @@ def retracted(it):
 def retracted_and_corrected(it):
     yield it.judge_wrongly()
     yield it.run("retract", it.run("verdict", "add", it.claim, "--rating=misleading",
-                                   "--rationale=Hardly.", "--publish"), "--reason=Too early.")
+                                   "--rationale=Hardly.", "--publish"), "--reason=Too early.",
+                 "--go-back")
     yield it.judge("false", CORRECTION)
 
 

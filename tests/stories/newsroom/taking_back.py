@@ -26,10 +26,13 @@ def operators_reason(turn):
 
 @action(2, fits=Check.standing, commands="retract")
 def withdraw(turn, check):
-    """A published verdict. The odd variants erase it. That cancels the schedule of a
-    verdict that repeats it."""
+    """A published verdict, and all its versions if it counts. The odd variants erase
+    them. That cancels the schedule of a verdict that repeats one."""
     verdict = check.standing()[turn.variant // 2 % len(check.standing())]
     versions, erases = [verdict, *verdict.unmended()], turn.variant % 2 == 1
+    last = check.standing()[-1]
+    if verdict in (last, *last.unmended()) and not check.is_outdated(last):
+        versions = [each for each in check.verdicts[::-1] if erases or not each.is_withdrawn]
     if turn.attempt(turn.is_editor,
                     ["retract", verdict.id, "--reason", "Wrong.", *["--erase"] * erases],
                     ["retract", verdict.id, "Wrong.", {"erase": erases}],
@@ -38,7 +41,7 @@ def withdraw(turn, check):
         for each in versions:
             each.is_withdrawn = True
             each.is_erased |= erases
-        if check.pending and check.pending.repeats is verdict:
+        if check.pending and check.pending.repeats in versions:
             check.schedule, check.planned = None, []
 
 
@@ -60,7 +63,7 @@ def undo_rewording(turn, check):
     office, current = turn.world.office, check.current()
     new, *_ = office.by("harbor", "claim", "correct", current.id,
                         "--text", "Other words.", "--publish").split()
-    office.by("harbor", "retract", new, "--reason", "Never said.")
+    office.by("harbor", "retract", new, "--reason", "Never said.", "--go-back")
     turn.world.settle()
 
 
