@@ -519,8 +519,11 @@ def an_edit_names_the_rating_that_stays_on_an_undone_rewording(folder, _):
     desk = staffed_desk(folder, ())
     claim = write_claim(desk, "The ferry is free.")
     write_verdict(desk, claim, "false", "No.")
-    left = desk.by("cyd", "edit", claim, "--text=The bus is free.", "--correction=The bus.")
-    desk.by("cyd", "retract", desk.json("chain", claim)["links"][0]["record"]["id"], "--reason=The ferry.")
+    newer = desk.by("cyd", "claim", "correct", claim, "--text=The bus is free.")
+    laptop = desk.copy("laptop")
+    left = laptop.by("harbor", "verdict", "add", newer)
+    desk.by("cyd", "retract", newer, "--reason=The ferry.", "--go-back")
+    desk.run("import", laptop.export("export", "--all"))
     desk.by("cyd", "edit", claim, "--rating=mixed", "--update=On Sundays.")
     check(f"assay retract {left[:14]}" in " ".join(desk.said.split()), desk.said)
 
