@@ -10,7 +10,7 @@ import os
 import subprocess
 import sys
 
-from driver import RELEASED, main, new_ledger
+from driver import RELEASED, check, main, new_ledger
 from releases import records
 
 
@@ -94,6 +94,26 @@ def the_released_program_takes_a_story(folder, _start):
     records.check_file(file)
 
 
+def the_released_program_passes_on_an_emptied_detail(folder, _start):
+    ledger = new_ledger(folder, "emptied")
+    harbor = Team(ledger, "Harbor")
+    harbor.write("harbor", "team", "profile", "--url", "https://port.example/",
+                 "--contact", "Box 1", "--word", "false=Hoax")
+    harbor.write("harbor", "team", "profile", "--name", "Harbor Desk", "--unset", "url",
+                 "--unset", "contact", "--word", "false=")
+    between = new_ledger(folder, "between", RELEASED)
+    last = new_ledger(folder, "last")
+    for number, (giver, taker) in enumerate([(ledger, between), (between, last)]):
+        file = os.path.join(folder, f"{number}.assay")
+        giver.run("export", "--all", "-o", file)
+        taker.run("import", file)
+        taker.trust(harbor.team)
+        shown = taker.run("team", "show", harbor.team)
+        check("Harbor Desk" in shown, shown)
+        for value in "port.example", "Box 1", "Hoax":
+            check((value in shown) == (taker is between), f"{value}: {shown}")
+
+
 def both_versions_read_added_keys_alike(folder, _start):
     """These records have keys and relations with right and with wrong values."""
     file = os.path.join(folder, "added.assay")
@@ -102,4 +122,6 @@ def both_versions_read_added_keys_alike(folder, _start):
 
 
 if __name__ == "__main__":
-    main([the_released_program_takes_a_story, both_versions_read_added_keys_alike])
+    main([the_released_program_takes_a_story,
+          the_released_program_passes_on_an_emptied_detail,
+          both_versions_read_added_keys_alike])
