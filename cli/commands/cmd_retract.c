@@ -143,6 +143,7 @@ static enum cli_exit run_one(struct cli_context *context,
     static const struct cli_statement_form form = {
         .name = "retract",
         .has_choices = true,
+        .removes = true,
         .option = "reason",
         .hint = "Say why the record is withdrawn.",
         .read = read_record,

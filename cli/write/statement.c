@@ -220,7 +220,7 @@ static enum cli_exit sign(struct cli_statement *statement,
     struct store_batch *batch = NULL;
     enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (code == CLI_DONE) {
+    if (code == CLI_DONE && !attempt->form->removes) {
         cli_act_begin(context, batch, &statement->signer, &attempt->act);
         store_act_keep_byline(&attempt->act);
         code = cli_context_err(context, attempt->act.err);

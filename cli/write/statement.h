@@ -67,6 +67,7 @@ struct cli_statement_form {
     const char *name; /* Chooses the words of a refusal (refusals.h). */
     bool keeps_hour;  /* It may write the next version of a scheduled draft. */
     bool has_choices; /* Its planner may meet some (choices.h). */
+    bool removes;     /* It may be about a byline, so it signs none again. */
     bool needs_root;  /* Only the team's root may say it. */
     const char *option; /* The one that gives its text. */
     const char *hint;   /* For the editor, where that option is left out; NULL:

@@ -2,6 +2,7 @@
 #include "admit.h"
 
 #include "../desk/last_good.h"
+#include "../public/cover.h"
 #include "../refs.h"
 #include "../teams/grants.h"
 #include "../view_rules.h"
@@ -277,7 +278,9 @@ void store_act_keep_byline(struct store_act *act)
         assay_names_byline(store_view_logs(view), validity, earlier,
                            &row.record) == ASSAY_OK &&
         assay_note_read(ASSAY_KIND_BYLINE, row.record.body, &name, NULL) ==
-            ASSAY_OK) {
+            ASSAY_OK &&
+        !store_cover_is_any(
+            store_cover_of(view, &act->by.team, &row.record.id))) {
         (void)store_act_put_note(act, &draft, name.text);
     }
 }

@@ -33,7 +33,7 @@ bool store_act_give_terms(struct store_act *act,
                           const struct store_admission *admission);
 
 /* For the member: signs the byline of their earlier terms again, unless their
- * grant has had one. */
+ * grant has had one, or it is taken down or hidden. */
 void store_act_keep_byline(struct store_act *act);
 
 /* Makes all of a log good. */

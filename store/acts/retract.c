@@ -109,7 +109,7 @@ static void list_versions(const struct store_retracting *retracting,
         act, store_parts_move_to_mended(store_act_view(act), &id)));
 }
 
-static void list_parts(const struct store_retracting *retracting,
+static void list_parts(const struct store_retracting *retracting, uint64_t kind,
                        struct assay_buffer *ids)
 {
     const struct store_withdrawal *request = &retracting->request;
@@ -118,7 +118,7 @@ static void list_parts(const struct store_retracting *retracting,
     struct store_parts parts = {0};
     const bool takes_all = request->reach == STORE_WITH_PARTS;
 
-    if (request->reach == STORE_ALONE) {
+    if (request->reach == STORE_ALONE && kind != ASSAY_KIND_BYLINE) {
         list_versions(retracting, ids);
     } else if (store_act_ok(act, store_parts_gather(store_act_view(act),
                                                     &request->id,
@@ -257,7 +257,7 @@ void store_retracting_begin(struct store_retracting *retracting)
         named.row.record.payload.kind == ASSAY_KIND_CLAIM;
     retracting->takes_reasons =
         retracting->is_whole_check && !has_erasure(act, &named.item);
-    list_parts(retracting, &parts);
+    list_parts(retracting, named.row.record.payload.kind, &parts);
     for (size_t i = 0; i < request->along.count; i++) {
         if (store_act_find_retractable(act, &request->along.items[i], &other)) {
             SYSTEM_ARRAY_ADD(&parts, other.item.id);

@@ -10,6 +10,7 @@
 #include "../log.h"
 #include "../teams/counted.h"
 #include "protocol/kind_row.h"
+#include "protocol/kinds/team.h"
 #include "protocol/record/earlier.h"
 #include "protocol/rules/edits.h"
 #include "protocol/rules/overtaken.h"
@@ -176,6 +177,48 @@ static void add_fallen_originals(struct store_walk *walk)
     }
 }
 
+/* Once a retraction has erased both names, their hidden copies go together. */
+static bool is_same_name(struct store_view *view, const struct store_row *a,
+                         const struct store_row *b)
+{
+    struct store_erasure erasure;
+    struct assay_note names[2];
+
+    if (a->is_erased && b->is_erased) {
+        return store_view_erasure(view, b->lsn, &erasure) == ASSAY_OK &&
+               erasure.has_by;
+    }
+    return assay_note_read(ASSAY_KIND_BYLINE, a->record.body, &names[0],
+                           nullptr) == ASSAY_OK &&
+           assay_note_read(ASSAY_KIND_BYLINE, b->record.body, &names[1],
+                           nullptr) == ASSAY_OK &&
+           assay_bytes_equal(names[0].text, names[1].text);
+}
+
+/* New terms have a member's byline signed again. */
+static void add_same_bylines(struct store_walk *walk,
+                             const struct store_row *byline,
+                             const struct store_log *own)
+{
+    const struct store_log_query query = {&own->team, &own->key};
+    struct store_log log;
+    struct store_row row;
+    uint64_t after = 0;
+
+    while (store_walk_ok(walk,
+                         store_log_next_of(walk->view, &query, &after, &log))) {
+        uint64_t lsn = 0;
+
+        while (
+            store_walk_next(walk, &log.grant, ASSAY_KIND_BYLINE, &lsn, &row)) {
+            if (row.log_lsn == log.log_lsn &&
+                is_same_name(walk->view, byline, &row)) {
+                store_walk_take(walk, &row);
+            }
+        }
+    }
+}
+
 /* A page's copies and posts go with it, whoever uses them. */
 static bool is_shared(struct store_walk *walk, struct store_row *row)
 {
@@ -271,6 +314,9 @@ enum assay_err store_parts_gather(struct store_view *view,
           (purpose == STORE_TO_BLACK_OUT ? STORE_BONDS_AROUND : 0));
 
     store_walk_step(&walk, &row.record, STORE_BOND(EARLIER_EDITS));
+    if (row.record.payload.kind == ASSAY_KIND_BYLINE) {
+        add_same_bylines(&walk, &row, &log);
+    }
     /* A record that was added may have been the last user of another. */
     for (size_t count = 0; walk.err == ASSAY_OK && count < parts->own.count;) {
         count = parts->own.count;

@@ -182,8 +182,10 @@ await check("a lost key's address goes to the new key, on the root key's word", 
     await tried(member, "mail", `${name}@example.org`);
     await nextMail();
     assert.equal(await ann.lostAddress(member.key), null);
-    await ann.markLost(harbor.root, member.key);
-    await ann.revoke(harbor.root, member.key);
+    const revoke = () => ann.revoke(harbor.root, member.key);
+    await (name === "fay"
+      ? ann.revokeLost(harbor.root, member.key, revoke)
+      : ann.markLost(harbor.root, member.key).then(revoke));
     return member.key;
   }
   const [fay, gil, hal] = [await lose("fay"), await lose("gil"), await lose("hal")];

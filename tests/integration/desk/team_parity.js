@@ -8,11 +8,13 @@ import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 
 import * as drafts from "../../../web/assets/desk/core/drafts.js";
+import { lostKeys } from "../../../web/assets/desk/core/index.js";
 import { hex } from "../../../web/assets/desk/core/input.js";
+import { keyOf, posted, seal } from "../../../web/assets/desk/core/seal.js";
 import { fromHex } from "../../../web/assets/verify/bytes.js";
 import { formatId } from "../../../web/assets/verify/id.js";
 import { verify } from "../../../web/assets/verify/index.js";
-import { KIND } from "../../../web/assets/verify/kinds.js";
+import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
 import { Ledger, assay, check, newLedger, startNode } from "../../driver/index.js";
 import { signerOf } from "./parity/writers.js";
 import { logIn, newKey, planned, refuses } from "./support.js";
@@ -173,4 +175,112 @@ await check("the root key signs nothing that a node has slipped into a plan", as
     }
     assert.equal(counting.count, 0);
   }, send);
+});
+
+/** Gives work a client, and a test that an act signs nothing after a lie. */
+function withLiar(ledger, work) {
+  const counting = { ...root, count: 0, sign: (bytes) => (counting.count++, root.sign(bytes)) };
+  let lie = {};
+  async function send(url, init) {
+    const name = url.pathname.split("/").pop();
+    const forged = lie.forged && name === "records" && JSON.parse(init.body).ids[0] === lie.forged.id;
+    if (forged) return Response.json({ records: [lie.forged] });
+    const response = await fetch(url, init);
+    if (!response.ok || !(name === "plan" || lie[name])) return response;
+    const answer = await response.json();
+    lie[name]?.(answer);
+    for (const extra of name === "plan" ? lie.extra ?? [] : []) {
+      answer.records.push((await planned({ grant: team }, extra)).item);
+    }
+    return Response.json(answer);
+  }
+  async function resists(told, act, code = "node-lies") {
+    lie = told;
+    await refuses(code, act(counting)).finally(() => (lie = {}));
+    assert.equal(counting.count, 0);
+  }
+  return withClient(ledger, (desk) => work(desk, resists), send);
+}
+
+/** The entry of a record that a stranger has signed under a grant of the team. */
+async function forge(made, grant, kind, body) {
+  const key = newKey();
+  const record = await seal(key, made, { auth: hex(grant), seq: 1, prev: [] });
+  const entry = { id: record.id, key: keyOf(key.publicKey), signed: posted([record])[0] };
+  return { ...entry, kind, body, speaker: { is_root: true } };
+}
+
+await check("the root key adds no node that the team has not named under an ending grant", () =>
+  withLiar(withLaptopOf("ben"), async (desk, resists) => {
+    const node = formatId("node", hex(keys.new));
+    const acts = desk.answering([skip, { sort: "node", is_kept: true }]);
+    for (const grant of [team, grants.ben]) {
+      const entry = await forge(drafts.node(team, node), grant, "desk", { node });
+      const lie = { overview: ({ nodes }) => nodes.push(entry), extra: [drafts.node(team, node)] };
+      await resists(lie, (key) => acts.profile(key, { contact: "Box 2" }));
+      await resists(lie, (key) => acts.profile(key, { signoffs: 2 }));
+      await resists(lie, () => rotate(desk, [skip, { sort: "node", is_kept: true }]));
+      entry.carried_for = keys.ben;
+      await resists(lie, (key) => acts.revoke(key, keys.ben));
+    }
+    await resists({ extra: [drafts.node(team, LAPTOP)] }, (key) => acts.profile(key, { contact: "Box 2" }));
+    assert.ok(await desk.isSpare(spare.publicKey));
+  }));
+
+await check("a rule gives terms only to the members who were shown", () =>
+  withLiar(copyOf(first, "rule"), async (desk, resists) => {
+    const terms = { role: "editor", signoffs: 0 };
+    const grant = (name, ...old) => {
+      const made = drafts.member({ key: keys[name], name }, terms);
+      return drafts.heldFor({ ...made, about: drafts.naming(RELATION.succeeds, old) }, team);
+    };
+    const inForce = (id) => ({ team: { grants: all } }) => all.push({ grant: id, state: "in-force" });
+    const rule = (shown) => (key) => desk.profile(key, { signoffs: 1, editorSignoffs: 0, shown });
+    await desk.revoke(root, keys.eve, { last: { [grants.eve]: null } });
+    const extra = [grant("eve", grants.eve)];
+    await resists({ extra }, rule());
+    await resists({ extra, overview: inForce(grants.eve) }, rule((await desk.overview()).team), "new-members");
+    const forged = await forge(grant("new"), team, "member", { name: "new" });
+    await resists({ forged, extra: [grant("new", forged.id)], overview: inForce(forged.id) }, rule());
+  }));
+
+await check("a leaver's node stays or leaves as the member has said", async () => {
+  const ledger = withLaptopOf("ben");
+  ledger.run("desk", "add", LAPTOP, "--as", "eve");
+  await withLiar(ledger, async (desk, resists) => {
+    const last = { [grants.ben]: claims[1] };
+    const { nodes } = await desk.overview();
+    const { id } = nodes.find(({ key }) => key === keys.eve);
+    const keep = { last, nodes: { [LAPTOP]: true } };
+    await resists({ extra: [drafts.nodeRemoval(id)] }, (key) => desk.revoke(key, keys.ben, keep));
+    await desk.retract(id, "Not mine.");
+    await resists({ extra: [drafts.node(team, LAPTOP)] }, (key) => desk.revoke(key, keys.ben, { last }));
+  });
+});
+
+await check("a laptop that new terms have carried along can be kept, or leaves", async () => {
+  const carried = withLaptopOf("ben");
+  carried.attempt("team", "profile", "--signoffs", "2", "--skip-unreached", "--as", "root");
+  for (const stays of [true, false]) {
+    await withClient(copyOf(carried, "carried"), async (desk) => {
+      const laptops = async () => (await desk.overview()).nodes.filter(({ body }) => body.node === LAPTOP);
+      assert.deepEqual((await laptops()).map((it) => it.carried_for), [keys.ben]);
+      await desk.answering([skip]).revoke(root, keys.ben, { nodes: stays ? { [LAPTOP]: true } : {} });
+      assert.equal((await laptops()).length, Number(stays));
+    });
+  }
+});
+
+await check("a lost key is marked only once it is revoked", async () => {
+  const ledger = withLaptopOf("ben");
+  const before = idsOf(ledger);
+  await withClient(ledger, async (desk) => {
+    const lose = (key, answers) => desk.revokeLost(root, key, () => desk.answering(answers).revoke(root, key));
+    await refuses("undecided", lose(keys.ben, []));
+    assert.deepEqual(idsOf(ledger), before);
+    await lose(keys.ben, [skip]);
+    assert.deepEqual(lostKeys(await desk.overview()), { [keys.ben]: null });
+    await lose(keys.ann, [skip]);
+  });
+  assert.equal(ledger.json("stats").kinds.note, 2);
 });

@@ -5,30 +5,32 @@ import assert from "node:assert/strict";
 
 import * as drafts from "../../../web/assets/desk/core/drafts.js";
 import { hex } from "../../../web/assets/desk/core/input.js";
+import { keyOf, posted, seal } from "../../../web/assets/desk/core/seal.js";
 import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
 import { check } from "../../driver/index.js";
-import { logIn, newDesk, planned, refuses } from "./support.js";
+import { foundAt, hire, logIn, newDesk, newKey, planned, refuses } from "./support.js";
 
 const harbor = await newDesk("Harbor", { signoffs: 0 });
 const { node } = harbor;
 const WHY = "It has to go.";
 
-/** What the node does to a plan. */
+/** What the node does to the answer of each call. */
 let lie = {};
 const ann = await logIn(node, harbor.ann, async (url, init) => {
-  if (!url.pathname.endsWith("/plan")) return fetch(url, init);
+  const name = url.pathname.split("/").pop();
+  if (!lie[name]) return fetch(url, init);
   const response = await fetch(url, init);
   const answer = await response.json();
-  await lie.answer?.(answer);
+  await lie[name](answer);
   return new Response(JSON.stringify(answer), response);
 });
 
 /** The action fails before anything is signed, if its plan has one more record. */
-async function resists(kind, id, action) {
+async function resists(kind, id, action, ...more) {
   const before = ann.signer.count;
-  lie.answer = async (plan) => {
+  lie.plan = async (plan) => {
     const made = kind === KIND.retract
-      ? drafts.reply(kind, id, WHY)
+      ? drafts.reply(kind, id, WHY, more)
       : drafts.reply(kind, id, undefined, [[RELATION.belongsTo, hex(plan.id)]]);
     plan.records.push((await planned(ann, made)).item);
   };
@@ -151,6 +153,66 @@ await check("a withdrawal takes no part that is not named", async () => {
   const { claim } = await rated("The mill is shut and sold.");
   const [shut, sold] = await split(claim, "The mill is shut.", "The mill is sold.");
   await resists(KIND.retract, sold, () => ann.withdraw(claim, WHY, { all: true, parts: [shut] }));
+});
+
+await check("no note or link from outside the desk ties another check to an erasure", async () => {
+  const { claim } = await rated("The quay is new.");
+  const { ann: outsider } = await foundAt(harbor, "Dune", 0);
+  const [on, other] = [[RELATION.on, hex(claim)], hex(stranger.claim)];
+  const note = { kind: KIND.note, body: { 1: "{}" }, about: [on, [RELATION.signsAgain, other]] };
+  const link = { kind: KIND.link, body: {}, about: [on, [RELATION.replaces, other]] };
+  const unsigned = { publicKey: ann.signer.publicKey, sign: newKey().sign };
+  for (const [signer, grant] of [[newKey(), ann.grant], [unsigned, ann.grant], [outsider.signer, outsider.grant]]) {
+    const entry = async (kind, made) => {
+      const record = await seal(signer, made, { auth: hex(grant), seq: 1, prev: [] });
+      return { id: record.id, key: keyOf(signer.publicKey), kind, signed: posted([record])[0] };
+    };
+    const [noted, linked] = [await entry("note", note), await entry("link", link)];
+    for (lie of [
+      { notes: ({ notes }) => notes.push(noted) },
+      { chain: (it) => it.claim.record.id === claim && it.links.push({ record: linked }) },
+      { chain: ({ rewordings }) => rewordings.push(linked) },
+    ]) {
+      const erase = () => ann.withdraw(claim, WHY, { erase: true, all: true });
+      await resists(KIND.retract, stranger.claim, erase, [RELATION.erases, other]);
+    }
+  }
+});
+
+await check("an erasure takes the fallen original, and a newer copy of the page", async () => {
+  const ben = await hire(harbor, "Ben", "editor", 0);
+  const save = async (member, text) => (await member.captureFile(
+    new Blob([text], { type: "text/plain" }), { url: "https://ferry.example/" }))[0];
+  const page = await save(ben, "Uma paid four euros.");
+  const fallen = await ben.claim({ text: "Uma rode for free." });
+  const place = await ben.place(page, { exact: "Uma paid" });
+  const cites = [await ben.source({ claim: fallen, stance: "refutes", place })];
+  await ben.verdict({ claim: fallen, rating: "false", rationale: "Uma paid.", cites, publish: true });
+  await ann.revoke(harbor.root, ben.key, { last: { [ben.grant]: null } });
+  const item = (await ann.inbox()).items.find(({ kind }) => kind === "fallen");
+  const { id } = await ann.signAgain(item, { publish: true });
+  const newer = await save(ann, "Uma paid five euros.");
+  const entry = await ann.record(id);
+  await ann.withdraw((entry.claim ?? entry).id, WHY, { erase: true });
+  for (const each of [id, fallen, page, newer, ...cites]) {
+    assert.equal((await ann.record(each)).state.body, "erased", each);
+  }
+  assert.doesNotMatch(harbor.ledger.run("log", "--json", "--limit", "100"), /Uma/);
+});
+
+await check("an erased byline takes its copy under new terms along, and no other", async () => {
+  const cem = await hire(harbor, "Cem", "checker", 0);
+  const first = await cem.byline("Cem Secret");
+  const pairs = await ann.regrant(harbor.root, cem.key, { role: "editor", signoffs: 0 });
+  const editor = await logIn(node, { signer: cem.signer, grant: pairs[cem.grant] });
+  const copy = await editor.byline("Cem Secret");
+  await editor.byline("C. Pen");
+  const [mine, other] = [await ann.byline("A. Pen"), await ann.byline("Cem Secret")];
+  const erase = () => ann.retract(mine, WHY, { erase: true });
+  await resists(KIND.retract, other, erase, [RELATION.erases, hex(other)]);
+  await editor.retract(first, WHY, { erase: true });
+  assert.deepEqual((await editor.overview()).bylines.map(({ body }) => body.name), ["C. Pen"]);
+  await editor.retract(copy, WHY, { erase: true });
 });
 
 await node.stop();

@@ -46,6 +46,31 @@ def new_terms_keep_the_byline_unless_it_was_removed(folder, _):
         same(ledger.json("stats")["kinds"]["byline"], count)
 
 
+def a_byline_that_goes_is_not_signed_again_and_takes_its_copy(folder, _):
+    first, _ = with_ben(folder, "checker", 0)
+    first.by("ben", "name", "set", "Ben Secret")
+    byline = max(first.json("log")["records"], key=lambda each: each["lsn"])["id"]
+    admit(first, "editor", 0)
+    copied = first.copy("copied")
+    signer_of(copied, "ben")
+    why = (byline, "--reason", "So.")
+    for name, base, count, words in (
+            ("erased", first, 1, ("retract", *why, "--erase")),
+            ("retracted", first, 1, ("retract", *why)),
+            ("down", first, 1, ("takedown", *why)),
+            ("both", copied, 2, ("retract", *why, "--erase")),
+            ("ordered", copied, 2, ("erase", *why))):
+        desk = base.copy(name)
+        desk.by("ben", *words)
+        signer_of(desk, "ben")
+        same((name, desk.json("stats")["kinds"]["byline"]), (name, count))
+        if "--erase" in words or "erase" in words:
+            check("Secret" not in desk.run("--json", "log"), f"{name}: the name stays")
+    copied.by("ben", "name", "set", "B. Pen")
+    copied.by("ben", "retract", *why, "--erase")
+    check("B. Pen" in copied.run("--json", "log"), "another name went along")
+
+
 def a_rule_binds_the_checkers(folder, _):
     desk, _ = with_ben(folder, "checker", 0)
     for key, role, signoffs in ("cyd", "checker", 3), ("dan", "editor", 0), ("eve", "checker", 0):
@@ -139,6 +164,7 @@ def new_terms_name_what_is_scheduled(folder, _):
 
 main([new_terms_name_what_is_scheduled, a_promotion_revokes_only_what_allows_more, the_archivists_role_replaces_nothing,
       new_terms_keep_the_byline_unless_it_was_removed, a_rule_binds_the_checkers,
+      a_byline_that_goes_is_not_signed_again_and_takes_its_copy,
       an_emptied_detail_is_gone_and_no_word_has_two_ratings,
       a_script_makes_an_editor_a_checker, a_promoted_member_keeps_his_node,
       terms_change_by_a_members_name, a_desk_goes_on_keeping_drafts])

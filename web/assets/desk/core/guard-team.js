@@ -12,7 +12,7 @@ import { expect, ignoring } from "./error.js";
 import { provenRecordOf } from "./evidence.js";
 import { hex } from "./input.js";
 import { endOf, isInLog } from "./log.js";
-import { entryOf, readGrant } from "./member.js";
+import { entryOf, grantOf, readGrant } from "./member.js";
 import { isDraft, isEqual } from "./planned.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
@@ -28,13 +28,14 @@ import { isDraft, isEqual } from "./planned.js";
  * @property {Record<string, number | undefined>} [rule] Sign-offs by role.
  * @property {{key: string, last: Record<string, string[]>, note?: string}}
  *   [revokes]
- * @property {Json[]} nodes The desk records that may be signed again.
- * @property {boolean} [removes] Whether those nodes may also leave.
- * @typedef {{root: Member, records: SignedRecord[], wish: Wish}} Plan
+ * @property {Json[]} [settles] The desk records whose nodes stay or leave.
+ * @typedef {{root: Member, records: SignedRecord[], wish: Wish,
+ *   overview: Json}} Plan
  * @typedef {(plan: Plan, record: SignedRecord) => Promise<Draft>} Build
  */
 
 const [SIGNOFFS, HOLD] = [6, 7]; // The keys in a profile.
+const [NODE, ADDRESS] = [1, 2]; // The keys in a desk record.
 const KEEPS_DRAFTS = drafts.profile({ hold: true });
 
 /** @type {(root: Member, id: string) => Promise<SignedRecord>} */
@@ -51,8 +52,13 @@ async function memberGrant(root, id) {
   return grant;
 }
 
+/** @type {(team: Json) => string[]} */
+export const idsInForce = ({ grants }) => grants
+  .filter((/** @type {Json} */ it) => it.state === "in-force")
+  .map((/** @type {Json} */ it) => hex(it.grant));
+
 /** @type {Build} */
-async function member({ root, wish }, record) {
+async function member({ root, wish, overview }, record) {
   const { team } = root.me;
   const [id] = named(record, RELATION.succeeds);
   const old = id ? await memberGrant(root, id) : undefined;
@@ -61,6 +67,7 @@ async function member({ root, wish }, record) {
     role: old?.role,
     signoffs: wish.rule?.[old?.role ?? ""],
   };
+  expect(!id || idsInForce(overview.team).includes(id));
   expect(role && signoffs !== undefined && (old ? hex(old.key) === key : name));
   expect(`${Object.values(record.grant.member ?? {})}` ===
     `${[key, role, signoffs]}`);
@@ -83,7 +90,7 @@ async function member({ root, wish }, record) {
 }
 
 /** @type {Build} */
-async function revoke({ root, records, wish }, record) {
+async function revoke({ root, records, wish, overview }, record) {
   const { revoked = "", last = [] } = record.grant;
   const owner = await memberGrant(root, revoked);
   const chosen = wish.revokes?.last[revoked];
@@ -92,7 +99,8 @@ async function revoke({ root, records, wish }, record) {
   const good = chosen ?? (await endOf(root.call, owner)).heads;
 
   expect(hex(owner.key) === wish.revokes?.key ||
-    records.some(({ grant }) => grant.member?.key === hex(owner.key)));
+    (idsInForce(overview.team).includes(revoked) &&
+      records.some(({ grant }) => grant.member?.key === hex(owner.key))));
   expect((good.length === 0) === (last.length === 0));
   // Only the rest of a write and of a set hour is good beside what was chosen.
   // The records of a set hour are not stored before it.
@@ -111,28 +119,91 @@ async function revoke({ root, records, wish }, record) {
   };
 }
 
-/** @type {(wish: Wish, node: unknown) => drafts.Fields[]} */
-const namings = ({ nodes }, node) => nodes.map(provenRecordOf)
-  .filter(({ kind }) => kind === KIND.desk)
-  .map(drafts.fieldsOf).filter((body) => body[1] === node);
+/**
+ * Those of some entries by which the team has named a node.
+ * @param {Member} root
+ * @param {Json[]} entries
+ * @param {unknown} node
+ */
+async function namings({ call, me }, entries, node) {
+  const found = [];
 
-/** @type {Build} */
-async function desk({ root, wish }, record) {
-  const body = drafts.fieldsOf(record);
-  const node = String(body[1]);
+  for (const it of entries.map(provenRecordOf)) {
+    const body = drafts.fieldsOf(it);
 
-  expect(namings(wish, node).some((it) => !body[2] || it[2] === body[2]));
-  expect(!root.answers?.some((it) =>
-    it.sort !== "unreached" && it.id === node && !it.is_kept));
-  return drafts.node(root.me.team, node, body[2] ? String(body[2]) : null);
+    if (it.kind !== KIND.desk || body[NODE] !== node) continue;
+    const { team, is_root: isRoots } = await grantOf(call, it);
+
+    expect(team === me.team);
+    found.push({ id: it.id, auth: it.auth, address: body[ADDRESS], isRoots });
+  }
+  return found;
+}
+
+/**
+ * Those that the act is about. The root may have named a leaver's node in their
+ * place.
+ * @param {Plan} plan
+ * @param {unknown} node
+ */
+async function endingNamings({ root, records, wish, overview }, node) {
+  const ended = records.map(({ grant }) => grant.revoked);
+
+  return (await namings(root, wish.settles ?? overview.nodes, node))
+    .filter(({ auth, isRoots }) =>
+      ended.includes(auth) || (wish.revokes ? isRoots : wish.settles));
+}
+
+/**
+ * Whether the member keeps a node. Without an answer, only this one is kept.
+ * @type {(plan: Plan, node: unknown) => boolean | undefined}
+ */
+function keeps({ root: { answers = [] }, overview }, node) {
+  const isOwn = node === overview.node;
+  const sort = isOwn ? "own-node" : "node";
+  const given = answers.filter((it) => it.sort === sort);
+  const answer =
+    given.find(({ id }) => id === node) ?? given.find(({ id }) => !id);
+
+  return answer?.is_kept ?? (isOwn || undefined);
 }
 
 /** @type {Build} */
-async function retract({ root, wish }, record) {
-  const old = await signed(root, named(record, RELATION.on)[0]);
+async function desk(plan, record) {
+  const { root, wish } = plan;
+  const { [NODE]: node, [ADDRESS]: address } = drafts.fieldsOf(record);
+  const all = await endingNamings(plan, node);
 
-  expect(wish.removes && old.kind === KIND.desk);
-  expect(namings(wish, drafts.fieldsOf(old)[1]).length > 0);
+  expect(all.some((it) => !address || it.address === address));
+  expect(!wish.settles || keeps(plan, node));
+  return drafts.node(root.me.team, `${node}`, address ? `${address}` : null);
+}
+
+/**
+ * Whether the desk still has a node after the plan.
+ * @type {(plan: Plan, node: unknown) => Promise<boolean>}
+ */
+async function remains({ root, records, overview }, node) {
+  const ended = records.flatMap((it) =>
+    [it.grant.revoked, ...named(it, RELATION.on)]);
+
+  return (await namings(root, overview.nodes, node))
+    .some(({ id, auth }) => !ended.includes(id) && !ended.includes(auth)) ||
+    records.some((it) =>
+      it.kind === KIND.desk && drafts.fieldsOf(it)[NODE] === node);
+}
+
+/** @type {Build} */
+async function retract(plan, record) {
+  const { root, wish } = plan;
+  const old = await signed(root, named(record, RELATION.on)[0]);
+  const { [NODE]: node, [ADDRESS]: address } = drafts.fieldsOf(old);
+  // No server leaves unasked.
+  const stays = keeps(plan, node) ?? Boolean(address);
+
+  expect(wish.settles && old.kind === KIND.desk);
+  expect((await endingNamings(plan, node)).length > 0);
+  expect(!stays || await remains(plan, node));
   return drafts.nodeRemoval(formatId("record", old.id));
 }
 
@@ -157,10 +228,10 @@ const isSame = ({ body, about }, record) =>
 
 /**
  * Gives the records to sign, or throws "node-lies".
- * @type {(root: Member, records: SignedRecord[], wish: Wish) =>
- *   Promise<Draft[]>}
+ * @type {(plan: Plan) => Promise<Draft[]>}
  */
-export async function checkTeamPlan(root, records, wish) {
+export async function checkTeamPlan(plan) {
+  const { records, wish } = plan;
   /** @param {number} kind */
   const count = (kind) => records.filter((it) => it.kind === kind).length;
   const all = [];
@@ -170,7 +241,7 @@ export async function checkTeamPlan(root, records, wish) {
   expect(!wish.profiles || count(KIND.profile) === wish.profiles.length);
   for (const record of records) {
     const build = BUILDS[kindName(record.kind)];
-    const draft = await build?.({ root, records, wish }, record);
+    const draft = await build?.(plan, record);
 
     expect(draft && isSame(draft, record));
     all.push(draft);

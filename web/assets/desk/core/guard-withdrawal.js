@@ -4,20 +4,17 @@
 // record that the member has named, and signed references must lead to each.
 
 import { bodyOf } from "../../verify/body.js";
-import { fromHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { fieldsOf } from "./drafts.js";
 import { expect, ignoring } from "./error.js";
-import { recordOf } from "./evidence.js";
+import { provenRecordOf } from "./evidence.js";
 import { isOfRow } from "./guard-again.js";
 import { isOfEdit } from "./guard-drafts.js";
 import { isPart } from "./guard-takedown.js";
 import { hex } from "./input.js";
-import { readGrant } from "./member.js";
 import { hasOnly, isEqual } from "./planned.js";
-import { endsOf } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Json } from "./evidence.js" */
@@ -61,14 +58,10 @@ async function above(plan, id, relations) {
  * @type {(plan: Plan, claim: string) => Promise<string[]>}
  */
 async function partsOf(plan, claim) {
-  const { links, verdicts, sources } = await plan.chain(claim);
-  /** @type {(items: Json[]) => SignedRecord[]} */
-  const recordsOf = (items) => items.map(({ record }) => recordOf(record));
+  const { verdicts, sources } = await plan.chain(claim);
 
   return [
-    ...await plan.wordings(claim),
-    ...recordsOf(links).map(endsOf)
-      .filter((ends) => ends.length === 2 && ends.includes(claim)).flat(),
+    ...await plan.neighbours(claim),
     ...plan.own([...verdicts, ...sources.filter(
       (/** @type {Json} */ { record }) => record.signed)])
       .filter((it) => named(it, on).includes(claim)).map(({ id }) => id),
@@ -87,13 +80,17 @@ async function twinsOf(plan, record, others) {
   const { notes } = await plan.member.call("notes", { id });
   /** @param {SignedRecord} it */
   const urlOf = (it) => it.kind === KIND.capture && bodyOf(it)?.url;
-  const pages = (await plan.find(others))
-    .filter((it) => urlOf(it) && urlOf(it) === urlOf(record));
+  const twins = (await plan.find(others))
+    .filter((it) => urlOf(it) && urlOf(it) === urlOf(record))
+    .map((it) => it.id);
 
-  return notes.map(recordOf)
-    .filter((note) => named(note, on).includes(record.id))
-    .flatMap((note) => named(note, signsAgain))
-    .concat(pages.map((it) => it.id));
+  for (const note of notes.map(provenRecordOf)) {
+    const fallen = named(note, signsAgain);
+
+    if (fallen.length > 0 && named(note, on).includes(record.id) &&
+      await plan.teamOf(note) === plan.member.me.team) twins.push(...fallen);
+  }
+  return twins;
 }
 
 /**
@@ -217,10 +214,8 @@ export async function checkWithdrawn(plan, retraction) {
     ...await takesAll(plan) ? [removes, removesRating] : [],
     ...erase ? [erasesReason] : [],
   ];
-  const { team } = await readGrant(
-    member.call, formatId("record", old.auth), fromHex(old.key));
 
-  expect(team === member.me.team && isEqual(rest, {}));
+  expect(await plan.teamOf(old) === member.me.team && isEqual(rest, {}));
   expect(reason === wish.text || isRevived);
   expect(hasOnly(retraction, on, erases, stillReplaces, saw, ...more));
   expect(!wish.answers?.some(({ id, is_kept: isKept }) =>
@@ -254,15 +249,25 @@ async function isVersion(plan, record) {
     : plan.hadWording(named(record, on)[0]);
 }
 
+/**
+ * New terms have a member's byline signed again.
+ * @type {(a: SignedRecord, b: SignedRecord) => boolean}
+ */
+const isSameByline = (a, b) =>
+  a.kind === KIND.byline && b.kind === a.kind && a.key === b.key &&
+  isEqual(fieldsOf(a), fieldsOf(b));
+
 /** @param {Plan} plan */
 export async function checkReach(plan) {
   const { reach, along = [] } = plan.wish.withdraws ?? {};
   const asked = [plan.id, ...along.map(hex)];
   const ids = plan.records.flatMap((it) => named(it, on));
+  const [subject] = await plan.find([plan.id]);
   const more = [];
 
   for (const it of await plan.find(ids)) {
-    if (!asked.includes(it.id) && !await isVersion(plan, it) &&
+    if (!asked.includes(it.id) && !isSameByline(subject, it) &&
+      !await isVersion(plan, it) &&
       !await isOfEdit(plan, plan.id, it.id)) more.push(it.id);
   }
   if (await takesAll(plan)) {
@@ -270,7 +275,6 @@ export async function checkReach(plan) {
   }
   if (reach === "alone" && more.length > 0) {
     const versions = await plan.mended();
-    const [subject] = await plan.find([plan.id]);
 
     expect(more.every((id) => versions.has(id) || isOfRow(plan, subject, id)));
   }

@@ -26,25 +26,43 @@ export const lostKeys = (overview) =>
  * @param {import("./wire.js").Wire} wire
  */
 export function lostKeyCalls(member, wire) {
-  /** @type {(root: Signer, lost: string, more: Json) => Promise<string>} */
-  async function tell(root, lost, more) {
+  /**
+   * Tells the node, and gives a function that signs the note. That runs in the
+   * root's session, since the member's may have ended.
+   * @type {(root: Signer, lost: string, more: Json) =>
+   *   Promise<() => Promise<string>>}
+   */
+  async function carry(root, lost, more) {
     const keeper = await asRoot(member, root);
     const call = wire.as(root, keeper.me.grant);
+    const draft = note(NOTE, member.me.team, { [lost]: more.to ?? null });
     // The new key is told if it has no address.
     await call("notices-carry", { channel: "mail", lost, ...more })
       .catch(() => {});
-    return say(keeper, note(NOTE, member.me.team, { [lost]: more.to ?? null }));
+    return () => say({ ...keeper, call }, draft);
   }
   return {
     /** @type {(root: Signer, lost: string) => Promise<string>} */
-    markLost: (root, lost) => tell(root, lost, {}),
+    markLost: async (root, lost) => (await carry(root, lost, {}))(),
+    /**
+     * The node deletes a revoked key's address, so it is told first. No failure
+     * of that or of the note may hold up the revocation.
+     * @param {Signer} root
+     * @param {string} lost
+     * @param {() => Promise<unknown>} revoke
+     */
+    async revokeLost(root, lost, revoke) {
+      const sign = await carry(root, lost, {}).catch(() => {});
+      await revoke();
+      await sign?.().catch(() => {});
+    },
     /**
      * @param {Signer} root
      * @param {string} lost
      * @param {{key: string, address?: string, appUrl?: string}} heir
      */
-    replaceKey: (root, lost, { key, address, appUrl }) =>
-      tell(root, lost, { to: key, address, app_url: appUrl }),
+    replaceKey: async (root, lost, { key, address, appUrl }) =>
+      (await carry(root, lost, { to: key, address, app_url: appUrl }))(),
     /** @type {(lost: string) => Promise<string | null>} */
     lostAddress: async (lost) =>
       (await member.call("notices", { lost })).lost_address ?? null,

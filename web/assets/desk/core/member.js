@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // A member who has logged in: what the reading and writing modules share.
-import { toHex } from "../../verify/bytes.js";
+import { fromHex, toHex } from "../../verify/bytes.js";
+import { sha256 } from "../../verify/hash.js";
 import { formatId } from "../../verify/id.js";
 import { KIND, isRootKind } from "../../verify/kinds.js";
 import { expect } from "./error.js";
@@ -9,6 +10,7 @@ import { checkEntry, provenRecordOf } from "./evidence.js";
 import { hex } from "./input.js";
 import { keyOf } from "./seal.js";
 
+/** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Json } from "./evidence.js" */
 /** @import { Answer, Rehearsal, Trial } from "./rehearsal.js" */
 /** @import { Signer } from "./seal.js" */
@@ -57,7 +59,11 @@ export async function readGrant(call, grant, publicKey) {
   expect(terms?.key === toHex(publicKey));
   let above = own;
   while (above.kind !== KIND.found) {
-    above = provenRecordOf(await entryOf(call, formatId("record", above.auth)));
+    const { kind, key, auth } = above;
+    above = provenRecordOf(await entryOf(call, formatId("record", auth)));
+    expect(isRootKind(above.kind) && (kind === KIND.rotate
+      ? toHex(sha256(fromHex(key))) === above.grant.nextKeyHash
+      : key === above.key));
   }
   return {
     ...terms,
@@ -68,3 +74,10 @@ export async function readGrant(call, grant, publicKey) {
     may_publish: terms.role === "editor" || terms.signoffs === 0,
   };
 }
+
+/**
+ * The grant under which a record is signed. It must be that of its key.
+ * @type {(call: Call, record: SignedRecord) => Promise<Grant>}
+ */
+export const grantOf = (call, { auth, key }) =>
+  readGrant(call, formatId("record", auth), fromHex(key));

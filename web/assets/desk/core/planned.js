@@ -10,10 +10,10 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { LIST_MAX } from "../../verify/shapes.js";
 import { mapOf } from "./drafts.js";
-import { recordOf } from "./evidence.js";
+import { provenRecordOf, recordOf } from "./evidence.js";
 import { waits } from "./holding.js";
 import { hex } from "./input.js";
-import { entriesOf } from "./member.js";
+import { entriesOf, grantOf } from "./member.js";
 import { chain } from "./views.js";
 import { endsOf, ownParts, wordingsOf } from "./wordings.js";
 
@@ -45,6 +45,8 @@ export class Plan {
   entries = new Map();
   /** @type {Map<string, Json>} */
   chains = new Map();
+  /** @type {Map<string, string>} By the key and grant that have signed. */
+  teams = new Map();
   /** @type {import("./rehearsal.js").Choice[]} Those that the node reports. */
   choices = [];
 
@@ -122,6 +124,16 @@ export class Plan {
       this.entries.get(id).speaker?.team === this.member.me.team;
   }
 
+  /** @param {SignedRecord} record Its grant says, not the node. */
+  async teamOf(record) {
+    const signer = record.key + record.auth;
+
+    if (!this.teams.has(signer)) {
+      this.teams.set(signer, (await grantOf(this.member.call, record)).team);
+    }
+    return this.teams.get(signer);
+  }
+
   /** A stored record's check. Reading it here shows nothing to the member. */
   async chain(id = this.id) {
     await this.find([id]);
@@ -142,21 +154,38 @@ export class Plan {
   }
 
   /**
+   * The wordings that the desk, or a claim's own team, has ever linked to it.
+   * @param {string} id
+   */
+  async neighbours(id) {
+    const { claim, rewordings, links } = await this.chain(id);
+    const all = links.map((/** @type {Json} */ it) => it.record);
+    const found = [];
+
+    for (const link of [...rewordings, ...all]) {
+      const ends = endsOf(recordOf(link));
+
+      if (ends.length < 2 || !ends.includes(id)) continue;
+      const team = await this.teamOf(provenRecordOf(link));
+
+      if (team === this.member.me.team ||
+        team === await this.teamOf(recordOf(claim.record))) found.push(...ends);
+    }
+    return found;
+  }
+
+  /**
    * Whether a claim is a wording of the act's check, or was one until a link
    * was undone.
    * @param {string} id
    */
   async hadWording(id) {
-    const found = await this.wordings();
+    const found = new Set([hex((await this.chain()).claim.record.id)]);
 
     // The set grows while it is read.
     for (const claim of found) {
       if (found.has(id)) break;
-      (await this.chain(claim)).links
-        .map((/** @type {Json} */ link) => endsOf(recordOf(link.record)))
-        .filter((/** @type {string[]} */ ends) =>
-          ends.length === 2 && ends.includes(claim))
-        .flat().forEach((/** @type {string} */ end) => found.add(end));
+      (await this.neighbours(claim)).forEach((it) => found.add(it));
     }
     return found.has(id);
   }

@@ -6,8 +6,9 @@ import { formatId } from "../../verify/id.js";
 import { RELATION, ROLES, TEAM_TEXTS } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import * as drafts from "./drafts.js";
+import { need } from "./error.js";
 import { checkChoices } from "./evidence.js";
-import { checkTeamPlan } from "./guard-team.js";
+import { checkTeamPlan, idsInForce } from "./guard-team.js";
 import * as input from "./input.js";
 import { encoded, parsed } from "./plan.js";
 import { write } from "./turns.js";
@@ -46,15 +47,16 @@ export const ticking = (member, ticks) => ({
 /**
  * Gives the id of the record that was asked for, and maps the grants that it
  * has replaced to their successors.
- * @type {(root: Member, request: Json, wishOf: (nodes: Json[]) => Wish) =>
+ * @type {(root: Member, request: Json, wishOf: (overview: Json) => Wish) =>
  *   Promise<{id: string, pairs: Record<string, string>}>}
  */
 const act = (root, request, wishOf) =>
   write(root, request, async (batch) => {
-    const wish = wishOf((await overview(root)).nodes);
+    const now = await overview(root);
+    const wish = wishOf(now);
     const plan = await root.call("plan", { ...request, answers: root.answers });
     const records = plan.records.map(parsed);
-    const checked = await checkTeamPlan(root, records, wish);
+    const checked = await checkTeamPlan({ root, records, wish, overview: now });
     const result = { id: "", pairs: {} };
 
     batch.choices.push(...checkChoices(plan));
@@ -79,11 +81,12 @@ export function giveTerms(root, { key, name }, { role, signoffs }) {
   const terms = { role, signoffs: input.signoffs(signoffs) };
   const admits = { key: hex(key), name, ...terms };
   const request = { act: "admit", key, text: name, ...terms };
-  return act(root, request, (nodes) => ({ admits, nodes }));
+  return act(root, request, () => ({ admits }));
 }
 
 /**
- * @type {(root: Member, said: drafts.Profile & {editorSignoffs?: number}) =>
+ * @type {(root: Member,
+ *   said: drafts.Profile & {editorSignoffs?: number, shown?: Json}) =>
  *   Promise<string>}
  */
 export async function changeProfile(root, said) {
@@ -104,7 +107,14 @@ export async function changeProfile(root, said) {
     Object.assign(request, { [name]: text });
     profiles.push({ ...details, body: { [FIRST_TEXT + i]: text } });
   }
-  return (await act(root, request, (nodes) => ({ profiles, rule, nodes }))).id;
+  const { id } = await act(root, request, ({ team }) => {
+    const shown = idsInForce(said.shown ?? team);
+
+    need(idsInForce(team).every((it) => shown.includes(it)),
+      "new-members", "The desk's members have changed.");
+    return { profiles, rule };
+  });
+  return id;
 }
 
 /** @type {(root: Member, key: string, ending?: Ending) => Promise<string>} */
@@ -119,8 +129,10 @@ export async function revoke(root, key, { last = {}, note, nodes = {} } = {}) {
   };
   const ids = chosen.flatMap((it) => (it.ids.length > 0 ? it.ids : it.grant));
   const request = { act: "revoke", key, ids, text };
-  const { id } = await act(ticking(root, nodes), request, (all) =>
-    ({ revokes, nodes: all.filter((it) => isNodeOf(it, key)), removes: true }));
+  const { id } = await act(ticking(root, nodes), request, (now) => ({
+    revokes,
+    settles: now.nodes.filter((/** @type {Json} */ it) => isNodeOf(it, key)),
+  }));
   return id;
 }
 
@@ -130,5 +142,5 @@ export async function revoke(root, key, { last = {}, note, nodes = {} } = {}) {
  */
 export async function settleNodes(root, nodes) {
   const request = { act: "settle-nodes", ids: nodes.map(({ id }) => id) };
-  await act(root, request, () => ({ nodes, removes: true }));
+  await act(root, request, () => ({ settles: nodes }));
 }

@@ -6,10 +6,11 @@ import { sha256 } from "../../verify/hash.js";
 import { KIND } from "../../verify/kinds.js";
 import * as drafts from "./drafts.js";
 import { expect, ignoring, need } from "./error.js";
+import { provenRecordOf } from "./evidence.js";
 import * as input from "./input.js";
 import { grantsOf } from "./joining.js";
 import { endOf, isInLog } from "./log.js";
-import { entryOf, readGrant } from "./member.js";
+import { entryOf, grantOf, readGrant } from "./member.js";
 import { keyOf, posted, seal } from "./seal.js";
 import { settleNodes, ticking } from "./team-acts.js";
 import { overview } from "./views.js";
@@ -162,6 +163,10 @@ export async function checkRotation(member, { last, nodes = {}, answers }) {
   const entries = (await overview(member)).nodes.filter(
     (/** @type {Json} */ it) => it.speaker.is_root && !it.carried_for,
   );
+  for (const entry of entries) {
+    const by = await grantOf(member.call, provenRecordOf(entry));
+    expect(by.is_root && by.team === member.me.team);
+  }
   await member.call("plan", {
     act: "settle-nodes",
     ids: entries.map(({ id }) => id),

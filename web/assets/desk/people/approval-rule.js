@@ -78,7 +78,7 @@ export async function ruleChange(session, rule) {
   const { editors, others } = RULES[rule];
   await beforeNewTerms(session, others === 0 &&
     activeMembers(team).some(({ key }) => key !== me.key));
-  return { signoffs: others, editorSignoffs: editors };
+  return { signoffs: others, editorSignoffs: editors, shown: team };
 }
 
 /**

@@ -17,13 +17,6 @@ import { appUrl, setUpButton } from "./notices.js";
 /** @typedef {{lost: string, name: string, address?: string}} Heir */
 
 /**
- * Call it before the revocation, which no failure here may hold up.
- * @type {(desk: Desk, root: Signer, key: string) => Promise<unknown>}
- */
-export const markLost = (desk, root, key) =>
-  desk.markLost(root, key).catch(() => {});
-
-/**
  * @type {(desk: Desk, root: Signer, key: string, heir: Heir) =>
  *   Promise<string>}
  */

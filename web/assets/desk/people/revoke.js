@@ -9,7 +9,6 @@ import { schedulesView } from "../show/effect.js";
 import { invitation } from "./admit.js";
 import { isLastEditor } from "./approval-rule.js";
 import { endingFields, lastGood } from "./last-good.js";
-import { markLost } from "./lost-key.js";
 import { ensureRecovery } from "./recovery.js";
 import { askKeeper, mayHaveCode } from "./root.js";
 import { replaceCodes } from "./rotate.js";
@@ -34,9 +33,9 @@ export async function revoke(session, member) {
   /** @type {import("./root.js").Send} */
   const send = async ({ signer }, values, answering) => {
     isLost = values.why === "lost";
-    if (isLost) await markLost(desk, signer, member.key);
     const last = lastGood(member, values);
-    await answering.revoke(signer, member.key, { last });
+    const end = () => answering.revoke(signer, member.key, { last });
+    await (isLost ? desk.revokeLost(signer, member.key, end) : end());
   };
   const isSent = await askKeeper(
     session,

@@ -17,7 +17,7 @@ import { section, t } from "../page/words.js";
 import { signoffsFor } from "../people/approval-rule.js";
 import { makeIdentity, openRoot, rootFields } from "../people/keyforms.js";
 import { endingFields, lastGood } from "../people/last-good.js";
-import { heirsOf, markLost, replaceKey } from "../people/lost-key.js";
+import { heirsOf, replaceKey } from "../people/lost-key.js";
 import { exportSpare } from "../people/rotate.js";
 import { membersOf, node } from "../session.js";
 import { answersOf } from "../show/choices.js";
@@ -51,9 +51,9 @@ async function keyScreen({ root, desk }, member) {
     const key = formatId("key", toHex(identity.key.publicKey));
     await keep("identity", identity);
     if (endsOld) {
-      await markLost(desk, root, member.key);
-      await desk.answering(answersOf(values))
-        .revoke(root, member.key, { last: lastGood(member, values) })
+      const end = () => desk.answering(answersOf(values))
+        .revoke(root, member.key, { last: lastGood(member, values) });
+      await desk.revokeLost(root, member.key, end)
         .catch(ending?.choices.refuse);
       endsOld = false;
     }
