@@ -14,6 +14,7 @@
 #include "store/chain/answer.h"
 #include "store/damaged.h"
 #include "store/lists.h"
+#include "store/public/cover.h"
 #include "store/refs.h"
 #include "store/teams/grants.h"
 #include "store/teams/hosted.h"
@@ -309,7 +310,12 @@ static enum assay_err add_bylines(struct web_desk_call *call,
     while ((err = store_refs_next(call->view, &log->grant, ASSAY_KIND_BYLINE,
                                   &cursor, &row)) == ASSAY_OK) {
         if (row.log_lsn == log->log_lsn && !row.is_erased) {
-            fmt_doc_add(&call->doc, list, web_entry(call, &row));
+            json_t *entry = web_entry(call, &row);
+
+            fmt_doc_put_bool(&call->doc, entry, "is_covered",
+                             store_cover_is_any(store_cover_of(
+                                 call->view, &call->me.team, &row.record.id)));
+            fmt_doc_add(&call->doc, list, entry);
         }
     }
     return assay_allow_not_found(err);

@@ -219,7 +219,7 @@ await check("a withdrawn check keeps its newest wording, unless only that goes",
     const next = await ann.reword(claim, { text: "A pupil did.", note: "A name." });
     await ann.chain(next);
     await ann.publish(next);
-    await ann.withdraw(next, "Wrong.", { all });
+    await ann.answering([{ sort: "version", is_kept: !all }]).withdraw(next, "Wrong.", { all });
     const title = all ? "Withdrawn – Claim: A pupil did" : "Lie (Harbor) – Claim: Quillwort";
     assert.ok((await pageOf(claim)).includes(`<title>${title}`), title);
   }

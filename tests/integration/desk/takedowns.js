@@ -308,7 +308,7 @@ await check("an article's markup has no reason of a verdict that is taken down",
   const first = await rate("false");
   const second = await rate("true");
   const markup = async () => JSON.stringify(await ann.claimReview(first));
-  await ann.retract(second, "zzreason");
+  await ann.answering([{ sort: "version", is_kept: true }]).retract(second, "zzreason");
   assert.match(await markup(), /zzreason/);
   await ann.takeDown(second, "A name.");
   assert.doesNotMatch(await markup(), /zzreason/);

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import * as drafts from "../../../web/assets/desk/core/drafts.js";
 import { hex } from "../../../web/assets/desk/core/input.js";
 import { keyOf, posted, seal } from "../../../web/assets/desk/core/seal.js";
+import { earlierByline } from "../../../web/assets/desk/core/successors.js";
 import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
 import { check } from "../../driver/index.js";
 import { foundAt, hire, logIn, newDesk, newKey, planned, refuses } from "./support.js";
@@ -213,6 +214,16 @@ await check("an erased byline takes its copy under new terms along, and no other
   await editor.retract(first, WHY, { erase: true });
   assert.deepEqual((await editor.overview()).bylines.map(({ body }) => body.name), ["C. Pen"]);
   await editor.retract(copy, WHY, { erase: true });
+});
+
+await check("a byline that is hidden is not signed again under new terms", async () => {
+  const dia = await hire(harbor, "Dia", "checker", 0);
+  const byline = await dia.byline("Dia Pen");
+  const pairs = await ann.regrant(harbor.root, dia.key, { role: "editor", signoffs: 0 });
+  const editor = await logIn(node, { signer: dia.signer, grant: pairs[dia.grant] });
+  assert.equal(earlierByline(await editor.overview()), "Dia Pen");
+  harbor.ledger.run("hide", byline);
+  assert.equal(earlierByline(await editor.overview()), undefined);
 });
 
 await node.stop();

@@ -438,7 +438,7 @@ def get_a_new_server():
 
 def back_up_and_restore():
     sh("mkdir /mnt/safe")
-    follow("backup", "assay backup")
+    follow("backup", "assay backup --all")
     assert holds(SAFE, CONTACT) and not holds(SAFE, "SQLite format")
     assert not sh(f"find {SAFE} -perm /077")
     follow("backup", "assay restore --rehearse")
@@ -459,7 +459,7 @@ def restore_a_folder_by_setup():
     password = LEDGER / "settings/backup.password"  # As a container has it.
     append(password, "secret\n")
     sh(f"chown -R assay: {password.parent}")
-    follow("backup", "assay backup")
+    follow("backup", "assay backup --all")
     get_a_new_server()
     sh("assay host setup desk.example")
     restore = f"assay host setup desk.example --restore {SAFE}"

@@ -71,7 +71,9 @@ export function earlierByline(overview) {
   const { grant, key } = overview.me;
   const last = overview.bylines.findLast((/** @type {Json} */ { speaker }) =>
     latestGrant(overview, speaker.grant) === grant);
-  if (!last?.state.stands || last.state.retraction) return undefined;
+  if (!last?.state.stands || last.state.retraction || last.is_covered) {
+    return undefined;
+  }
   const record = provenRecordOf(last);
   const isEarlier = record.kind === KIND.byline && record.key === hex(key) &&
     record.auth !== hex(grant);
