@@ -11,6 +11,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+/* So old may the time in a hello be, although both clocks are right. */
+#define HELLO_AGE_S 10
+
 /* How we call ourselves. */
 #define AGENT "assayd " ASSAY_VERSION
 
@@ -378,6 +381,8 @@ static void on_hello(struct own_link *link, const struct assay_hello *hello)
     link->shown.offers_corrections =
         hello->offers_corrections &&
         !node_config_is_mirror(link->links->given->config);
+    link->shown.is_clock_behind =
+        hello->time_s + HELLO_AGE_S < node_clock_wall_s();
     node_link_log(&link->shown, NODE_LOG_INFO, "peer-open", NULL);
     set_state(link, NODE_LINK_OPEN);
 }

@@ -77,6 +77,7 @@ struct node_link {
     bool shares_no_team;     /* Then no team was followed by both. */
     bool knows_desks;        /* Its hello has feature 4. */
     bool offers_corrections; /* Both hellos have feature 6. */
+    bool is_clock_behind;    /* Its hello had an earlier time than ours. */
     struct store_shown_pages pages; /* Its audience is for records, too. */
     char agent[ASSAY_HELLO_AGENT_MAX + 1];
     enum store_peer_reason reason; /* Why it is over, and in words. */

@@ -22,23 +22,29 @@
 struct duty {
     bool has_server;
     struct assay_key server; /* One of them. */
-    /* To a server that has this node as its server, too; else NULL. */
-    const struct node_link *mutual;
+    /* To the server after whose comparison this node publishes; or NULL. */
+    const struct node_link *equal;
 };
 
-/* Neither knows the other's settings. But two that dial each other keep one
- * link, and so one of them sees that its server of equal rank has called. A
- * node that lives for one sync has no list of peers, and may dial any. */
+/* No node knows another's settings. But if equal nodes dial each other, in a
+ * pair or a ring, some of them see that an equal has called. A laptop that a
+ * colleague dials sees that, too, so in a ring the server's clock has to agree.
+ * A node that lives for one sync has no list of peers, and may dial any. */
 static struct duty duty_among(const struct node_schedules *schedules,
                               const struct assay_buffer *candidates)
 {
     const struct store_server *list = system_array_items(candidates);
+    const struct node_link *dialled = nullptr;
     struct duty duty = {};
+    bool is_called = false;
 
     for (size_t i = 0; i < candidates->len / sizeof(*list); i++) {
         const struct node_link *link =
             node_links_to(schedules->links, &list[i].key);
+        const bool has_called =
+            link != NULL && link->purpose == NODE_FROM_OUTSIDE;
 
+        is_called |= has_called && list[i].is_equal;
         if (!schedules->given->is_alone && !list[i].is_announced &&
             !node_neighbours_is_dialled(schedules->neighbours, &list[i].key)) {
             continue;
@@ -48,9 +54,15 @@ static struct duty duty_among(const struct node_schedules *schedules,
         }
         duty.has_server = true;
         duty.server = list[i].key;
-        if (link != NULL && link->purpose == NODE_FROM_OUTSIDE) {
-            duty.mutual = link;
+        if (has_called) {
+            duty.equal = link;
+        } else if (link != NULL && node_peer_session(link->peer) != NULL &&
+                   !link->is_clock_behind) {
+            dialled = link;
         }
+    }
+    if (duty.equal == NULL && is_called) {
+        duty.equal = dialled;
     }
     return duty;
 }
@@ -116,7 +128,7 @@ static void compare(const struct node_link *link)
     }
 }
 
-/* Leaves a schedule to the server. A mutual one is asked for a comparison, and
+/* Leaves a schedule to the server. An equal one is asked for a comparison, and
  * begins with one when it connects. */
 static void leave(struct node_schedules *schedules,
                   const struct store_schedule *schedule,
@@ -125,7 +137,7 @@ static void leave(struct node_schedules *schedules,
     char id[ASSAY_ID_TEXT_MAX];
     struct node_log_line line;
 
-    compare(duty->mutual);
+    compare(duty->equal);
     schedules->is_waiting = true;
     if (schedule->at_s <= schedules->asked_s &&
         schedule->lsn <= schedules->asked_lsn) {
@@ -203,7 +215,7 @@ static void end_wait_if_over(struct node_schedules *schedules)
     }
 }
 
-/* Publishes what has waited for this comparison with a mutual server. */
+/* Publishes what has waited for this comparison with an equal server. */
 static void hear_server(struct node_schedules *schedules,
                         const struct node_link *link, bool is_equal)
 {
@@ -219,7 +231,7 @@ static void hear_server(struct node_schedules *schedules,
                ASSAY_OK) {
         if (schedule.at_s > schedules->asked_s ||
             find_duty(schedules, &schedule, &duty) != ASSAY_OK ||
-            duty.mutual != link) {
+            duty.equal != link) {
             continue;
         }
         is_server = true;

@@ -4,9 +4,9 @@
  *
  * A laptop's clock may be wrong, and it may have been off while somebody
  * cancelled a schedule. So a node that has a server (store/acts/servers.h)
- * publishes nothing. If two nodes are each other's server, one of them
- * publishes once they have compared ledgers after the hour. Every node waits
- * briefly for its peers when it starts or wakes (overdue.h).
+ * publishes nothing. If equal nodes are each other's servers, in a pair or a
+ * ring, one publishes once it has compared ledgers after the hour. Every node
+ * waits briefly for its peers when it starts or wakes (overdue.h).
  */
 #ifndef ASSAY_NODE_PEERS_SCHEDULES_H
 #define ASSAY_NODE_PEERS_SCHEDULES_H
