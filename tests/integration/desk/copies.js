@@ -76,7 +76,7 @@ async function stopHolding() {
   const call = wire.as(signer, grant);
   const me = await readGrant(call, grant, signer.publicKey);
   const memory = { getItem() {}, setItem() {}, removeItem() {} };
-  const member = { call, memory, signer, me, seen: new Set() };
+  const member = { call, memory, signer, me, seen: new Set(), hours: new Map() };
   const draft = { ...profile({}), body: { 7: false } };
   await say(await asRoot(member, root), draft);
 }

@@ -3,9 +3,13 @@
 // What the client signs for scheduled and stale drafts.
 import assert from "node:assert/strict";
 
+import * as drafts from "../../../web/assets/desk/core/drafts.js";
+import { hex } from "../../../web/assets/desk/core/input.js";
+import { keyOf, posted, seal } from "../../../web/assets/desk/core/seal.js";
+import { KIND } from "../../../web/assets/verify/kinds.js";
 import { check } from "../../driver/index.js";
 import { edits, harbor, has, onLaptop, published, readersGet } from "./apart.js";
-import { draft, hire, refuses } from "./support.js";
+import { draft, hire, logIn, newKey, planned, refuses } from "./support.js";
 
 const { ann, ledger, node } = harbor;
 const at = Math.floor(Date.now() / 1000) + 86400;
@@ -47,6 +51,54 @@ await check("a new version keeps the hour", async () => {
   assert.deepEqual([isCancelled(edit.schedule), await hours(claim)], [true, [at]]);
   await ann.retract(schedule, "No.");
   assert.deepEqual((await hours(claim)).filter(Boolean), []);
+  await ann.withdraw(claim, "No.");
+});
+
+await check("a node can't give a plain save an hour", async () => {
+  const { claim, verdict } = await draft(ann, "The pond is shut.");
+  let lie;
+  const bea = await logIn(node, await hire(harbor, "Bea", "editor", 0), async (url, init) => {
+    const name = lie && url.pathname.split("/").pop();
+    const asked = name && JSON.parse(init.body);
+    if (name === "records" && asked.ids.includes(lie.entry?.id)) {
+      return Response.json({ records: [lie.entry] });
+    }
+    if (name !== "plan" && name !== "chain") return fetch(url, init);
+    const body = JSON.stringify(name === "plan" ? { ...asked, at } : asked);
+    const answer = await (await fetch(url, { ...init, body })).json();
+    const ending = drafts.reply(KIND.retract, lie.id, "The check was scheduled anew.");
+    answer.records?.unshift((await planned(bea, drafts.heldFor(ending, harbor.team))).item);
+    const shown = { waits_for: "hour", schedule: lie.id, publish_at: new Date(at * 1000).toISOString() };
+    answer.waiting?.forEach((entry) => Object.assign(entry, shown));
+    return Response.json(answer);
+  });
+  async function resists(code, told) {
+    const before = bea.signer.count;
+    lie = told;
+    if (told.entry) await bea.chain(claim);
+    await refuses(code, bea.verdict({ claim, rating: "true", rationale: "Unsure." }));
+    lie = undefined;
+    assert.equal(bea.signer.count, before);
+  }
+
+  // A real schedule, which she has cancelled or has seen cancelled.
+  for (const member of [bea, ann]) {
+    await ann.chain(claim);
+    const { schedule } = await ann.publish(verdict, { at });
+    await bea.chain(claim);
+    await member.retract(schedule, "No.");
+    if (member === ann) await bea.chain(claim);
+    await resists("changed", { id: schedule });
+  }
+  // An invented one, by a stranger's key or in a member's name.
+  const stranger = newKey();
+  for (const signer of [stranger, { ...stranger, publicKey: ann.signer.publicKey }]) {
+    const made = { ...drafts.reply(KIND.schedule, claim), body: { 2: [at, []] } };
+    const record = await seal(signer, made, { auth: hex(ann.grant), seq: 1, prev: [] });
+    const { id } = record;
+    const [key, [signed]] = [keyOf(signer.publicKey), posted([record])];
+    await resists("node-lies", { id, entry: { id, key, signed, kind: "schedule", speaker: { team: harbor.team } } });
+  }
   await ann.withdraw(claim, "No.");
 });
 

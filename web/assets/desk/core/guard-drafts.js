@@ -3,10 +3,17 @@
 // Checks what a plan does about drafts and schedules that the member has not
 // named (guard.js). None of it gives readers anything.
 
+import { fromHex } from "../../verify/bytes.js";
+import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { fieldsOf } from "./drafts.js";
+import { expect, need } from "./error.js";
+import { provenRecordOf } from "./evidence.js";
+import { hourIn } from "./hours.js";
+import { readGrant } from "./member.js";
 import { hasOnly, isEqual } from "./planned.js";
+import { now } from "./seal.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Plan } from "./planned.js" */
@@ -45,20 +52,34 @@ export async function isCancellation(plan, record) {
       await plan.hadWording(claim) || (await plan.withParts()).has(claim));
 }
 
+/** @type {(plan: Plan, schedule: SignedRecord) => Promise<boolean>} */
+async function isOwnOnCheck(plan, { id, auth, key }) {
+  const { call, me } = plan.member;
+  const [claim] = named(provenRecordOf(plan.entries.get(id)), on);
+  const grant = await readGrant(call, formatId("record", auth), fromHex(key));
+
+  return grant.team === me.team && plan.hadWording(claim);
+}
+
 /**
- * Whether a plan takes its hour from a schedule of the check that it cancels,
- * as the new version of a scheduled draft does.
- * @type {(plan: Plan, at: number) => Promise<boolean>}
+ * The new version of a scheduled draft takes its hour from a schedule that the
+ * plan cancels, and that the member knows to be set.
+ * @type {(plan: Plan, at: number) => Promise<void>}
  */
-export async function keepsHour(plan, at) {
+export async function checkKeptHour(plan, at) {
+  const ended = [];
+
   for (const record of plan.records) {
     if (!await isCancellation(plan, record)) continue;
     const [schedule] = await plan.named(record, on);
-    const [hour] = [fieldsOf(schedule)[2]].flat();
 
-    if (Number(hour) === at) return true;
+    if (hourIn(schedule) === at && await isOwnOnCheck(plan, schedule)) {
+      ended.push(schedule.id);
+    }
   }
-  return false;
+  expect(ended.length > 0);
+  need(at > now() && ended.some((id) => plan.member.hours.get(id)?.at === at),
+    "changed", "The check has changed. Read it again.");
 }
 
 /** @type {(plan: Plan, id: string) => boolean} A draft that it replaces. */

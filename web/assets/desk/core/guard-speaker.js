@@ -72,7 +72,7 @@ async function partPlan(whole, edit) {
   const { last_published: isRead } = await whole.chain(from.id);
   const fields = { ...fieldsOf(from), [SPEAKER]: claim.fields[SPEAKER] };
   // The member has not read the part, so nothing that waits there may go out.
-  const member = { ...whole.member, seen: new Set() };
+  const member = { ...whole.member, seen: new Set(), hours: new Map() };
   const goesOut = publishes && at === undefined;
 
   await chain(member, id);

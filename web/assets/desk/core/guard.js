@@ -10,7 +10,7 @@ import { checkReleases, checkSeen } from "./bundle.js";
 import { fieldsOf } from "./drafts.js";
 import { expect } from "./error.js";
 import { APPLIED, checkApplied, checkNothingLost } from "./guard-again.js";
-import { isCancellation, keepsHour } from "./guard-drafts.js";
+import { checkKeptHour, isCancellation } from "./guard-drafts.js";
 import { checkFallen } from "./guard-fallen.js";
 import {
   CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
@@ -259,7 +259,8 @@ async function withKeptHour(whole, at) {
   const { wish } = whole;
 
   if (at === undefined || wish.at !== undefined) return wish;
-  expect((wish.claim ?? wish.verdict) && await keepsHour(whole, at));
+  expect(wish.claim ?? wish.verdict);
+  await checkKeptHour(whole, at);
   return { ...wish, at, publishes: true };
 }
 

@@ -218,7 +218,9 @@ export function connect(url, options = {}) {
     async login(signer, grant) {
       const call = wire.as(signer, grant);
       const me = await readGrant(call, grant, signer.publicKey);
-      const member = { call, memory, signer, me, seen: new Set() };
+      const member = {
+        call, memory, signer, me, seen: new Set(), hours: new Map(),
+      };
       return {
         ...reading(member),
         ...writing(member),

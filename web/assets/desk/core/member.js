@@ -25,6 +25,7 @@ import { keyOf } from "./seal.js";
  * @property {Grant} me
  * @property {Set<string>} seen The ids and the words for ratings that a chain
  *   has shown, and the ids that this client wrote.
+ * @property {import("./hours.js").Hours} hours
  * @property {boolean} [holds] Whether the last overview said that drafts wait.
  * @property {Answer[]} [answers] To the choices of its acts.
  * @property {Rehearsal} [rehearsal] Then a write is only tried.

@@ -139,7 +139,7 @@ export class Plan {
     await this.find([id]);
     const entry = this.entries.get(id);
     const claim = (entry.claim ?? entry).id;
-    const unseen = { ...this.member, seen: new Set() };
+    const unseen = { ...this.member, seen: new Set(), hours: new Map() };
 
     if (!this.chains.has(claim)) {
       this.chains.set(claim, await chain(unseen, claim));

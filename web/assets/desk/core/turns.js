@@ -5,7 +5,9 @@
 // answer was lost. That memory has ids and hashes, but no words.
 import { toHex, toUtf8 } from "../../verify/bytes.js";
 import { sha256 } from "../../verify/hash.js";
+import { parseRecord } from "../../verify/record.js";
 import { hasCode, ignoring, need } from "./error.js";
+import { noteWritten } from "./hours.js";
 import { hex } from "./input.js";
 import { Batch, endOf } from "./log.js";
 import { entryOf } from "./member.js";
@@ -89,7 +91,10 @@ async function attempt(member, wish, build) {
   await call("write", { records, agreed: agreement(batch) });
   memory.removeItem(item);
   memory.setItem(nameOf(member), JSON.stringify({ id, seq }));
-  batch.records.forEach((record) => seen.add(hex(record.id)));
+  for (const { id: written, item: [envelope, body] } of batch.records) {
+    seen.add(hex(written));
+    noteWritten(member.hours, parseRecord(envelope, body));
+  }
   return result;
 }
 

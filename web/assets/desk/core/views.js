@@ -4,6 +4,7 @@
 import { formatId } from "../../verify/id.js";
 import { expect, need } from "./error.js";
 import { checkChain, checkEntry, checkPart } from "./evidence.js";
+import { noteShown } from "./hours.js";
 import { hex } from "./input.js";
 import { openRequest } from "./joining.js";
 import { now } from "./seal.js";
@@ -107,7 +108,7 @@ async function draftSourcesOn(call, wordings) {
 }
 
 /** @type {(member: Member, id: string) => Promise<Json>} */
-export async function chain({ call, me, seen }, id) {
+export async function chain({ call, me, seen, hours }, id) {
   const answer = await call("chain", { id });
   expect(hex(answer.claim.record.id) === hex(id));
   const own = ownParts(answer);
@@ -143,6 +144,7 @@ export async function chain({ call, me, seen }, id) {
   }
   answer.notes = notesIn(answer.notes);
   shown.forEach((each) => seen.add(each));
+  noteShown(hours, linked, answer.waiting);
   for (const [rating, word] of [
     ...Object.entries(answer.words ?? {}),
     ...own.flatMap(({ verdicts }) => verdicts).map((v) => [v.rating, v.word]),
