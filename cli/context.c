@@ -26,6 +26,7 @@
 #include "web/effect/effect.h"
 #include "workflow/bucket/fetcher.h"
 #include "workflow/publish/articles.h"
+#include "write/schedules.h"
 
 /* How many of several that could be meant are listed. */
 #define CANDIDATES_MAX 10
@@ -244,8 +245,13 @@ enum cli_exit cli_context_effect(struct cli_context *context,
     }
     const uint64_t after_lsn = store_view_last_lsn(before);
 
+    if (!context->effect.is_dry_run) {
+        err = cli_schedules_note_ended(&context->publishing, before, view);
+    }
     store_view_end(before);
-    err = publish_articles_guard(view, after_lsn);
+    if (err == ASSAY_OK) {
+        err = publish_articles_guard(view, after_lsn);
+    }
     if (err == ASSAY_E_AUTH) {
         cli_report("nothing was saved. " PUBLISH_ARTICLE_REFUSAL);
         return CLI_REFUSED;

@@ -31,6 +31,9 @@ struct cli_publishing {
     struct assay_id ended;
     uint64_t ended_s;
     char again[ASSAY_ID_TEXT_MAX]; /* A new draft that needs a sign-off. */
+
+    bool must_send;       /* The command has set or ended a schedule */
+    struct assay_id team; /* of this team. */
 };
 
 /* What a person has said about the command's local file. */

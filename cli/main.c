@@ -30,6 +30,7 @@
 #include "write/confirm.h"
 #include "write/covers.h"
 #include "write/input.h"
+#include "write/schedules.h"
 #include "write/visibility.h"
 
 /* What comes before the command: the global options, and what needs none. */
@@ -159,6 +160,11 @@ static enum cli_exit run_command(struct cli_context *context,
         }
         if (code == CLI_DONE) {
             cli_cover_tell_unseen(context);
+        }
+        if (code == CLI_DONE || code == CLI_WAITING) {
+            const enum cli_exit sent = cli_schedules_send(context, args);
+
+            code = sent == CLI_DONE ? code : sent;
         }
         (void)cli_bucket_tell_missed(context->ledger);
         store_ledger_close(context->ledger);

@@ -85,12 +85,9 @@ static enum cli_exit ask(struct cli_context *context)
     return code == CLI_DONE ? cli_confirm_ask() : code;
 }
 
-static enum cli_exit agree(struct cli_context *context,
-                           const struct cli_command *command,
-                           const struct cli_args *args)
+enum cli_exit cli_confirm_agree(struct cli_context *context, enum cli_exit code)
 {
     struct cli_effect *effect = &context->effect;
-    enum cli_exit code = dry_run(context, command, args);
 
     if (code == CLI_TRIED && !web_effect_is_empty(effect->found)) {
         code = ask(context);
@@ -107,7 +104,9 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     enum cli_exit code =
-        cli_confirm_asks(args) ? agree(context, command, args) : CLI_DONE;
+        cli_confirm_asks(args)
+            ? cli_confirm_agree(context, dry_run(context, command, args))
+            : CLI_DONE;
 
     if (code == CLI_DONE) {
         code = command->run(context, args);

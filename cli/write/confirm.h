@@ -14,6 +14,11 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
                               const struct cli_command *command,
                               const struct cli_args *args);
 
+/* Shows the effect of a dry run that has ended with code, and asks. The next
+ * write has that effect, or fails. */
+enum cli_exit cli_confirm_agree(struct cli_context *context,
+                                enum cli_exit code);
+
 /* Whether a person is there to be asked, and has not given --yes. */
 bool cli_confirm_asks(const struct cli_args *args);
 

@@ -8,6 +8,8 @@
 #include "store/acts/servers.h"
 #include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
+#include "store/lists.h"
+#include "store/log.h"
 #include "system/array.h"
 #include "web/item_id.h"
 
@@ -108,6 +110,8 @@ void cli_schedules_note(struct cli_context *context, struct store_act *act)
 
     if (act->schedule_lsn != 0) {
         publishing->at_s = act->at_s;
+        publishing->must_send = true;
+        publishing->team = act->by.team;
     }
     if ((act->outcome.hints & ENDINGS) == 0) {
         return;
@@ -147,13 +151,63 @@ void cli_schedules_tell(const struct cli_publishing *publishing)
     }
 }
 
-/* Adds the servers, as struct cli_desk_node. Without a running node, any that
- * "assay sync" could dial is one. A node that is only remembered gets the plan
- * if it answers, but may be a laptop that is shut, so it need not. */
+static enum assay_err note_if_ended(struct cli_publishing *publishing,
+                                    struct store_view *after,
+                                    const struct store_schedule *then)
+{
+    struct store_schedule now;
+    struct store_log log;
+    struct store_row row;
+    enum assay_err err = store_view_by_lsn(after, then->lsn, &row);
+
+    if (err == ASSAY_OK) {
+        err = store_schedule_of(after, &row, &now);
+    }
+    if (err != ASSAY_OK || now.state == then->state) {
+        return err;
+    }
+    err = store_log_find(after, assay_record_log(&row.record), &log);
+    if (err == ASSAY_OK) {
+        publishing->must_send = true;
+        publishing->team = log.team;
+    }
+    return err;
+}
+
+enum assay_err cli_schedules_note_ended(struct cli_publishing *publishing,
+                                        struct store_view *before,
+                                        struct store_view *after)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_SCHEDULE};
+    struct store_schedule then;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_list_next(before, &query, &lsn, &row)) == ASSAY_OK) {
+        err = store_schedule_of(before, &row, &then);
+        if (err == ASSAY_OK && then.state != STORE_SCHEDULE_OVER) {
+            err = note_if_ended(publishing, after, &then);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+/* The servers that a command syncs with. */
+struct sending {
+    struct assay_buffer left; /* Of struct cli_desk_node; owned. */
+    bool must_answer;         /* Not all of them are only remembered. */
+    bool is_connected;        /* The node runs, and is connected to one. */
+};
+
+/* Without a running node, any that "assay sync" could dial is a server. A node
+ * that is only remembered gets the plan if it answers, but may be a laptop that
+ * is shut, so it need not. */
 static enum cli_exit list_servers(struct cli_context *context,
                                   const struct assay_id *team,
-                                  struct assay_buffer *nodes,
-                                  bool *must_answer_out)
+                                  struct sending *sending)
 {
     struct store_servers servers = {};
     struct store_view *view = nullptr;
@@ -171,48 +225,83 @@ static enum cli_exit list_servers(struct cli_context *context,
                                &node);
         const bool is_dialled = store_servers_dials(&servers, &list[i]);
 
-        if (!cli_desk_nodes_have(nodes, &node.key) &&
+        if (!cli_desk_nodes_have(&sending->left, &node.key) &&
             (is_dialled ||
              (!servers.peers.is_running && node.place[0] != '\0'))) {
-            SYSTEM_ARRAY_ADD(nodes, node);
-            *must_answer_out |= is_dialled || !node.is_remembered;
+            SYSTEM_ARRAY_ADD(&sending->left, node);
+            sending->must_answer |= is_dialled || !node.is_remembered;
         }
     }
+    sending->is_connected =
+        servers.peers.is_running && !store_servers_are_away(&servers);
     store_servers_clear(&servers);
     store_view_end(view);
-    return code == CLI_DONE ? cli_context_err(context, assay_buffer_err(nodes))
-                            : code;
+    return code == CLI_DONE
+               ? cli_context_err(context, assay_buffer_err(&sending->left))
+               : code;
 }
 
-enum cli_exit cli_schedules_sync(struct cli_context *context,
-                                 const struct cli_args *args,
-                                 const struct assay_id *team, bool is_signed)
+/* CLI_WAITING, without a word, if there are servers and none has synced. */
+static enum cli_exit sync_with(struct cli_context *context,
+                               const struct cli_args *args,
+                               struct assay_buffer *left)
 {
-    struct assay_buffer left = {};
-    bool must_answer = false;
-    enum cli_exit code = list_servers(context, team, &left, &must_answer);
-    const size_t len = left.len;
+    const size_t len = left->len;
+    const enum cli_exit code =
+        len > 0 ? cli_desk_nodes_sync(context, args, left) : CLI_DONE;
 
-    if (code == CLI_DONE && len > 0 && (must_answer || is_signed)) {
-        code = cli_desk_nodes_sync(context, args, &left);
-    }
-    const bool is_reached = len == 0 || left.len < len;
+    return code == CLI_DONE && len > 0 && left->len == len ? CLI_WAITING : code;
+}
 
-    assay_buffer_clear(&left);
-    if (code != CLI_DONE || is_reached) {
-        return code;
+enum cli_exit cli_schedules_reach(struct cli_context *context,
+                                  const struct cli_args *args,
+                                  const struct assay_id *team)
+{
+    struct sending sending = {};
+    enum cli_exit code = list_servers(context, team, &sending);
+
+    if (code == CLI_DONE && sending.must_answer) {
+        code = sync_with(context, args, &sending.left);
     }
-    if (!must_answer) {
-        if (is_signed) {
-            cli_note("No other node has the schedule yet. To publish it, run "
-                     "assayd here, or send it: assay sync");
-        }
+    assay_buffer_clear(&sending.left);
+    return code == CLI_WAITING ? cli_refusal_report(
+                                     &(struct store_outcome){
+                                         .refusal = STORE_REFUSAL_SERVER_AWAY},
+                                     nullptr)
+                               : code;
+}
+
+enum cli_exit cli_schedules_send(struct cli_context *context,
+                                 const struct cli_args *args)
+{
+    const struct cli_publishing *publishing = &context->publishing;
+    struct sending sending = {};
+
+    if (!publishing->must_send) {
         return CLI_DONE;
     }
-    if (!is_signed) {
-        return cli_refusal_report(
-            &(struct store_outcome){.refusal = STORE_REFUSAL_SERVER_AWAY},
-            nullptr);
+    enum cli_exit code = list_servers(context, &publishing->team, &sending);
+
+    if (code == CLI_DONE) {
+        code = sync_with(context, args, &sending.left);
+    }
+    assay_buffer_clear(&sending.left);
+    if (code != CLI_WAITING) {
+        return code;
+    }
+    if (sending.is_connected) {
+        return CLI_DONE;
+    }
+    if (publishing->at_s == 0 || publishing->hints != 0) {
+        cli_report("this is saved here, but has not reached the desk's server. "
+                   "Until it does, the check may still go out as it was "
+                   "scheduled. To send it: assay sync");
+        return CLI_WAITING;
+    }
+    if (!sending.must_answer) {
+        cli_note("No other node has the schedule yet. To publish it, run "
+                 "assayd here, or send it: assay sync");
+        return CLI_DONE;
     }
     cli_report("the schedule is saved here, but has not reached the desk's "
                "server, which has to publish it. To send it: assay sync");

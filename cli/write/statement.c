@@ -176,7 +176,8 @@ static void plan_choices(void *request, struct store_batch *batch)
 
 /* No schedule is signed unless the server that has to publish it answers. An
  * edit may keep an hour that the command doesn't name. */
-static enum cli_exit reach_server(const struct choosing *choosing)
+static enum cli_exit reach_server(const struct choosing *choosing,
+                                  bool *schedules_out)
 {
     struct cli_statement *statement = choosing->statement;
     struct cli_context *context = statement->context;
@@ -191,9 +192,10 @@ static enum cli_exit reach_server(const struct choosing *choosing)
         plan_in_silence(choosing, batch, &act);
         store_batch_abort(batch);
     }
-    return code == CLI_DONE && act.at_s != 0
-               ? cli_schedules_sync(context, statement->args,
-                                    &statement->signer.team, false)
+    *schedules_out = act.at_s != 0;
+    return code == CLI_DONE && *schedules_out
+               ? cli_schedules_reach(context, statement->args,
+                                     &statement->signer.team)
                : code;
 }
 
@@ -248,6 +250,22 @@ static enum cli_exit sign(struct cli_statement *statement,
     return code;
 }
 
+/* Only its plan tells that a command without --at has an effect to show. */
+static enum cli_exit ask_about_hour(struct cli_statement *statement,
+                                    struct attempt *attempt, const char *text)
+{
+    struct cli_context *context = statement->context;
+    const struct cli_publishing before = context->publishing;
+
+    context->effect.is_wanted = true;
+    context->effect.is_dry_run = true;
+    const enum cli_exit code = sign(statement, attempt, text);
+
+    context->effect.is_dry_run = false;
+    context->publishing = before;
+    return cli_confirm_agree(context, code);
+}
+
 static enum cli_exit read_request(struct cli_statement *statement,
                                   const struct cli_statement_form *form)
 {
@@ -278,13 +296,14 @@ static enum cli_exit make(struct cli_statement *statement,
     /* Nothing can be published with a post that is not signed yet. */
     const bool may_try = !context->effect.is_dry_run &&
                          !(publishes && statement->new_post != NULL);
+    bool schedules = false;
 
     if (code == CLI_DONE && form->has_choices) {
         code = cli_choices_settle(context, statement->args, plan_choices,
                                   &(struct choosing){statement, form});
     }
     if (code == CLI_DONE && !context->effect.is_dry_run) {
-        code = reach_server(&(struct choosing){statement, form});
+        code = reach_server(&(struct choosing){statement, form}, &schedules);
     }
     if (code == CLI_DONE && may_try &&
         (will_type || statement->signer.key.is_encrypted)) {
@@ -294,6 +313,10 @@ static enum cli_exit make(struct cli_statement *statement,
         code = cli_statement_read(context, &statement->signer, statement->args,
                                   &text);
     }
+    if (code == CLI_DONE && schedules && !context->effect.is_wanted &&
+        cli_confirm_asks(statement->args)) {
+        code = ask_about_hour(statement, &attempt, text.value);
+    }
     if (code == CLI_DONE) {
         code = sign(statement, &attempt, text.value);
     }
@@ -301,10 +324,7 @@ static enum cli_exit make(struct cli_statement *statement,
     if (form->then != NULL) {
         form->then(statement, &attempt.act.outcome, code);
     }
-    return code == CLI_DONE && attempt.act.schedule_lsn != 0
-               ? cli_schedules_sync(context, statement->args,
-                                    &statement->signer.team, true)
-               : code;
+    return code;
 }
 
 static void tell_of_capture(const struct cli_statement *statement)

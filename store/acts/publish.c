@@ -6,6 +6,7 @@
 #include "../handle.h"
 #include "../public/late_list.h"
 #include "../public/removal.h"
+#include "../publish/bundle.h"
 #include "../publish/release.h"
 #include "../refs.h"
 #include "cancel.h"
@@ -72,12 +73,13 @@ static struct assay_id write_publish(struct store_act *act,
     return id;
 }
 
-static struct assay_id release_with(struct store_act *act,
-                                    const struct assay_id *id, bool is_asked)
+static struct assay_id release_keeping(struct store_act *act,
+                                       const struct assay_id *id, bool is_asked,
+                                       const struct store_kept_hour *kept)
 {
     /* A plan is tested again at its hour, when nothing is fresh. */
-    struct store_release plan = {.fresh_lsn =
-                                     act->at_s == 0 ? act->begin_lsn : 0};
+    struct store_release plan = {
+        .fresh_lsn = act->at_s == 0 ? act->begin_lsn : 0, .kept = kept};
     struct assay_id last = {{0}};
 
     store_act_make_way(act, id);
@@ -97,6 +99,12 @@ static struct assay_id release_with(struct store_act *act,
     }
     store_lsn_set_clear(&plan.records);
     return last;
+}
+
+static struct assay_id release_with(struct store_act *act,
+                                    const struct assay_id *id, bool is_asked)
+{
+    return release_keeping(act, id, is_asked, nullptr);
 }
 
 /* Adds the team's verdict that waits on a claim. Of several, a person has to
@@ -341,7 +349,9 @@ void store_act_settle_schedules(struct store_act *act)
         find_schedule(act, &act->outcome.id, &schedule) &&
         schedule.at_s > act->now_s && store_act_has_stopped(act, &schedule)) {
         act->at_s = schedule.at_s;
-        (void)release_with(act, &act->outcome.id, true);
+        (void)release_keeping(
+            act, &act->outcome.id, true,
+            &(struct store_kept_hour){schedule, act->begin_lsn});
     }
     store_act_cancel_stale(act);
 }

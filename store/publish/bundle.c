@@ -7,6 +7,7 @@
 #include "../fact_check/belonging.h"
 #include "../public/cover.h"
 #include "edited.h"
+#include "protocol/rules/holding.h"
 #include "protocol/rules/trace.h"
 
 /* Only the claim of the record that was named brings these. */
@@ -16,6 +17,7 @@
 struct gathering {
     const struct assay_id *team;
     const struct assay_record *subject;
+    const struct store_kept_hour *kept; /* Or NULL. */
 };
 
 static bool find(struct store_walk *walk, const struct assay_id *id,
@@ -45,6 +47,64 @@ static void take(struct store_walk *walk, struct store_row *row)
     }
 }
 
+static bool was_planned(struct store_walk *walk, const struct assay_id *id)
+{
+    const struct gathering *gathering = walk->context;
+
+    return store_schedule_releases(walk->view, &gathering->kept->schedule, id);
+}
+
+/* Whether the schedule had a link to or from a claim. */
+static bool had_link(struct store_walk *walk, const struct assay_id *claim)
+{
+    struct store_row link;
+    uint64_t lsn = 0;
+
+    while (store_walk_next(walk, claim, ASSAY_KIND_LINK, &lsn, &link)) {
+        if (was_planned(walk, &link.record.id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a record that the edit has written is new, or the next version of one
+ * that was planned or published. A new wording may get copies of links.
+ */
+static bool follows_plan(struct store_walk *walk,
+                         const struct assay_record *record)
+{
+    const bool is_link = record->payload.kind == ASSAY_KIND_LINK;
+
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        if (is_link && (about->relation == ASSAY_REL_REPLACES ||
+                        (!assay_holding_is_relation(about->relation) &&
+                         had_link(walk, &about->id)))) {
+            return true;
+        }
+        if (about->relation == ASSAY_REL_EDIT_OF &&
+            (was_planned(walk, &about->id) ||
+             store_is_published(walk->view, &about->id))) {
+            return true;
+        }
+    }
+    return !is_link && assay_record_about(record, ASSAY_REL_EDIT_OF) == nullptr;
+}
+
+/* Nobody has chosen a kept hour for what was added after the schedule. */
+static bool is_chosen(struct store_walk *walk, const struct store_row *row)
+{
+    const struct gathering *gathering = walk->context;
+    const struct assay_id *id = &row->record.id;
+
+    return gathering->kept == nullptr || was_planned(walk, id) ||
+           assay_record_names(gathering->subject, ASSAY_REL_CITES, id) ||
+           (row->lsn > gathering->kept->edit_lsn &&
+            follows_plan(walk, &row->record));
+}
+
 static bool is_not_left_over(struct store_walk *walk,
                              const struct assay_record *claim,
                              struct store_row *source)
@@ -52,7 +112,8 @@ static bool is_not_left_over(struct store_walk *walk,
     const struct gathering *gathering = walk->context;
 
     (void)claim;
-    return !store_edited_is_left_over(walk->view, &source->record,
+    return is_chosen(walk, source) &&
+           !store_edited_is_left_over(walk->view, &source->record,
                                       gathering->subject);
 }
 
@@ -73,7 +134,7 @@ static bool leads_outside(struct store_walk *walk,
             return false;
         }
     }
-    return true;
+    return is_chosen(walk, link);
 }
 
 static bool is_going_out(struct store_walk *walk, const struct assay_id *id,
@@ -93,7 +154,7 @@ static bool is_due_trace(struct store_walk *walk,
     struct store_row source;
     struct store_row basis;
 
-    if (from->payload.kind != ASSAY_KIND_SOURCE ||
+    if (from->payload.kind != ASSAY_KIND_SOURCE || !is_chosen(walk, trace) ||
         !is_going_out(walk, assay_trace_basis(&trace->record), &basis) ||
         !is_going_out(walk, assay_record_about(&trace->record, ASSAY_REL_ON),
                       &source)) {
@@ -195,7 +256,16 @@ enum assay_err store_bundle_gather(struct store_view *view,
                                    const struct assay_record *subject,
                                    struct store_lsn_set *bundle)
 {
-    struct gathering gathering = {team, subject};
+    return store_bundle_gather_kept(view, team, subject, nullptr, bundle);
+}
+
+enum assay_err store_bundle_gather_kept(struct store_view *view,
+                                        const struct assay_id *team,
+                                        const struct assay_record *subject,
+                                        const struct store_kept_hour *kept,
+                                        struct store_lsn_set *bundle)
+{
+    struct gathering gathering = {team, subject, kept};
     struct store_walk walk = {.view = view,
                               .purpose = STORE_TO_PUBLISH,
                               .rules = &rules,

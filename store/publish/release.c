@@ -165,7 +165,8 @@ static enum assay_err gather(struct store_view *view,
         store_lsn_set_init(&plan->records, store_view_last_lsn(view));
 
     if (err == ASSAY_OK) {
-        err = store_bundle_gather(view, team, record, &plan->records);
+        err = store_bundle_gather_kept(view, team, record, plan->kept,
+                                       &plan->records);
     }
     /* A wording that another has pushed aside is in no bundle. */
     if (stage->is_dropped && store_draft_is_open(view, row, stage)) {

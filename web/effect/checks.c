@@ -143,6 +143,19 @@ static enum assay_err compare_check(struct web_comparison *comparison,
     return err;
 }
 
+/* Whether the batch schedules the check on a claim anew, for that same hour. */
+static bool keeps_hour(const struct web_comparison *comparison,
+                       const struct assay_id *claim, uint64_t at_s)
+{
+    const struct web_effect_request *request = comparison->request;
+    struct store_wordings wordings;
+
+    return request->at_s == at_s && request->subject != nullptr &&
+           store_wordings_find(comparison->after.view, claim, STORE_FOR_DESK,
+                               &wordings) == ASSAY_OK &&
+           assay_id_equal(&wordings.current, request->subject);
+}
+
 static enum assay_err compare_schedule(struct web_comparison *comparison,
                                        const struct store_row *row)
 {
@@ -161,7 +174,9 @@ static enum assay_err compare_schedule(struct web_comparison *comparison,
     }
     const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
     const bool was_set = before.state == STORE_SCHEDULE_SET;
-    if (err != ASSAY_OK || on == NULL) {
+    if (err != ASSAY_OK || on == NULL ||
+        (after.state == STORE_SCHEDULE_OVER &&
+         keeps_hour(comparison, on, before.at_s))) {
         return err;
     }
     const bool is_set = after.state == STORE_SCHEDULE_SET;

@@ -260,13 +260,18 @@ static enum assay_err compare_record(struct web_comparison *comparison,
     if (change == NULL) {
         return compare_cover(comparison, &after);
     }
-    /* To undo a takedown withdraws nothing from readers. */
-    if (rows[0].record.payload.kind == ASSAY_KIND_TAKEDOWN &&
+    const uint64_t kind = rows[0].record.payload.kind;
+    const bool is_schedule = kind == ASSAY_KIND_SCHEDULE;
+
+    /* To undo a takedown withdraws nothing, and nor does a new schedule. */
+    if ((kind == ASSAY_KIND_TAKEDOWN ||
+         (is_schedule && comparison->request->at_s != 0)) &&
         strcmp(change, "withdrawn") == 0) {
         return touch(comparison, after.row);
     }
     comparison->has_erased |= strcmp(change, "erased") == 0;
-    comparison->has_withdrawn |= strcmp(change, "withdrawn") == 0;
+    comparison->has_withdrawn |=
+        !is_schedule && strcmp(change, "withdrawn") == 0;
     comparison->has_released |= strcmp(change, "published") == 0;
     if (comparison->request->blackout != NULL &&
         blackout_copies(comparison->request->blackout, &before.id)) {
