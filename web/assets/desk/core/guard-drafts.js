@@ -3,15 +3,13 @@
 // Checks what a plan does about drafts and schedules that the member has not
 // named (guard.js). None of it gives readers anything.
 
-import { fromHex } from "../../verify/bytes.js";
-import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { fieldsOf } from "./drafts.js";
 import { expect, need } from "./error.js";
 import { provenRecordOf } from "./evidence.js";
 import { hourIn } from "./hours.js";
-import { readGrant } from "./member.js";
+import { grantOf } from "./member.js";
 import { hasOnly, isEqual } from "./planned.js";
 import { now } from "./seal.js";
 
@@ -53,12 +51,12 @@ export async function isCancellation(plan, record) {
 }
 
 /** @type {(plan: Plan, schedule: SignedRecord) => Promise<boolean>} */
-async function isOwnOnCheck(plan, { id, auth, key }) {
+async function isOwnOnCheck(plan, { id }) {
   const { call, me } = plan.member;
-  const [claim] = named(provenRecordOf(plan.entries.get(id)), on);
-  const grant = await readGrant(call, formatId("record", auth), fromHex(key));
+  const schedule = provenRecordOf(plan.entries.get(id));
 
-  return grant.team === me.team && plan.hadWording(claim);
+  return (await grantOf(call, schedule)).team === me.team &&
+    plan.hadWording(named(schedule, on)[0]);
 }
 
 /**
