@@ -92,7 +92,7 @@ def an_edit_keeps_the_hour_unless_it_was_cancelled(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     desk.by("harbor", "edit", claim, *UPDATE, "--at", SOON)
-    desk.on_terminal("--as=harbor", "edit", claim, "--headline=Hi")
+    desk.on_terminal("--as=harbor", "edit", claim, "--headline=Hi", typed=b"y\n")
     same(hours(desk), [SOON])
     draft = desk.by("harbor", "edit", claim, "--headline=Ho")
     says(desk, "will be published at 2199-01-01")
