@@ -84,7 +84,7 @@ await step("a desk has an editor at the command line", async () => {
 await step("a corrected rating goes with all its versions", async () => {
   const claim = corrected("The park is sold.");
   await begin(claim, "verdict.remove");
-  assert.ok(await choose("The park is sold.", "version.take").isChecked());
+  assert.ok(await choose(ann.t("rating.false"), "version.take").isChecked());
   await look("versions");
   await ann.confirm("withdraw");
   assert.doesNotMatch(await title(claim), /^(False|True)/);
@@ -122,7 +122,7 @@ await step("a link that has lapsed is signed again, with both speakers in sight"
 await step("going back also holds if the text is removed", async () => {
   const claim = corrected("The lock is open.");
   await begin(claim, "verdict.remove");
-  await choose("The lock is open.", "version.keep").check();
+  await choose(ann.t("rating.false"), "version.keep").check();
   await ann.press("withdraw.erase");
   await ann.sees("effect.erased");
   await ann.confirm("withdraw");

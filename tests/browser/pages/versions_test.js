@@ -78,7 +78,7 @@ correct(ann, "alike", "A better headline.", "--headline=The pier stands firm");
 correct(kim, "alike", "Better reasons.", "--rationale=Engineers looked, too.");
 const mistake = ann("verdict", "add", ids.doubled, "--rating=true", "--rationale=Wrong pier.",
   "--correction=It sinks.", "--publish");
-ann("retract", mistake, "--reason=That was about another pier.");
+ann("retract", mistake, "--reason=That was about another pier.", "--go-back");
 const erased = ann("claim", "correct", ids.erased, textOfClaim("erased"), "--publish");
 ann("erase", erased, "--reason=It had a name.", "--yes");
 mend(ann, "turned", "--source", sources.turned, "--note=See the table.");
