@@ -52,7 +52,7 @@ async function checkVerdicts(browserPage, { url, ledger, as }) {
     assert.match(await browserPage.textContent("h1"), /^Verdict retracted/);
     const summary = await browserPage.textContent(".check-summary");
     assert.match(summary, /shows what the desks signed/);
-    as("Harbor")("retract", claim, "--erase", "--reason=Misquoted.");
+    as("Harbor")("retract", claim, "--erase", "--keep-check", "--reason=Misquoted.");
     await says(page, /^ Verdict retracted – Claim: Night fares/);
     as("Harbor")("retract", better, "--erase", "--reason=Misquoted.");
     await says(page, /^ Withdrawn – The text is not available.*Misquoted/);

@@ -163,7 +163,7 @@ const STORIES = {
   "other words, and the old ones erased": {
     theirs(it) {
       harbor.run("verdict", "add", reword(harbor, it.claim, "--text=A clerk built it"));
-      retract(harbor, it.claim, "--erase");
+      retract(harbor, it.claim, "--erase", "--keep-check");
     },
     result: ["reworded", null, "unrated"],
     text: "A clerk built it",
@@ -190,7 +190,7 @@ const STORIES = {
     theirs: (it) => (it.next = reword(harbor, it.claim, "--text=A pier was built")),
     last(it) {
       it.verdict = inland.run("verdict", "add", it.next);
-      retract(harbor, it.next);
+      retract(harbor, it.next, "--go-back");
       pass(harbor, inland);
       it.unrated = it.claim;
     },
@@ -200,7 +200,7 @@ const STORIES = {
   ...Object.fromEntries(Object.entries({
     "a new place": ["--url=https://b.example/"],
     "other words": ["--text=A quay was built"],
-    "erased words": ["--text=A quay was built", "--erase"],
+    "erased words": ["--text=A quay was built", "--erase", "--keep-check"],
   }).map(([what, [change, ...how]]) => [`a wording with ${what} that is withdrawn`, {
     theirs: (it) => withdrawNewer(harbor, it.claim, change, ...how),
     result: ["rated", "true", "withdrawn"],
@@ -208,7 +208,7 @@ const STORIES = {
     lacks: "has since corrected",
   }])),
   "a rewording that is undone": {
-    theirs: (it) => retract(harbor, reword(harbor, it.claim, "--text=A lock was built")),
+    theirs: (it) => retract(harbor, reword(harbor, it.claim, "--text=A lock was built"), "--go-back"),
     result: ["rated", "true"],
   },
   "the desk's own new place, withdrawn": {
