@@ -212,7 +212,9 @@ static enum cli_exit find_effect(struct cli_context *context,
     if (err != ASSAY_OK) {
         return cli_context_err(context, err);
     }
-    if (effect->agreed != NULL && !json_equal(effect->agreed, effect->found)) {
+    if (effect->agreed != NULL &&
+        !json_equal(json_object_get(effect->agreed, "digest"),
+                    json_object_get(effect->found, "digest"))) {
         cli_report("something has changed since you were asked, so nothing was "
                    "saved. Run the command again.");
         return CLI_REFUSED;

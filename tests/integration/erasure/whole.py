@@ -76,7 +76,8 @@ def what_another_check_or_desk_uses_stays_and_is_listed(folder, _):
 
 def with_named_reason(desk):
     claim = desk.add_claim("A pupil stole the ferry.", by="bo")
-    verdict = desk.add_verdict(claim, "false", "No.", "--review-url", "https://desk.example/a", by="bo")
+    verdict = desk.add_verdict(claim, "false", "No.", "--review-url", f"https://desk.example/{claim}",
+                               by="bo")
     return claim, verdict, desk.by("ann", "retract", verdict, "--reason", f"{NAME} was not there.")
 
 
@@ -94,6 +95,14 @@ def an_earlier_retraction_loses_its_reason_and_still_counts(folder, _):
         same(ledger.state(retraction)["body"], "erased")
         check(ledger.state(verdict)["retraction"], "the verdict counts again")
         ledger.run("check")
+
+
+def a_terminal_erases_a_retracted_verdict_whatever_the_new_ids(folder, _):
+    desk = newsroom(folder)
+    for _ in range(8):
+        claim, *_ = with_named_reason(desk)
+        desk.on_terminal("--as", "ann", "retract", claim, "--erase", *WHY, typed=b"y\n")
+    same(held(desk), set())
 
 
 def an_erased_reason_returns_if_the_erasers_key_falls(folder, _):
@@ -160,6 +169,7 @@ main([any_wording_names_the_whole_check,
       a_check_that_is_kept_stays_whatever_its_wording,
       what_another_check_or_desk_uses_stays_and_is_listed,
       an_earlier_retraction_loses_its_reason_and_still_counts,
+      a_terminal_erases_a_retracted_verdict_whatever_the_new_ids,
       an_erased_reason_returns_if_the_erasers_key_falls,
       a_black_out_takes_a_reason_with_the_words,
       the_printed_command_deletes_what_lies_aside_of_the_parts,
