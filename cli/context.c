@@ -17,6 +17,7 @@
 #include "report.h"
 #include "store/chain/chain.h"
 #include "store/contents.h"
+#include "store/desk/ended_schedule.h"
 #include "store/lists.h"
 #include "store/mirror/start.h"
 #include "store/service.h"
@@ -26,7 +27,6 @@
 #include "web/effect/effect.h"
 #include "workflow/bucket/fetcher.h"
 #include "workflow/publish/articles.h"
-#include "write/schedules.h"
 
 /* How many of several that could be meant are listed. */
 #define CANDIDATES_MAX 10
@@ -248,7 +248,10 @@ enum cli_exit cli_context_effect(struct cli_context *context,
     const uint64_t after_lsn = store_view_last_lsn(before);
 
     if (!context->effect.is_dry_run) {
-        err = cli_schedules_note_ended(&context->publishing, before, view);
+        err =
+            store_ended_schedule_find(before, view, &context->publishing.team);
+        context->publishing.must_send |= err == ASSAY_OK;
+        err = assay_allow_not_found(err);
     }
     store_view_end(before);
     if (err == ASSAY_OK) {

@@ -8,8 +8,6 @@
 #include "store/acts/servers.h"
 #include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
-#include "store/lists.h"
-#include "store/log.h"
 #include "system/array.h"
 #include "web/item_id.h"
 
@@ -149,50 +147,6 @@ void cli_schedules_tell(const struct cli_publishing *publishing)
                  "runs: assay endorse %s --at %s",
                  publishing->again, when);
     }
-}
-
-static enum assay_err note_if_ended(struct cli_publishing *publishing,
-                                    struct store_view *after,
-                                    const struct store_schedule *then)
-{
-    struct store_schedule now;
-    struct store_log log;
-    struct store_row row;
-    enum assay_err err = store_view_by_lsn(after, then->lsn, &row);
-
-    if (err == ASSAY_OK) {
-        err = store_schedule_of(after, &row, &now);
-    }
-    if (err != ASSAY_OK || now.state == then->state) {
-        return err;
-    }
-    err = store_log_find(after, assay_record_log(&row.record), &log);
-    if (err == ASSAY_OK) {
-        publishing->must_send = true;
-        publishing->team = log.team;
-    }
-    return err;
-}
-
-enum assay_err cli_schedules_note_ended(struct cli_publishing *publishing,
-                                        struct store_view *before,
-                                        struct store_view *after)
-{
-    const struct store_list_query query = {.list = STORE_LIST_KIND,
-                                           .kind = ASSAY_KIND_SCHEDULE};
-    struct store_schedule then;
-    struct store_row row;
-    uint64_t lsn = 0;
-    enum assay_err err = ASSAY_OK;
-
-    while (err == ASSAY_OK &&
-           (err = store_list_next(before, &query, &lsn, &row)) == ASSAY_OK) {
-        err = store_schedule_of(before, &row, &then);
-        if (err == ASSAY_OK && then.state != STORE_SCHEDULE_OVER) {
-            err = note_if_ended(publishing, after, &then);
-        }
-    }
-    return assay_allow_not_found(err);
 }
 
 /* The servers that a command syncs with. */

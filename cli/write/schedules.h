@@ -27,13 +27,6 @@ void cli_schedules_tell_of_check(struct store_view *view,
 void cli_schedules_note(struct cli_context *context, struct store_act *act);
 void cli_schedules_tell(const struct cli_publishing *publishing);
 
-/* Notes that a batch, whose view is after, cancels or stops a schedule. The
- * views' errors; ASSAY_E_NOMEM. */
-ASSAY_MUST_CHECK
-enum assay_err cli_schedules_note_ended(struct cli_publishing *publishing,
-                                        struct store_view *before,
-                                        struct store_view *after);
-
 /* Comes before a schedule is signed. If the ledger leaves publishing to a
  * server, syncs with that or fails. No view may be open. */
 enum cli_exit cli_schedules_reach(struct cli_context *context,

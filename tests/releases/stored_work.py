@@ -12,7 +12,7 @@ import sys
 
 from integration.backup.ledgers import check_whole
 from integration.publishing.drafts import ratings_of, waiting_in
-from driver import check, found_in, main, same
+from driver import found_in, main, same
 from releases import kept, lines
 from releases.work_imports import import_sheet, import_website, new_website
 

@@ -4,7 +4,7 @@
 import re
 import shutil
 
-from driver import Ledger, check, main, new_ledger, same, until
+from driver import Ledger, check, main, new_ledger, same
 from driver.terminal import Session
 from stories.life.desk import Desk, found, publish, rows
 
