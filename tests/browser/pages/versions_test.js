@@ -80,7 +80,7 @@ const mistake = ann("verdict", "add", ids.doubled, "--rating=true", "--rationale
   "--correction=It sinks.", "--publish");
 ann("retract", mistake, "--reason=That was about another pier.", "--go-back");
 const erased = ann("claim", "correct", ids.erased, textOfClaim("erased"), "--publish");
-ann("erase", erased, "--reason=It had a name.", "--yes");
+ann("erase", erased, "--reason=It had a name.", "--keep-check", "--yes");
 mend(ann, "turned", "--source", sources.turned, "--note=See the table.");
 correct(ann, "turned", "We misread it.", "--source", sources.turned, "--stance=supports", "--rating=true",
   "--keep-headline");
