@@ -21,10 +21,9 @@ sys.path.insert(0, str(RELEASE / "tests"))
 from driver import check, guide, json_form, main, new_desk, new_ledger, same, until  # noqa: E402
 
 # The examples that the changelog breaks on purpose, by page. Each pair has words of the
-# page, and what the changelog's upgrade step makes of them:
-#
-#     "people": [("assay team rotate\n", "assay team rotate --keep-nodes\n")],
-CHANGED = {}
+# page, and what the changelog's upgrade step makes of them.
+CHANGED = {"corrections": [("assay retract verdict1... --reason",
+                            "assay retract verdict1... --go-back --reason")]}
 
 
 # The same for commands that the test of a guide types by itself.

@@ -45,6 +45,7 @@ export function addFerry({ ledger, as, ids }) {
   ids.approval = as("Harbor")("endorse", ids.verdict);
   const last = as("kim")("claim", "add", "--text=A later record in the log.");
   as("Harbor")("team", "revoke", key, "--last", last);
+  as("Harbor")("team", "profile", "--hold=no");
   for (const desk of ["Inland", "Coast", "Valley"]) {
     ids[`by${desk}`] = judge(desk, `${desk} read the town's own count.`);
   }

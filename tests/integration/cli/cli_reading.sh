@@ -331,7 +331,7 @@ json 'not d["is_good"] and (d["faults"] or d["is_cut"])' verify ./flipped
 mv away ledger
 
 # A retraction asks to erase: the record still verifies, without its text.
-expect 0 '' retract "$claim" --reason 'It was a test.' --erase --as ann
+expect 0 '' retract "$claim" --reason 'It was a test.' --erase --keep-check --as ann
 expect 0 'erased' show "$claim"
 json 'd["body"] is None and d["state"]["body"] == "erased"' show "$claim"
 json 'd["state"]["retraction"]["reason"] == "It was a test."' show "$claim"

@@ -167,7 +167,7 @@ def a_source_outlasts_a_wording_but_is_never_the_bare_picture(folder, start):
     check(f"assay hide {meme[:16]}" in hiding, hiding)
     room.run("hide", "--undo", other)
     better = room.by("ben", "claim", "correct", claim, "--speaker", "Max")
-    room.by("cyd", "retract", better, "--reason", "Wrong.")
+    room.by("cyd", "retract", better, "--reason", "Wrong.", "--go-back")
     check(loads(claim) == [chart] and twin in loads(other), loads(claim))
     room.run("erase", meme, "--reason", "Asked.")
     path = f"/claim/{other}/evidence/{twin}-0.jpg"
