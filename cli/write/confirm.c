@@ -174,11 +174,16 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
         code = (cli_args_has(args, "dry-run") ? tell_only : run)(context,
                                                                  command, args);
     }
+    cli_confirm_clear(context);
+    return code;
+}
+
+void cli_confirm_clear(struct cli_context *context)
+{
     assay_buffer_clear(&context->effect.answers);
     assay_buffer_clear(&context->effect.choices);
     assay_buffer_clear(&context->effect.unreached);
     json_decref(context->effect.agreed);
     json_decref(context->effect.found);
     context->effect = (struct cli_effect){0};
-    return code;
 }

@@ -14,6 +14,9 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
                               const struct cli_command *command,
                               const struct cli_args *args);
 
+/* Frees the context's effect, as that does at its end. */
+void cli_confirm_clear(struct cli_context *context);
+
 /* Shows the effect of a dry run that has ended with code, and asks. The next
  * write has that effect, or fails. */
 enum cli_exit cli_confirm_agree(struct cli_context *context,

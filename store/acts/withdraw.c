@@ -101,13 +101,14 @@ static void withdraw_verdict(struct store_retracting *retracting)
 
     request->id = counts ? current : request->id;
     store_retracting_begin(retracting);
-    if (request->reach == STORE_WITH_VERSIONS) {
-        store_retracting_add_versions(retracting, true);
-    } else if (counts && !find_returning(act, &current, &earlier)) {
+    const bool takes_all = request->reach == STORE_WITH_VERSIONS;
+
+    if (!takes_all && counts && !find_returning(act, &current, &earlier)) {
         need_no_way_back(act);
         store_retracting_add_versions(retracting, false);
-    } else if (counts && !store_act_keeps(act, STORE_KEEP_VERSION, &earlier,
-                                          STORE_CHOSEN_TAKE)) {
+    } else if (takes_all ||
+               (counts && !store_act_keeps(act, STORE_KEEP_VERSION, &earlier,
+                                           STORE_CHOSEN_TAKE))) {
         store_retracting_add_versions(retracting, true);
     }
 }

@@ -51,7 +51,10 @@ def show(room, name):
     file = film(room.folder, f"{name}.mp4", 100_000)
     capture = with_path(room, room.folder, "capture", file)
     # With ffmpeg, the command would draw the still before the node does.
-    claim = with_path(room, room.folder / "none", "claim", "add", "--text", name,
+    probing = room.folder / f"{name}.bin"
+    probing.mkdir()
+    (probing / "ffprobe").symlink_to(shutil.which("ffprobe"))
+    claim = with_path(room, probing, "claim", "add", "--text", name,
                       "--show", "picture", "--capture", capture)
     room.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.")
     return claim, still_of(room, claim)

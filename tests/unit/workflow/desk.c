@@ -61,7 +61,10 @@ static enum cli_exit run(struct cli_context *context,
     if (cli_args_has(args, "dry-run")) {
         return cli_confirm_run(context, command, args);
     }
-    return command->run(context, args);
+    const enum cli_exit code = command->run(context, args);
+
+    cli_confirm_clear(context);
+    return code;
 }
 
 static enum cli_exit run_quietly(struct desk *desk,

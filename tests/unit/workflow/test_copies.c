@@ -596,7 +596,7 @@ static void a_newer_list_keeps_checks_down(void **state)
         DESK_RUN(desk, "claim", "correct", claim.text, "--text", "Mended.");
 
     DESK_RUN(desk, "takedown", mended.text);
-    ASSERT_CONTAINS(desk->messages, "ask them to hide it");
+    ASSERT_CONTAINS(desk->messages, "Other ledgers keep the text");
     DESK_RUN(desk, "takedown", shown.text);
     DESK_RUN(desk, "takedown", shown.text, "--undo");
     DESK_RUN(desk, "erasures", "export", file(desk, "list"));
