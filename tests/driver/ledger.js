@@ -49,10 +49,10 @@ export class Ledger {
     });
   }
 
-  /** Founds a team with a new root key, and returns its id. */
+  /** Founds a team that publishes all that it enters, with a new root key. Returns its id. */
   newTeam(name, key = "root") {
     this.run("key", "new", "--name", key);
-    return this.run("team", "found", "--name", name, "--as", key);
+    return this.run("team", "found", "--name", name, "--hold=no", "--as", key);
   }
 
   /** Whether any of its files, or of those in a subfolder, has these words. */

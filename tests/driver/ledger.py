@@ -11,6 +11,16 @@ from .checks import check
 from .programs import TODAY
 
 
+def option(words, name):
+    """The value of an option among a command's words, or None."""
+    parts = [part for word in words for part in str(word).split("=", 1)]
+    return parts[parts.index(name) + 1] if name in parts else None
+
+
+def needs_signoffs(words):
+    return option(words, "--signoffs") not in (None, "0")
+
+
 class Ledger:
     """The ledger folder/name, which exists after init() or a restore. It can
     stand wherever a path can. Its commands run with env, if that is given."""
@@ -23,6 +33,7 @@ class Ledger:
         self.said = ""  # The standard error of the last command.
         self.team = None  # The team that was founded first.
         self.node = None  # The node that was started last.
+        self.open_roots = set()  # The keys of teams for which new_team() said --hold no.
 
     def __fspath__(self):
         return str(self.path)
@@ -80,16 +91,25 @@ class Ledger:
         """Without a terminal, a key gets no passphrase."""
         return self.run("key", "new", "--name", name)
 
-    def new_team(self, name, *options, key=None):
-        """By default the new root key has the team's name in small letters."""
+    def new_team(self, name, *options, key=None, is_open=True):
+        """By default the new root key has the team's name in small letters. The team
+        publishes all that it enters, until it asks for sign-offs or says otherwise.
+        Without is_open, it has the product's default."""
         key = key or name.lower()
         self.new_key(key)
+        if is_open and option(options, "--hold") is None and not needs_signoffs(options):
+            options += ("--hold", "no")
+            self.open_roots.add(key)
         team = self.by(key, "team", "found", "--name", name, *options)
         self.team = self.team or team
         return team
 
     def add_member(self, key, role, *options, name=None, by=None):
         """Makes a key and gives it a role; returns the key's id."""
+        root = by or min(self.open_roots, default=None)
+        if needs_signoffs(options) and root in self.open_roots:
+            self.by(root, "team", "profile", "--hold", "yes")
+            self.open_roots.remove(root)
         made = self.new_key(key)
         self.by(by, "team", "member", key, "--name", name or key, "--role",
                 role, *options)
@@ -139,7 +159,7 @@ class Ledger:
     def copy(self, name, *left_out):
         """A copy beside this ledger, for another node."""
         other = Ledger(self.folder, name, self.programs, self.env)
-        other.team = self.team
+        other.team, other.open_roots = self.team, set(self.open_roots)
         shutil.rmtree(other, ignore_errors=True)
         shutil.copytree(self, other, ignore=shutil.ignore_patterns(
             "node.key", "control.sock", *left_out))
@@ -162,10 +182,10 @@ def new_ledger(folder, name, programs=TODAY):
     return Ledger(folder, name, programs).init()
 
 
-def new_desk(folder, name="desk", programs=TODAY):
+def new_desk(folder, name="desk", programs=TODAY, is_open=True):
     """A ledger with one team and its root key, both named like the ledger."""
     ledger = new_ledger(folder, name, programs)
-    ledger.new_team(name.title())
+    ledger.new_team(name.title(), is_open=is_open)
     return ledger
 
 

@@ -78,7 +78,7 @@ def the_c_program_builds_and_rates(folder, _start):
     subprocess.run(["cmake", "--install", os.environ["ASSAY_BINARY_DIR"], "--component", "library",
                     "--prefix", folder], check=True, stdout=subprocess.DEVNULL)
     desk = new_ledger(folder, "LEDGER")
-    team = desk.new_team("Harbor", key="ann")
+    team = desk.new_team("Harbor", key="ann", is_open=False)
     claim = desk.add_claim("The ferry is free.")
     (desk.folder / "samples").symlink_to(RELEASE / "samples")
     lines = example("engineers/library", "cc ").replace("TEAM CLAIM", f"{team} {claim}")

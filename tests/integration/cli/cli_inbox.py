@@ -78,7 +78,7 @@ def every_kind_has_a_command(_folder, _start):
 
 def a_draft_waits_for_those_who_can_act(folder, _start):
     desk = new_desk(folder)
-    desk.run("team", "profile", "--signoffs=1")
+    desk.run("team", "profile", "--signoffs=1", "--hold=yes")
     desk.add_member("ben", "checker", name="Ben Ito")
     claim = desk.add_claim("The pier is sinking.", by="ben")
     desk.add_verdict(claim, "false", "It stands.", by="ben")
@@ -100,7 +100,7 @@ def a_draft_waits_for_those_who_can_act(folder, _start):
 
 def a_new_editor_has_an_inbox_before_signing(folder, _start):
     desk, laptop = new_desk(folder), new_ledger(folder, "laptop")
-    desk.run("team", "profile", "--signoffs=1")
+    desk.run("team", "profile", "--signoffs=1", "--hold=yes")
     desk.run("team", "member", laptop.new_key("cem"), "--name=Cem", "--role=editor")
     desk.add_member("ben", "checker", by="desk")
     desk.run("import", desk.write("old.csv", "claim,rating\nIt sank.,false\n"), "--own", by="ben")

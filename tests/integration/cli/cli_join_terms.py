@@ -271,7 +271,7 @@ def an_invitation_changes_no_role(folder, start):
 
 
 def endorse_takes_words_only_on_a_terminal(folder, start):
-    desk = new_desk(folder, "harbor")
+    desk = new_desk(folder, "harbor", is_open=False)
     desk.run("team", "profile", "--signoffs", 2)
     desk.add_member("cy", "checker")
     desk.add_member("ed", "editor")

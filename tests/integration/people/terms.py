@@ -19,7 +19,7 @@ def admit(desk, role, signoffs, key="ben"):
 
 
 def with_ben(folder, role, signoffs, name="desk"):
-    desk = new_desk(folder, name)
+    desk = new_desk(folder, name, is_open=False)
     desk.run("key", "new", "--name", "ben")
     return desk, admit(desk, role, signoffs)
 

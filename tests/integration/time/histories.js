@@ -352,6 +352,7 @@ await check("a move whose first version is hidden counts as a change", async () 
 
 await check("a verdict has the day of its approval, and is retracted without it", async () => {
   harbor.run("key", "new", "--name", "ben");
+  harbor.run("team", "profile", "--hold=yes", "--as", "root");
   harbor.run("team", "member", "ben", "--name", "Ben", "--role", "checker", "--signoffs", "1", "--as", "root");
   const claim = harbor.run("claim", "add", "--text", "The well is dry.", "--as", "ben");
   const verdict = harbor.run("verdict", "add", claim, "--rating", "true", "--rationale", "Yes.", "--as", "ben");

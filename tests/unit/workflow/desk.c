@@ -33,7 +33,7 @@ static struct desk *desk_new(const char *name, const char *url)
     DESK_RUN(desk, "init");
     DESK_RUN(desk, "key", "new", "--name", "root", "--no-passphrase");
     desk->team = DESK_RUN(desk, "team", "found", "--name", name, "--url", url,
-                          "--no-passphrase");
+                          "--hold", "no", "--no-passphrase");
     return desk;
 }
 
