@@ -36,9 +36,6 @@ struct cli_publishing {
     struct assay_id team; /* of this team. */
 };
 
-/* What a person has said about the command's local file. */
-enum cli_file_answer { CLI_FILE_UNASKED, CLI_FILE_WHOLE, CLI_FILE_KEPT };
-
 typedef enum cli_exit (*cli_ask_fn)(void);
 
 /* What a command's write changes for readers and partners. */
@@ -79,7 +76,6 @@ struct cli_context {
     bool has_desk;   /* Set with the next by cli_context_counted. */
     struct assay_id desk;
     struct cli_publishing publishing;
-    enum cli_file_answer file_answer; /* Outlasts a dry run. */
     struct cli_effect effect;
 };
 

@@ -3,7 +3,6 @@
 
 #include "../hints.h"
 #include "../report.h"
-#include "../write/confirm.h"
 #include "../write/place_details.h"
 #include "sign_capture.h"
 #include "workflow/capture/fetch.h"
@@ -28,23 +27,15 @@ static enum cli_exit check_file(void *context, const struct assay_capture *page,
                             : code;
 }
 
-/* Nor must a conversion that fails or is interrupted. */
-static enum cli_exit check_public(void *context,
-                                  const struct assay_capture *page)
-{
-    return cli_statement_check_new_file(context, page);
-}
-
 static enum cli_exit save(struct cli_statement *statement,
                           struct capture_job job, const char *name, int fd)
 {
     const struct cli_capture_input input = {
         .name = name,
         .fd = fd,
-        .asks = cli_confirm_asks(statement->args),
+        .is_whole = cli_args_has(statement->args, "whole"),
         .id_out = &statement->saved,
         .check = fd < 0 ? NULL : check_file,
-        .check_public = fd < 0 ? NULL : check_public,
         .context = statement};
     enum cli_exit code =
         cli_signer_unlock(statement->context, &statement->signer);
@@ -54,6 +45,7 @@ static enum cli_exit save(struct cli_statement *statement,
             cli_capture_run(statement->context, &statement->signer, job, input);
     }
     statement->has_saved = code == CLI_DONE;
+    statement->is_saved_public = statement->context->publishing.has_public;
     return code;
 }
 

@@ -5,7 +5,6 @@
 #include "../render/stale.h"
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "../write/file_question.h"
 #include "../write/originals.h"
 #include "../write/sign_post.h"
 #include "formats/text/display.h"
@@ -25,10 +24,10 @@ struct run {
     struct assay_id *id_out;
     bool is_file;
     bool is_live;
+    bool has_told; /* What becomes of an archive's pages. */
     struct cli_watch watch;
     struct cli_builder builder;
     struct fmt_thread thread; /* Of the page that is being taken. */
-    struct capture_file file;
     struct assay_id ids[CAPTURE_PART_COUNT];
     enum cli_exit code;
 };
@@ -117,26 +116,33 @@ static void tell_of_stale(const struct run *run)
     store_view_end(view);
 }
 
-static void tell_of_file(const struct run *run,
-                         const struct capture_saved *saved)
+static bool is_original(const struct run *run)
 {
-    const enum cli_file_answer answer = run->context->file_answer;
-
-    if (!saved->is_one_of_many || run->thread.is_chat) {
-        cli_thread_tell(&run->thread);
-    }
-    if (answer == CLI_FILE_UNASKED) {
-        cli_file_tell(&run->file);
-    } else if (answer == CLI_FILE_KEPT && run->id_out == NULL) {
-        cli_note("The file stays in your desk. Readers and partners get only "
-                 "the words that you quote.");
-    }
+    return !run->is_live && !run->input->is_whole;
 }
 
 static bool stays_in_desk(const struct run *run)
 {
-    return capture_file_stays(&run->file) ||
-           run->context->file_answer == CLI_FILE_KEPT;
+    return is_original(run) || run->thread.is_chat;
+}
+
+/* A claim or source that saves its file tells of the original itself. */
+static void tell_of_file(struct run *run, const struct capture_saved *saved)
+{
+    if (!saved->is_one_of_many || run->thread.is_chat) {
+        cli_thread_tell(&run->thread);
+    }
+    if (run->is_live || run->thread.is_chat || run->id_out != NULL ||
+        run->has_told) {
+        return;
+    }
+    run->has_told = true;
+    if (is_original(run)) {
+        cli_original_tell("--whole to the claim or source");
+    } else if (run->context->publishing.held_count > 0) {
+        cli_note("The file waits. To publish all of it with a check, add "
+                 "--whole to the claim or source, too.");
+    }
 }
 
 /* Signs all parts, or none. */
@@ -153,8 +159,8 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
         }
         code = build(run, saved, part);
         if (code == CLI_DONE && stays_in_desk(run)) {
-            code = cli_chat_put(context, batch, run->signer,
-                                &run->builder.store, &run->ids[part]);
+            code = cli_original_put(context, batch, run->signer,
+                                    &run->builder.store, &run->ids[part]);
         } else if (code == CLI_DONE) {
             code = cli_signer_put(context, batch, run->signer,
                                   &run->builder.store, &run->ids[part]);
@@ -192,37 +198,16 @@ static void warn_if_hollow(const struct run *run,
     }
 }
 
-/* A draft goes out with the claim or source that names it, so that asks. If
- * this command is that claim, it asks now, before anything is signed. */
-static bool must_ask(const struct run *run, const struct assay_capture *capture)
-{
-    if (!run->input->asks || !run->is_file || capture_file_stays(&run->file)) {
-        return false;
-    }
-    return !run->signer->does_team_hold ||
-           (run->id_out != NULL &&
-            capture_file_may_be_chat(capture->media_type) &&
-            !cli_original_is_dropped_thread(capture, &run->thread));
-}
-
 static enum cli_exit check_and_sign(struct run *run,
                                     const struct capture_saved *saved)
 {
     const struct cli_capture_input *input = run->input;
-    const struct assay_capture *document = &saved->parts[CAPTURE_DOCUMENT];
-    enum cli_exit code = cli_original_recognise(
-        run->context, document, run->signer->does_team_hold, &run->file);
+    const enum cli_exit code =
+        input->check == NULL
+            ? CLI_DONE
+            : input->check(input->context, &saved->parts[CAPTURE_DOCUMENT],
+                           &run->thread);
 
-    if (code == CLI_DONE && input->check != NULL) {
-        code = input->check(input->context, document, &run->thread);
-    }
-    if (code == CLI_DONE && must_ask(run, document)) {
-        code = cli_file_ask(run->context, document, &run->file);
-    }
-    if (code == CLI_DONE && input->check_public != NULL &&
-        !run->signer->does_team_hold && !stays_in_desk(run)) {
-        code = input->check_public(input->context, document);
-    }
     return code == CLI_DONE ? sign(run, saved) : code;
 }
 
@@ -239,7 +224,7 @@ static bool take(void *context, const struct capture_saved *saved)
     if (saved->earlier == NULL && run->signer->secret != NULL) {
         err = capture_file_read(run->context->ledger,
                                 &saved->parts[CAPTURE_DOCUMENT], warc,
-                                &run->file, &run->thread);
+                                &run->thread);
     }
     if (err != ASSAY_OK) {
         run->code = cli_report_err("reading the posts", err, NULL);
@@ -262,6 +247,11 @@ static void show_note(void *context, enum capture_note note,
 {
     struct run *run = context;
 
+    /* Nobody gets an original. Without a secret, another program decides. */
+    if (note == CAPTURE_NOTE_SENDER_IN_PAGE && is_original(run) &&
+        run->signer->secret != NULL) {
+        return;
+    }
     cli_watch_end(&run->watch);
     cli_capture_note(note, subject, number);
 }

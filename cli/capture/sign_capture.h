@@ -13,14 +13,11 @@ struct cli_capture_input {
     const char *name; /* Of a file, or a web address. */
     int fd;           /* -1 for an address. */
     bool is_web_archive;
-    bool asks; /* A person is there to say what of a file goes out. */
+    bool is_whole;           /* A local file is signed like a fetched page. */
     struct assay_id *id_out; /* Gets the page's id; NULL prints it. */
     /* Can refuse a page before anything is signed; may be NULL. */
     enum cli_exit (*check)(void *context, const struct assay_capture *page,
                            const struct fmt_thread *thread);
-    /* The same at the last moment, if signing would publish the page. */
-    enum cli_exit (*check_public)(void *context,
-                                  const struct assay_capture *page);
     void *context;
 };
 

@@ -3,9 +3,8 @@
 #include "../capture/viewer.h"
 #include "../render/paging.h"
 #include "../report.h"
-#include "../write/confirm.h"
-#include "../write/file_question.h"
 #include "../write/input.h"
+#include "../write/originals.h"
 #include "../write/record_builder.h"
 #include "formats/url/split.h"
 #include "workflow/capture/fetch.h"
@@ -24,6 +23,7 @@ static const struct cli_option options[] = {
     {"author", "NAME", "who wrote it", false, false},
     {"published", "DATE", "the date of publication", false, false},
     {"captured-at", "TIME", "when the copy was saved", false, false},
+    CLI_WHOLE_OPTION,
     {"allow-private", NULL,
      "fetch from this computer and private networks, too", false, false},
     {"timeout", "SECONDS", "how long fetching may take (default: 60)", false,
@@ -81,6 +81,7 @@ static const struct {
     {"browser", JOBS_WEB, FOR_WEB},
     {"all", JOB_ARCHIVE | JOB_ARCHIVED_PAGE,
      "needs --warc FILE or --wacz FILE"},
+    {"whole", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
     {"unsigned", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
     {"max-bytes", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
     {"pages", JOB_OPEN, "needs --text ID"},
@@ -235,18 +236,15 @@ static enum cli_exit write_capture(struct cli_context *context,
         !cli_args_number(args, "max-bytes", 0, UINT64_MAX, &budget)) {
         exit_code = CLI_USAGE;
     }
-    if (exit_code == CLI_DONE && signs && is_web_archive) {
-        exit_code = cli_file_ask_of_archive(cli_confirm_asks(args));
-    }
     if (exit_code == CLI_DONE && signs) {
         exit_code = cli_signer_unlock(context, &signer);
     }
     if (exit_code == CLI_DONE) {
-        const struct cli_capture_input input = {.name = path,
-                                                .fd = fd,
-                                                .asks = cli_confirm_asks(args),
-                                                .is_web_archive =
-                                                    is_web_archive};
+        const struct cli_capture_input input = {
+            .name = path,
+            .fd = fd,
+            .is_whole = cli_args_has(args, "whole"),
+            .is_web_archive = is_web_archive};
         const struct capture_job asked = {
             .said = *capture,
             .allows_private = cli_args_has(args, "allow-private"),
@@ -310,10 +308,10 @@ const struct cli_command cli_cmd_capture = {
         "answers, headers and redirects. Without --allow-private only public "
         "addresses are fetched from. Use --browser for a page whose text is "
         "made by scripts. $ASSAY_CHROMIUM can name the browser.\n\nIf the page "
-        "is a thread, its other posts are fetched, too. A chat stays in your "
-        "desk, and so does a file that can't be read to its end. On a "
-        "terminal, you are asked before any other file goes out "
-        "whole.\n\n--warc and --wacz save every page of a web "
+        "is a thread, its other posts are fetched, too. \n\nA file or a page "
+        "of an archive stays in your desk, unless you add --whole here or to "
+        "the claim or source that cites it. A chat stays even then.\n\n--warc "
+        "and --wacz save every page of a web "
         "archive, or the page that --url names, and print one id for each. "
         "Damaged parts are named and skipped.\n\n--open prints the path of a "
         "temporary copy, and shows the copy if there is a "

@@ -292,7 +292,8 @@ const struct cli_command cli_cmd_load = {
     .details = "FILE is a manifest: JSON with captures, claims, sources, "
                "verdicts, links, challenges and endorsements. "
                "docs/engineers/json.md "
-               "describes it. Saved pages are read from the folder of FILE. "
+               "describes it. Saved pages are read from the folder of FILE, "
+               "and stay in your desk unless they have \"whole\": true. "
                "Either all records are signed and stored, or none. Prints "
                "\"KEY ID\" for every entry with a key.",
     .example = "assay load thread/manifest.json",

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay room show, omit, release: what the reading room shows. */
 #include "../report.h"
-#include "../write/media_copy.h"
 #include "../write/room_choice.h"
 #include "store/handle.h"
 #include "workflow/capture/file_kind.h"
@@ -55,7 +54,6 @@ static enum cli_exit run_omit(struct cli_context *context,
 static enum assay_err read_posts(struct store_view *view, struct assay_id id,
                                  struct fmt_thread *thread_out)
 {
-    struct capture_file file;
     struct store_row row;
     enum assay_err err = store_view_by_id(view, &id, &row);
     const struct assay_id *page =
@@ -67,7 +65,7 @@ static enum assay_err read_posts(struct store_view *view, struct assay_id id,
         err = store_view_by_id(view, &id, &row);
     }
     return err == ASSAY_OK ? capture_file_open(store_view_ledger(view), view,
-                                               &row, &file, thread_out)
+                                               &row, thread_out)
                            : assay_allow_not_found(err);
 }
 
@@ -98,34 +96,6 @@ static enum cli_exit check_release(struct cli_context *context,
     return code;
 }
 
-static void warn_of(const char *detail)
-{
-    cli_note("Warning: the file has %s, and readers can download it. To stop "
-             "that, run this command again with --undo.",
-             detail);
-}
-
-static void warn_of_metadata(struct cli_context *context,
-                             const struct assay_id *id)
-{
-    struct store_view *view = NULL;
-    struct assay_capture capture;
-    struct store_row row;
-
-    if (store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
-        store_view_by_id(view, id, &row) == ASSAY_OK &&
-        row.record.body.data != NULL &&
-        assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
-        if (cli_media_has_position(context->ledger, &capture)) {
-            warn_of("the GPS position where it was made");
-        }
-        if (capture_file_has_owner(context->ledger, &capture)) {
-            warn_of("its owner's name in its metadata");
-        }
-    }
-    store_view_end(view);
-}
-
 static enum cli_exit run_release(struct cli_context *context,
                                  const struct cli_args *args)
 {
@@ -148,10 +118,8 @@ static enum cli_exit run_release(struct cli_context *context,
         cli_report("%s is not released. See: assay room list", text);
     } else if (code == CLI_DONE) {
         cli_note("Readers of this room get %s.",
-                 undoes ? "only the quoted passages" : "the whole saved page");
-    }
-    if (code == CLI_DONE && !undoes) {
-        warn_of_metadata(context, &capture);
+                 undoes ? "only the quoted passages"
+                        : "the whole saved page or file, with any metadata");
     }
     return code;
 }

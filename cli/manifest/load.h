@@ -27,7 +27,7 @@ struct cli_load_capture {
     uint64_t size;
     uint64_t captured_at_s;
     const char *media_type;
-    bool stays_in_desk; /* It is private, or only its copies are named. */
+    bool stays_in_desk;
 };
 
 struct cli_load {

@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "../write/input.h"
+#include "../write/originals.h"
 
 #include "../capture/messages.h"
 #include "workflow/capture/file.h"
@@ -151,6 +152,7 @@ enum cli_exit cli_load_stopped(void)
 enum cli_exit cli_load_files(struct cli_load *load)
 {
     enum cli_exit exit_code = CLI_DONE;
+    bool has_original = false;
 
     for (size_t index = 0;
          exit_code == CLI_DONE && index < load->manifest->capture_count;
@@ -161,7 +163,11 @@ enum cli_exit cli_load_files(struct cli_load *load)
         if (exit_code == CLI_DONE) {
             exit_code = check_places(load, index);
         }
+        has_original |= !load->manifest->captures[index].whole;
     }
     cli_progress_end(&load->watch.progress);
+    if (exit_code == CLI_DONE && has_original) {
+        cli_original_tell("\"whole\": true to its capture");
+    }
     return exit_code;
 }

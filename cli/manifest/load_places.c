@@ -3,8 +3,6 @@
 
 #include "../capture/messages.h"
 #include "../report.h"
-#include "../write/file_question.h"
-#include "../write/originals.h"
 #include "../write/place_checks.h"
 #include "../write/sign_post.h"
 #include "workflow/capture/sender.h"
@@ -16,11 +14,9 @@
 struct checking {
     struct cli_load *load;
     size_t index;
-    struct assay_capture capture;
+    bool is_whole;
     struct cli_quotable page; /* Opened for the first quote. */
     struct cli_posts posts;
-    size_t place_count;
-    size_t copy_count;
     enum cli_exit exit_code;
 };
 
@@ -42,7 +38,7 @@ static enum cli_exit settle_quote(struct checking *checking,
     if (!checking->page.is_open) {
         const enum cli_exit code =
             cli_quotable_open(&checking->page, checking->load->context->ledger,
-                              &checking->capture);
+                              &checking->posts.file);
 
         if (code != CLI_DONE) {
             return code;
@@ -72,22 +68,23 @@ static void check_place(struct checking *checking,
     (void)snprintf(prefix, sizeof(prefix), "%s.", where);
     const struct cli_place_file file = {
         .ledger = load->context->ledger,
-        .capture = checking->capture,
+        .capture = checking->posts.file,
         .is_own =
             assay_id_equal(&cli_load_signer(load, NULL, NULL)->team,
                            &cli_load_signer(load, owner->team, NULL)->team),
+        .stays = !checking->is_whole,
+        .is_whole = checking->is_whole,
         .is_dry_run = load->context->effect.is_dry_run,
         .prefix = prefix};
 
     place->body.has_capture = true;
-    if (checking->posts.thread.service != NULL ||
-        cli_posts_are_private(&checking->posts) ||
-        place->body.show != ASSAY_SHOW_NOTHING) {
-        place->post = calloc(1, sizeof(*place->post));
-        if (place->post == NULL) {
-            checking->exit_code = cli_report_err(where, ASSAY_E_NOMEM, NULL);
-            return;
-        }
+    /* A file that is shown gets its copy later. */
+    checking->posts.is_original =
+        file.stays && place->body.show == ASSAY_SHOW_NOTHING;
+    place->post = calloc(1, sizeof(*place->post));
+    if (place->post == NULL) {
+        checking->exit_code = cli_report_err(where, ASSAY_E_NOMEM, NULL);
+        return;
     }
     if (place->body.exact.data != NULL) {
         checking->exit_code = settle_quote(checking, place, where);
@@ -95,16 +92,9 @@ static void check_place(struct checking *checking,
         checking->exit_code =
             cli_post_of_private(&checking->posts, place->post);
     }
-    if (checking->exit_code == CLI_DONE && place->post != NULL) {
-        cli_post_tell(place->post, &place->body);
-    }
     if (checking->exit_code == CLI_DONE) {
+        cli_post_tell(place->post, &place->body);
         checking->exit_code = cli_place_check(&file, &place->body, place->post);
-    }
-    checking->place_count++;
-    if (place->post != NULL &&
-        place->post->capture.derived != ASSAY_DERIVED_NONE) {
-        checking->copy_count++;
     }
 }
 
@@ -113,21 +103,17 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
     const struct cli_manifest *manifest = load->manifest;
     struct checking checking = {.load = load,
                                 .index = index,
-                                .capture = cli_load_capture_body(load, index)};
+                                .is_whole = manifest->captures[index].whole,
+                                .posts.file =
+                                    cli_load_capture_body(load, index)};
+    const struct assay_capture *file = &checking.posts.file;
 
     checking.exit_code = cli_context_err(
-        load->context,
-        capture_file_read(load->context->ledger, &checking.capture, NULL,
-                          &checking.posts.file, &checking.posts.thread));
-    if (checking.exit_code == CLI_DONE) {
-        checking.exit_code = cli_original_recognise(
-            load->context, &checking.capture, true, &checking.posts.file);
-    }
-    checking.posts.is_original = capture_file_stays(&checking.posts.file);
-    checking.posts.url = checking.capture.url;
+        load->context, capture_file_read(load->context->ledger, file, NULL,
+                                         &checking.posts.thread));
     cli_thread_tell(&checking.posts.thread);
-    cli_file_tell(&checking.posts.file);
-    if (capture_sender_is_in_file(load->context->ledger, &checking.capture)) {
+    if (checking.is_whole &&
+        capture_sender_is_in_file(load->context->ledger, file)) {
         cli_capture_note(CAPTURE_NOTE_SENDER_IN_PAGE,
                          manifest->captures[index].url, 0);
     }
@@ -147,15 +133,7 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
                                     source->position});
     }
     load->captures[index].stays_in_desk =
-        checking.posts.is_original ||
-        (checking.copy_count > 0 &&
-         checking.copy_count == checking.place_count);
-    if (checking.exit_code == CLI_DONE && checking.copy_count > 0 &&
-        !load->captures[index].stays_in_desk) {
-        cli_note("Warning: captures[%zu] is also named without \"show\", so "
-                 "partners get the original with its metadata, too.",
-                 index);
-    }
+        !checking.is_whole || checking.posts.thread.is_chat;
     cli_quotable_close(&checking.page);
     cli_posts_clear(&checking.posts);
     return checking.exit_code;

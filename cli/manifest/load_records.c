@@ -79,7 +79,8 @@ static enum cli_exit put_capture(struct cli_load *load,
         return code;
     }
     if (found->stays_in_desk) {
-        return cli_chat_put(load->context, batch, signer, &builder.store, id);
+        return cli_original_put(load->context, batch, signer, &builder.store,
+                                id);
     }
     return cli_signer_put(load->context, batch, signer, &builder.store, id);
 }

@@ -63,6 +63,8 @@ static const struct cli_manifest_field capture_fields[] = {
     TEXT(struct cli_manifest_capture, published, DATE, false),
     TEXT(struct cli_manifest_capture, captured_at, DATE, false),
     TEXT(struct cli_manifest_capture, sha256, CHOICE, false),
+    {"whole", CLI_MANIFEST_FLAG, FMT_TEXT_NAME,
+     offsetof(struct cli_manifest_capture, whole), false, NULL},
     END};
 
 static const struct cli_manifest_field claim_fields[] = {

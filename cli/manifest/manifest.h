@@ -60,6 +60,7 @@ struct cli_manifest_capture {
     const char *published;
     const char *captured_at; /* A date as text.h has it, to the second. */
     const char *sha256;      /* 64 lower-case hexadecimal digits. */
+    bool whole;              /* All of the file goes out. */
 };
 
 struct cli_manifest_claim {

@@ -6,6 +6,7 @@
 #include "protocol/key.h"
 #include "protocol/kinds/claim.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/reading.h"
 #include "protocol/text.h"
 
 #define PLAIN_TEXT "text/plain; charset=utf-8"
@@ -16,10 +17,11 @@ static enum cli_exit own_texts(struct cli_post *post)
 {
     struct assay_capture *capture = &post->capture;
     struct assay_post_origin *origin = &capture->origin;
-    struct assay_bytes *texts[] = {
-        &post->text,        &post->said,         &capture->url,
-        &capture->title,    &capture->author,    &capture->published,
-        &origin->served_by, &origin->first_seen, &origin->edited_at};
+    struct assay_bytes *texts[] = {&post->text,        &post->said,
+                                   &capture->url,      &capture->title,
+                                   &capture->author,   &capture->published,
+                                   &origin->served_by, &origin->first_seen,
+                                   &origin->edited_at, &post->speaker};
 
     system_arena_init(&post->arena, 512);
     for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
@@ -72,20 +74,41 @@ static struct assay_post_origin origin_of(const struct cli_posts *posts,
     origin.first_seen = date_of(from->first_seen);
     origin.edited_at = date_of(from->edited_at);
     /* The address of a local file is only what somebody has typed. */
-    if (!posts->file.is_local) {
+    if (posts->file.tool.len > 0) {
         origin.served_by =
             assay_ascii_slice(from->served_by, 0, ASSAY_NAME_MAX);
     }
     return origin;
 }
 
-static void name_chat(const struct fmt_thread *thread, char *title, size_t size)
+struct assay_capture cli_post_about(const struct assay_capture *original)
 {
-    if (thread->service == NULL || strcmp(thread->service, "Chat") == 0) {
-        (void)snprintf(title, size, "A message in a chat");
-    } else {
-        (void)snprintf(title, size, "A message on %s", thread->service);
+    struct assay_capture about = {.media_type = original->media_type,
+                                  .size = original->size};
+
+    memcpy(about.sha256, original->sha256, sizeof(about.sha256));
+    if (!capture_file_is_archived(original)) {
+        about = *original;
+        about.tool = ASSAY_BYTES_NONE;
     }
+    return about;
+}
+
+/* What the copy of a private file's words says. It may borrow title. */
+static struct assay_capture about_private(const struct cli_posts *posts,
+                                          char title[ASSAY_NAME_MAX])
+{
+    const char *service = posts->thread.service;
+
+    if (!posts->thread.is_chat) {
+        return cli_post_about(&posts->file);
+    }
+    if (service == NULL || strcmp(service, "Chat") == 0) {
+        (void)snprintf(title, ASSAY_NAME_MAX, "A message in a chat");
+    } else {
+        (void)snprintf(title, ASSAY_NAME_MAX, "A message on %s", service);
+    }
+    return (struct assay_capture){.title = assay_bytes_of(title)};
 }
 
 enum cli_exit cli_post_describe(const struct cli_posts *posts,
@@ -93,47 +116,52 @@ enum cli_exit cli_post_describe(const struct cli_posts *posts,
                                 struct cli_post *post)
 {
     const struct fmt_thread *thread = &posts->thread;
-    struct assay_capture *capture = &post->capture;
-    char title[64];
+    char title[ASSAY_NAME_MAX];
 
     *post = (struct cli_post){.is_private = cli_posts_are_private(posts),
                               .is_for_signed_in = from->is_for_signed_in,
-                              .text = from->text,
-                              .said = date_of(from->time)};
-    if (thread->is_chat) {
+                              .text = from->text};
+    if (!post->is_private || thread->is_transcript) {
+        post->speaker = from->author;
+    }
+    if (post->is_private) {
         /* The minute of a message may tell its sender. */
         post->said = day_of(from->time);
-        name_chat(thread, title, sizeof(title));
-        capture->title = assay_bytes_of(title);
-    } else if (!post->is_private || !thread->is_transcript) {
-        *capture = (struct assay_capture){.url = from->url,
-                                          .title = thread->title,
-                                          .author = from->author,
-                                          .published = post->said};
+        post->capture = about_private(posts, title);
+    } else {
+        post->said = date_of(from->time);
+        post->capture = (struct assay_capture){.url = from->url,
+                                               .title = thread->title,
+                                               .author = from->author,
+                                               .published = post->said};
     }
-    capture->origin = origin_of(posts, &from->origin);
+    post->capture.origin = origin_of(posts, &from->origin);
     return finish(post);
 }
 
-/* The file's title stays behind, since a page's title may name its reader. */
 enum cli_exit cli_post_of_excerpt(const struct cli_posts *posts,
                                   struct assay_bytes words, const char *problem,
                                   struct cli_post *post)
 {
-    char title[ASSAY_NAME_MAX] = "";
+    char title[ASSAY_NAME_MAX];
+    char unchecked[ASSAY_NAME_MAX];
 
-    if (problem != NULL) {
-        (void)snprintf(title, sizeof(title),
-                       "Words typed from a file, unchecked because %s",
-                       problem);
-    } else if (posts->thread.is_chat) {
-        name_chat(&posts->thread, title, sizeof(title));
-    }
     *post = (struct cli_post){.is_private = true,
                               .text = words,
-                              .capture.title = assay_bytes_of(title)};
-    if (!posts->thread.is_chat) {
-        post->capture.url = posts->url;
+                              .capture = about_private(posts, title)};
+    if (problem != NULL) {
+        const struct assay_bytes typed = post->capture.title;
+
+        /* Readers must learn that, also if the title then has no room. */
+        if (typed.len == 0 ||
+            snprintf(unchecked, sizeof(unchecked),
+                     "%.*s (words typed, unchecked because %s)", (int)typed.len,
+                     typed.data, problem) >= (int)sizeof(unchecked)) {
+            (void)snprintf(unchecked, sizeof(unchecked),
+                           "Words typed from a file, unchecked because %s",
+                           problem);
+        }
+        post->capture.title = assay_bytes_of(unchecked);
     }
     return finish(post);
 }
@@ -141,12 +169,14 @@ enum cli_exit cli_post_of_excerpt(const struct cli_posts *posts,
 enum cli_exit cli_post_of_private(const struct cli_posts *posts,
                                   struct cli_post *post)
 {
-    return cli_post_of_excerpt(
-        posts,
-        assay_bytes_of(posts->thread.is_chat
-                           ? "A chat that the desk keeps private"
-                           : "A text that the desk keeps private"),
-        NULL, post);
+    const char *note = assay_reading_has_text(posts->file.media_type)
+                           ? "A text that the desk keeps private"
+                           : "A file that the desk keeps private";
+
+    if (posts->thread.is_chat) {
+        note = "A chat that the desk keeps private";
+    }
+    return cli_post_of_excerpt(posts, assay_bytes_of(note), NULL, post);
 }
 
 enum cli_exit cli_post_of_capture(const struct assay_capture *capture,
@@ -156,8 +186,27 @@ enum cli_exit cli_post_of_capture(const struct assay_capture *capture,
                                           .author = capture->author,
                                           .published = capture->published,
                                           .origin = capture->origin},
+                              .speaker = capture->author,
                               .said = capture->published};
     return own_texts(post);
+}
+
+enum cli_exit cli_post_set_speaker(struct cli_post *post,
+                                   struct assay_bytes speaker)
+{
+    if (!post->is_found) {
+        return cli_post_of_capture(&(struct assay_capture){.author = speaker},
+                                   post);
+    }
+    if (speaker.len == 0) {
+        return CLI_DONE;
+    }
+    post->speaker.data =
+        system_arena_copy(&post->arena, speaker.data, speaker.len);
+    post->speaker.len = speaker.len;
+    return post->speaker.data != NULL
+               ? CLI_DONE
+               : cli_report_err("the post", ASSAY_E_NOMEM, NULL);
 }
 
 void cli_post_tell(const struct cli_post *post, const struct assay_place *place)
@@ -177,12 +226,8 @@ void cli_post_tell(const struct cli_post *post, const struct assay_place *place)
 
 void cli_post_attribute(const struct cli_post *post, struct assay_claim *claim)
 {
-    const struct assay_bytes author = post->capture.author;
+    const struct assay_bytes author = post->speaker;
 
-    /* Who made a recording need not be who speaks in it. */
-    if (post->capture.derived != ASSAY_DERIVED_NONE) {
-        return;
-    }
     if (claim->said.data == NULL) {
         claim->said = post->said;
     }

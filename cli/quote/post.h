@@ -8,6 +8,10 @@
 
 #include "posts.h"
 
+/* What a copy says about itself: what was typed about a local file, or what is
+ * known of a fetched one. It borrows from the original. */
+struct assay_capture cli_post_about(const struct assay_capture *original);
+
 /* from has the words that go out. The result borrows nothing. */
 enum cli_exit cli_post_describe(const struct cli_posts *posts,
                                 const struct fmt_post *from,
@@ -26,6 +30,10 @@ enum cli_exit cli_post_of_private(const struct cli_posts *posts,
 /* For a place that names the capture of a post itself: what that says. */
 enum cli_exit cli_post_of_capture(const struct assay_capture *capture,
                                   struct cli_post *post);
+
+/* For the turn of a transcript. The name is copied. */
+enum cli_exit cli_post_set_speaker(struct cli_post *post,
+                                   struct assay_bytes speaker);
 
 /* Says what readers will be told of the post's origin, if anything. */
 void cli_post_tell(const struct cli_post *post,

@@ -256,12 +256,16 @@ static void cut_to_quote(struct finding *finding, struct fmt_post *message)
 /* Settles the quote in the capture that post describes. */
 static enum cli_exit settle_in_copy(struct finding *finding,
                                     struct assay_buffer *words,
-                                    const struct cli_post *post)
+                                    struct cli_post *post)
 {
     struct cli_quotable page = {.text = &finding->scratch};
     struct cli_quoter quoter = *finding->quoter;
     struct assay_place *place = finding->place;
 
+    /* The address that was typed last goes first. */
+    if (post->is_private && place->url.len > 0) {
+        post->capture.url = ASSAY_BYTES_NONE;
+    }
     if (post->capture.url.len > 0) {
         place->url = post->capture.url;
     }
@@ -275,6 +279,22 @@ static enum cli_exit settle_in_copy(struct finding *finding,
     return cli_quote_settle(&page, &quoter, place, words);
 }
 
+/* A saved forum's names and links are signed only if a member types them. */
+static void tell_of_author(const struct finding *finding,
+                           const struct fmt_post *from)
+{
+    const struct fmt_thread *thread = &finding->posts->thread;
+
+    if (finding->posts->is_original && !thread->is_chat &&
+        !thread->is_transcript && from->author.len > 0) {
+        cli_note("The post is by %.*s%s%.*s. Its author and address are signed "
+                 "only if you give them yourself.",
+                 (int)from->author.len, from->author.data,
+                 from->url.len > 0 ? ", at " : "", (int)from->url.len,
+                 from->url.data);
+    }
+}
+
 static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
                                struct assay_buffer *words,
                                struct cli_post *post)
@@ -284,6 +304,7 @@ static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
     }
     const enum cli_exit code = cli_post_describe(finding->posts, &from, post);
 
+    tell_of_author(finding, &from);
     return code == CLI_DONE ? settle_in_copy(finding, words, post) : code;
 }
 
@@ -297,17 +318,12 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
     struct assay_place *place = finding->place;
     struct assay_place found = *place;
     struct assay_buffer found_words = {0};
-    struct cli_quotable file = *page;
-
-    if (page->problem != NULL && posts->file.cause[0] != '\0') {
-        file.problem = posts->file.cause;
-    }
     enum cli_exit code =
-        cli_quote_settle(&file, finding->quoter, &found, &found_words);
+        cli_quote_settle(page, finding->quoter, &found, &found_words);
 
     if (code == CLI_DONE) {
         code = cli_post_of_excerpt(posts, cli_place_words(&found).exact,
-                                   file.problem, post);
+                                   page->problem, post);
     }
     assay_buffer_clear(&found_words);
     if (code != CLI_DONE) {
@@ -317,9 +333,6 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
     place->prefix = ASSAY_BYTES_NONE;
     place->suffix = ASSAY_BYTES_NONE;
     place->page = found.page;
-    if (place->url.len > 0) {
-        post->capture.url = ASSAY_BYTES_NONE;
-    }
     return settle_in_copy(finding, words, post);
 }
 
@@ -343,7 +356,9 @@ static enum cli_exit settle_in_transcript(struct finding *finding,
                                           struct cli_post *post)
 {
     const enum cli_exit code =
-        cli_quote_settle(page, finding->quoter, finding->place, words);
+        cli_posts_are_private(finding->posts)
+            ? settle_in_excerpt(finding, page, words, post)
+            : cli_quote_settle(page, finding->quoter, finding->place, words);
 
     if (code != CLI_DONE || finding->count != 1) {
         return code;
@@ -368,8 +383,7 @@ static enum cli_exit settle_in_transcript(struct finding *finding,
                  "is who said them.",
                  (int)turn->author.len, turn->author.data);
     }
-    return cli_post_of_capture(&(struct assay_capture){.author = turn->author},
-                               post);
+    return cli_post_set_speaker(post, turn->author);
 }
 
 /* Of a chat's messages with the same words, nobody knows which one is meant. */
@@ -415,9 +429,7 @@ static enum cli_exit settle(struct finding *finding,
 
     find_hits(finding);
     if (finding->posts->thread.is_transcript && is_in_file(finding, page)) {
-        return cli_posts_are_private(finding->posts)
-                   ? settle_in_excerpt(finding, page, words, post)
-                   : settle_in_transcript(finding, page, words, post);
+        return settle_in_transcript(finding, page, words, post);
     }
     const bool is_outside = finding->count == 0 && page->problem == NULL &&
                             has_match(finding, page->text);

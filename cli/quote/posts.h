@@ -11,12 +11,11 @@
 
 #include <stdio.h>
 
-/* Begin with zeros, the thread and what its file is. */
+/* Begin with zeros, the thread and its file. */
 struct cli_posts {
     struct fmt_thread thread;
-    struct capture_file file;
-    bool is_original;       /* The file stays in the desk, whatever it is. */
-    struct assay_bytes url; /* Of an original, for its copies; borrowed. */
+    struct assay_capture file; /* Borrowed. */
+    bool is_original;          /* The file stays in the desk, whatever it is. */
     struct assay_buffer folded; /* Each post's text, and a zero. */
 };
 
@@ -28,8 +27,9 @@ struct cli_post {
     bool is_for_signed_in; /* Then its text is only the quoted words, too. */
     struct assay_capture capture;
     struct assay_bytes text;
-    FILE *file;              /* Has the bytes in place of text; or NULL. */
-    struct assay_bytes said; /* A record's date; or none. */
+    FILE *file;                 /* Has the bytes in place of text; or NULL. */
+    struct assay_bytes speaker; /* For a claim; or none. */
+    struct assay_bytes said;    /* A record's date; or none. */
     struct system_arena arena;
 };
 

@@ -96,11 +96,6 @@ static const struct group reasons[] = {
      "reliably:",
      "These files stay. Look at them, since Assay can't search them reliably:",
      "If one has the words: assay blackout CLAIM --file CAPTURE"},
-    {"owner",
-     "These photos have their owner's name in their metadata, and would stay:",
-     "These photos have their owner's name in their metadata, and stay:",
-     "Partners get the name with the file. To remove a photo: assay blackout "
-     "CLAIM --file CAPTURE"},
     {"original",
      "These private originals have the words, and would stay in the desk:",
      "These private originals have the words, and stay in the desk:",

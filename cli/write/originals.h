@@ -1,34 +1,32 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * originals.h - keeps a private file that waits in the desk from going out with
- * a check.
+ * originals.h - a local file stays in the desk as an original, unless a member
+ * says that all of it goes out. Places then name a copy: of the quoted words
+ * (quote/post.h), or of the picture or recording (media_copy.h).
  */
 #ifndef ASSAY_CLI_WRITE_ORIGINALS_H
 #define ASSAY_CLI_WRITE_ORIGINALS_H
 
 #include "statement.h"
+#include "store/desk/stage.h"
 
-/* Whether a waiting thread counts as an original though nobody has said so. */
-bool cli_original_is_dropped_thread(const struct assay_capture *capture,
-                                    const struct fmt_thread *thread);
+/* clang-format off */
+#define CLI_WHOLE_OPTION \
+    {"whole", NULL, "publish all of a local file, with its metadata", \
+     false, false}
+/* clang-format on */
 
-/* Makes a local file CAPTURE_KEPT if its bytes are those of a private original.
- */
-enum cli_exit cli_original_recognise(struct cli_context *context,
-                                     const struct assay_capture *capture,
-                                     bool does_team_hold,
-                                     struct capture_file *file);
+/* Whether the statement's place must name a copy in place of this capture. */
+bool cli_original_stays(const struct cli_statement *statement,
+                        const struct store_row *row,
+                        const struct store_stage *stage);
 
-/* For a waiting capture that a place names, before its quote is settled: sets
- * is_original and url in posts. A person may be asked. CLI_REFUSED if the file
- * is not here, or is a picture of which parts were blacked out. */
-enum cli_exit cli_original_examine(struct cli_statement *statement,
-                                   const struct store_row *row,
-                                   struct cli_posts *posts);
+/* For a waiting capture that a place names. CLI_REFUSED if it is a local text
+ * that is not here, or a picture of which parts were blacked out. */
+enum cli_exit cli_original_check(const struct cli_statement *statement,
+                                 const struct store_row *row);
 
-/* For a waiting picture or recording that a place names whole, after all. A
- * person may be asked. CLI_REFUSED for an original of the desk app. */
-enum cli_exit cli_original_check_whole(struct cli_statement *statement,
-                                       const struct store_row *row);
+/* Says that a file stays, and how to publish it. option is for the latter. */
+void cli_original_tell(const char *option);
 
 #endif

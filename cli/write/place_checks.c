@@ -61,6 +61,12 @@ static enum cli_exit check_show(const struct cli_place_file *file,
         return CLI_REFUSED;
     }
     if (is_player && type.data != NULL && fmt_media_kind(type) != NULL) {
+        if (file->is_whole && !web_shown_suits(place->show, type)) {
+            cli_report("%sshow player: browsers don't play that format. Leave "
+                       "out %swhole, so that it is converted.",
+                       file->prefix, file->prefix);
+            return CLI_REFUSED;
+        }
         return CLI_DONE;
     }
     if (type.data == NULL || !web_shown_suits(place->show, type)) {
@@ -117,7 +123,7 @@ enum cli_exit cli_place_check(const struct cli_place_file *file,
 {
     const bool has_quote =
         place->exact.data != NULL || place->text_quote.exact.data != NULL;
-    enum cli_exit code = cli_place_try(file, place);
+    const enum cli_exit code = cli_place_try(file, place);
 
     if (code != CLI_DONE) {
         return code;
@@ -127,14 +133,5 @@ enum cli_exit cli_place_check(const struct cli_place_file *file,
                    "the words, use %squote.",
                    file->prefix);
     }
-    code = cli_media_copy(file, place, copy);
-    if (code == CLI_DONE && place->show == ASSAY_SHOW_PLAYER &&
-        !copy->is_found &&
-        !web_shown_suits(place->show, file->capture.media_type)) {
-        cli_report("%sshow player: browsers don't play that format, and it "
-                   "could not be converted here. Capture it as MP4.",
-                   file->prefix);
-        return CLI_REFUSED;
-    }
-    return code;
+    return cli_media_copy(file, place, copy);
 }

@@ -13,10 +13,10 @@
 struct cli_place_file {
     struct store_ledger *ledger;
     struct assay_capture capture; /* Zeros if its record can't be read. */
-    bool is_own; /* The capture is of the team that signs the place. */
-    bool is_public;
-    bool is_unsigned; /* A refusal then leaves no record of the file. */
-    bool is_released; /* By assay room release. */
+    bool is_own;   /* The capture is of the team that signs the place. */
+    bool stays;    /* As originals.h says. */
+    bool is_whole; /* The member has said that all of it goes out. */
+    bool is_copy;  /* It is itself a copy or a post. */
     bool is_withdrawn;
     bool is_dry_run;
     const char *prefix; /* Before a field's name in messages, such as "--". */

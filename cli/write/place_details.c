@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "place_details.h"
 
-#include "../interrupt.h"
 #include "../report.h"
 #include "formats/fields/body_values.h"
-#include "originals.h"
 #include "place_checks.h"
 #include "store/desk/stage.h"
-#include "store/teams/choices.h"
 
 /* Leaves the number as it is if the option is not given. */
 static bool read_number(const struct cli_args *args, const char *name,
@@ -62,13 +59,13 @@ static enum cli_exit read_details(const struct cli_args *args,
 static enum cli_exit check_file(struct cli_statement *statement,
                                 const struct assay_place *place)
 {
-    struct cli_place_file file = {.ledger = statement->context->ledger,
-                                  .is_dry_run =
-                                      statement->context->effect.is_dry_run,
-                                  .prefix = "--"};
+    struct cli_place_file file = {
+        .ledger = statement->context->ledger,
+        .is_dry_run = statement->context->effect.is_dry_run,
+        .is_whole = cli_args_has(statement->args, "whole"),
+        .prefix = "--"};
     const struct assay_authority *by = NULL;
     struct assay_capture capture;
-    struct store_choice choice;
     struct store_stage stage;
     struct store_row row;
 
@@ -90,19 +87,14 @@ static enum cli_exit check_file(struct cli_statement *statement,
     by = by != NULL ? by : stage.author;
     file.is_own =
         by != NULL && assay_id_equal(&by->team, &statement->signer.team);
-    file.is_public = !stage.waits;
+    file.stays = cli_original_stays(statement, &row, &stage);
+    file.is_copy = !capture_file_is(&row.record, &capture);
     file.is_withdrawn = stage.is_dropped;
-    file.is_released = store_choice_get(statement->view, STORE_CHOICE_RELEASED,
-                                        &place->capture, &choice) == ASSAY_OK;
     if (row.record.body.data != NULL &&
         assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
         file.capture = capture;
     }
-    const enum cli_exit code = cli_place_check(&file, place, &statement->post);
-
-    return code == CLI_DONE && stage.waits && !statement->post.is_found
-               ? cli_original_check_whole(statement, &row)
-               : code;
+    return cli_place_check(&file, place, &statement->post);
 }
 
 static enum cli_exit check_needs(const struct cli_args *args)
@@ -111,6 +103,7 @@ static enum cli_exit check_needs(const struct cli_args *args)
         {"page", "capture", "url"},
         {"moment", "capture", "url"},
         {"show", "capture", "capture"},
+        {"whole", "capture", "url"},
         {"interview", "capture", "capture"},
         {"interview-by", "interview", "interview"},
         {"interview-on", "interview", "interview"},
@@ -130,10 +123,12 @@ static enum cli_exit check_needs(const struct cli_args *args)
 enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
                                         const struct assay_capture *capture)
 {
-    const struct cli_place_file file = {.ledger = statement->context->ledger,
-                                        .capture = *capture,
-                                        .is_own = true,
-                                        .prefix = "--"};
+    const struct cli_place_file file = {
+        .ledger = statement->context->ledger,
+        .capture = *capture,
+        .is_own = true,
+        .is_whole = cli_args_has(statement->args, "whole"),
+        .prefix = "--"};
     struct assay_place place = {.has_capture = true};
     enum cli_exit code = check_needs(statement->args);
 
@@ -141,31 +136,6 @@ enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
         code = read_details(statement->args, &place);
     }
     return code == CLI_DONE ? cli_place_try(&file, &place) : code;
-}
-
-enum cli_exit cli_statement_check_new_file(struct cli_statement *statement,
-                                           const struct assay_capture *capture)
-{
-    const struct cli_place_file file = {
-        .ledger = statement->context->ledger,
-        .capture = *capture,
-        .is_own = true,
-        .is_public = true,
-        .is_unsigned = true,
-        .is_dry_run = statement->context->effect.is_dry_run,
-        .prefix = "--"};
-    struct assay_place place = {.has_capture = true};
-    enum cli_exit code = read_details(statement->args, &place);
-
-    if (code == CLI_DONE) {
-        code = cli_builder_option(statement->args, "quote", FMT_TEXT_LONG,
-                                  &place.exact);
-    }
-    if (code == CLI_DONE) {
-        code = cli_place_check(&file, &place, &statement->post);
-    }
-    statement->is_file_checked = true;
-    return cli_interrupt_has_come() ? CLI_INTERRUPTED : code;
 }
 
 enum cli_exit cli_statement_place(struct cli_statement *statement,
@@ -180,8 +150,7 @@ enum cli_exit cli_statement_place(struct cli_statement *statement,
     if (code == CLI_DONE) {
         code = read_details(args, place_out);
     }
-    if (code == CLI_DONE && place_out->has_capture &&
-        !statement->is_file_checked) {
+    if (code == CLI_DONE && place_out->has_capture) {
         code = check_file(statement, place_out);
     }
     if (code == CLI_DONE && statement->post.is_found &&

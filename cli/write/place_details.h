@@ -6,7 +6,7 @@
 #ifndef ASSAY_CLI_WRITE_PLACE_DETAILS_H
 #define ASSAY_CLI_WRITE_PLACE_DETAILS_H
 
-#include "statement.h"
+#include "originals.h"
 
 /* clang-format off */
 #define CLI_PLACE_DETAIL_OPTIONS \
@@ -17,6 +17,7 @@
     {"show", "picture|player", \
      "give readers the picture or a still, or the whole recording", \
      false, false}, \
+    CLI_WHOLE_OPTION, \
     {"interview", "NAME", "the capture is your interview with this person", \
      false, false}, \
     {"interview-by", "in-person|phone|written", \
@@ -38,11 +39,6 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
 /* The same for the options of CLI_PLACE_DETAIL_OPTIONS. */
 enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
                                         const struct assay_capture *capture);
-
-/* Examines a file that is about to be published, and makes the copy that
- * cli_statement_place then names. */
-enum cli_exit cli_statement_check_new_file(struct cli_statement *statement,
-                                           const struct assay_capture *capture);
 
 /* As cli_statement_quote, with these options, too. The place names a quoted
  * post; one that is new has zeros for its id until it is signed,

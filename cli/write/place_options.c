@@ -3,7 +3,6 @@
 
 #include "../report.h"
 #include "formats/text/display.h"
-#include "originals.h"
 #include "saved_copy.h"
 #include "store/desk/stage.h"
 #include "workflow/capture/difference.h"
@@ -85,17 +84,7 @@ static enum cli_exit settle_quote(struct cli_statement *statement,
     return code;
 }
 
-static void tell_of_original(const struct assay_id *capture)
-{
-    char id[ASSAY_ID_TEXT_MAX];
-
-    fmt_id_short(ASSAY_ID_CAPTURE, capture->hash, 0, id);
-    cli_note("That file counts as a private original, so it stays in your "
-             "desk. To publish all of it, run: assay publish %s",
-             id);
-}
-
-/* Naming a chat that waits in the desk would publish it with the check. */
+/* Naming a file that waits in the desk would publish it with the check. */
 static enum cli_exit read_capture(struct cli_statement *statement,
                                   struct assay_place *place)
 {
@@ -107,7 +96,7 @@ static enum cli_exit read_capture(struct cli_statement *statement,
 
     if (err == ASSAY_OK && (place->exact.data != NULL || stage.waits)) {
         err = capture_file_open(statement->context->ledger, statement->view,
-                                &row, &posts.file, &posts.thread);
+                                &row, &posts.thread);
     }
     if (err != ASSAY_OK) {
         cli_posts_clear(&posts);
@@ -117,16 +106,20 @@ static enum cli_exit read_capture(struct cli_statement *statement,
     if (stage.is_dropped && !stage.waits && !posts.thread.is_chat) {
         fmt_thread_clear(&posts.thread);
     }
+    const bool stays = cli_original_stays(statement, &row, &stage);
     enum cli_exit code =
-        stage.waits ? cli_original_examine(statement, &row, &posts) : CLI_DONE;
+        stage.waits ? cli_original_check(statement, &row) : CLI_DONE;
 
+    (void)capture_file_is(&row.record, &posts.file);
+    /* A file that is shown gets its copy later. */
+    posts.is_original = stays && !cli_args_has(statement->args, "show");
     if (code == CLI_DONE && place->exact.data != NULL) {
         code = settle_quote(statement, &row, &posts, place);
     } else if (code == CLI_DONE && cli_posts_are_private(&posts)) {
         code = cli_post_of_private(&posts, &statement->post);
     }
-    if (code == CLI_DONE && posts.is_original && !posts.thread.is_chat) {
-        tell_of_original(&place->capture);
+    if (code == CLI_DONE && stays && !posts.thread.is_chat) {
+        cli_original_tell("--whole");
     }
     if (code == CLI_DONE) {
         cli_post_tell(&statement->post, place);

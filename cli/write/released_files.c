@@ -7,26 +7,22 @@
 #include "store/captures/captures.h"
 #include "workflow/capture/file_kind.h"
 
-static enum cli_exit report(const struct capture_file *file,
-                            const struct assay_id *file_id,
+static enum cli_exit report(const struct assay_id *file, const char *verb,
                             const struct store_act *act)
 {
-    const bool is_chat = file->kind == CAPTURE_CHAT;
     char id[ASSAY_ID_TEXT_MAX];
 
-    fmt_id_short(ASSAY_ID_CAPTURE, file_id->hash, 0, id);
-    if (!assay_id_equal(&act->outcome.subject, file_id)) {
-        cli_report(
-            "this would publish all of a file that %s a private chat%s%s. "
-            "Quote the file again, which sends only the quoted words. If "
-            "all of it may go out, first run: assay publish %s",
-            is_chat ? "is" : "may be", is_chat ? "" : ": ",
-            is_chat ? "" : file->cause, id);
+    fmt_id_short(ASSAY_ID_CAPTURE, file->hash, 0, id);
+    if (!assay_id_equal(&act->outcome.subject, file)) {
+        cli_report("this would publish all of a file that %s a private chat. "
+                   "Quote the file again, which sends only the quoted words. "
+                   "If all of it may go out, first run: assay publish %s",
+                   verb, id);
         return CLI_REFUSED;
     }
     if (act->secret != NULL) {
         cli_note("Warning: %s %s a private chat. Partners get all of it.", id,
-                 is_chat ? "is" : "may be");
+                 verb);
     }
     return CLI_DONE;
 }
@@ -38,7 +34,6 @@ static enum cli_exit check_record(struct cli_context *context,
 {
     struct store_view *view = store_act_view(act);
     struct assay_capture capture;
-    struct capture_file file;
     struct fmt_thread thread;
     struct store_row row;
     enum assay_err err = store_view_by_id(view, id, &row);
@@ -48,10 +43,13 @@ static enum cli_exit check_record(struct cli_context *context,
         !store_captures_has(context->ledger, capture.sha256)) {
         return cli_context_err(context, err);
     }
-    err = capture_file_open(context->ledger, view, &row, &file, &thread);
+    err = capture_file_open(context->ledger, view, &row, &thread);
+    const bool is_chat = thread.is_chat;
+    const bool is_unread = thread.failure != SYSTEM_FAILURE_NONE;
+
     fmt_thread_clear(&thread);
-    return err == ASSAY_OK && capture_file_stays(&file)
-               ? report(&file, id, act)
+    return err == ASSAY_OK && (is_chat || is_unread)
+               ? report(id, is_chat ? "is" : "may be", act)
                : cli_context_err(context, err);
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * released_files.h - keeps an act from publishing a chat or an unread file that
- * a signed draft names whole. Such a file goes out only by its own id.
+ * released_files.h - keeps an act from publishing a chat that a signed draft
+ * names whole. A chat goes out only by its own id.
  */
 #ifndef ASSAY_CLI_WRITE_RELEASED_FILES_H
 #define ASSAY_CLI_WRITE_RELEASED_FILES_H

@@ -41,8 +41,7 @@ static bool is_own_page(const struct search *search,
            !stage.is_dropped &&
            assay_id_equal(&stage.author->team, &search->signer->team) &&
            /* The desk app's originals have no address. */
-           (!stage.waits ||
-            (search->signer->does_team_hold && capture->url.len > 0)) &&
+           (!stage.waits || capture->url.len > 0) &&
            store_captures_has(search->ledger, capture->sha256);
 }
 
@@ -83,7 +82,6 @@ static bool was_asked_for(const struct search *search,
 static bool is_copy(struct search *search, const struct store_row *row)
 {
     struct assay_capture capture;
-    struct capture_file file;
     struct fmt_thread thread;
 
     if (row->record.body.data == NULL ||
@@ -100,7 +98,7 @@ static bool is_copy(struct search *search, const struct store_row *row)
         return false;
     }
     is_same = is_same || was_asked_for(search, row);
-    if (capture_file_open(search->ledger, search->view, row, &file, &thread) !=
+    if (capture_file_open(search->ledger, search->view, row, &thread) !=
             ASSAY_OK ||
         thread.is_chat) {
         is_found = false;

@@ -120,10 +120,11 @@ enum cli_exit cli_post_put(struct cli_context *context,
                : code;
 }
 
-enum cli_exit cli_chat_put(struct cli_context *context,
-                           struct store_batch *batch,
-                           const struct cli_signer *signer,
-                           struct store_draft *draft, struct assay_id *id_out)
+enum cli_exit cli_original_put(struct cli_context *context,
+                               struct store_batch *batch,
+                               const struct cli_signer *signer,
+                               struct store_draft *draft,
+                               struct assay_id *id_out)
 {
     struct cli_signer holder = *signer;
 
@@ -149,6 +150,10 @@ static void tell_of_attachments(const struct fmt_thread *thread)
 
 void cli_thread_tell(const struct fmt_thread *thread)
 {
+    if (thread->failure != SYSTEM_FAILURE_NONE) {
+        cli_note("The file's posts were not read. %s",
+                 system_failure_message(thread->failure));
+    }
     if (thread->service == NULL || thread->is_transcript) {
         return;
     }

@@ -21,10 +21,11 @@ enum cli_exit cli_post_put(struct cli_context *context,
 
 /* As cli_signer_put, for a capture that waits in the desk whatever the team's
  * settings and the command's options are. */
-enum cli_exit cli_chat_put(struct cli_context *context,
-                           struct store_batch *batch,
-                           const struct cli_signer *signer,
-                           struct store_draft *draft, struct assay_id *id_out);
+enum cli_exit cli_original_put(struct cli_context *context,
+                               struct store_batch *batch,
+                               const struct cli_signer *signer,
+                               struct store_draft *draft,
+                               struct assay_id *id_out);
 
 /* Says how many posts a file has, and what is missing or private. */
 void cli_thread_tell(const struct fmt_thread *thread);

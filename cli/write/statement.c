@@ -334,8 +334,8 @@ static void tell_of_capture(const struct cli_statement *statement)
     fmt_id_short(ASSAY_ID_CAPTURE, statement->saved.hash, 0, id);
     cli_note("The capture stays in the ledger%s. When you try again, give "
              "--capture %s in place of %s.",
-             statement->signer.does_team_hold ? " as a draft"
-                                              : ", where partners can get it",
+             statement->is_saved_public ? ", where partners can get it"
+                                        : " as a draft",
              id, cli_args_has(statement->args, "save") ? "--save" : "the file");
 }
 

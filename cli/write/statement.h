@@ -24,9 +24,9 @@ struct cli_statement {
     struct cli_post post;
     struct assay_place *new_post; /* Its place, until it is signed; or NULL. */
     struct assay_id thread;
-    bool is_file_checked; /* By cli_statement_check_new_file. */
-    bool has_saved;       /* The command has made this capture: */
+    bool has_saved; /* The command has made this capture: */
     struct assay_id saved;
+    bool is_saved_public;
     void *request; /* The command's own. */
 };
 

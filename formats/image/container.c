@@ -2,16 +2,6 @@
 #include "container.h"
 
 #define TAG_ORIENTATION 0x0112
-#define TAG_GPS 0x8825
-#define TAG_LATITUDE 2
-#define TAG_ARTIST 0x013b
-#define TAG_COPYRIGHT 0x8298
-#define TAG_WINDOWS_AUTHOR 0x9c9d
-#define TAG_DETAILS 0x8769 /* The directory with the camera's owner. */
-#define TAG_OWNER 0xa430
-
-/* Room for the markup and the padding before a name's first letter. */
-#define VALUE_LEN_MAX 512
 
 /* Far more than a camera writes into one EXIF directory. */
 #define ENTRIES_MAX 256
@@ -177,130 +167,6 @@ static uint64_t find_box(struct assay_bytes file, uint64_t pos,
     return pos < file.len ? pos : file.len;
 }
 
-static bool has_latitude(struct assay_bytes file, uint64_t tiff)
-{
-    const uint64_t gps = find_tag(file, tiff, tiff + 4, TAG_GPS);
-
-    return gps != 0 && find_tag(file, tiff, gps, TAG_LATITUDE) != 0;
-}
-
-/* Each format keeps EXIF data elsewhere, but they always begin alike. */
-static bool begins_exif(struct assay_bytes file, size_t pos)
-{
-    const uint8_t *at = file.data + pos;
-
-    return pos + 4 <= file.len &&
-           ((*at == 'I' && memcmp(at, "II*\0", 4) == 0) ||
-            (*at == 'M' && memcmp(at, "MM\0*", 4) == 0));
-}
-
-/* Many cameras write these fields, and fill them with zeros or spaces. */
-static bool has_words(struct assay_bytes file, uint64_t pos, uint64_t len)
-{
-    for (uint64_t i = 0; i < len && i < VALUE_LEN_MAX; i++) {
-        if (number(file, pos + i, 1, BIG) > ' ') {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool has_text_tag(struct assay_bytes file, uint64_t tiff, uint64_t link,
-                         unsigned tag)
-{
-    const enum byte_order order = order_at(file, tiff);
-    const uint64_t at = link == 0 ? 0 : find_tag(file, tiff, link, tag);
-
-    if (at == 0) {
-        return false;
-    }
-    const uint64_t len = number(file, at - 4, 4, order);
-
-    return has_words(file, len <= 4 ? at : tiff + number(file, at, 4, order),
-                     len);
-}
-
-static bool has_exif_owner(struct assay_bytes file, uint64_t tiff)
-{
-    return has_text_tag(file, tiff, tiff + 4, TAG_ARTIST) ||
-           has_text_tag(file, tiff, tiff + 4, TAG_COPYRIGHT) ||
-           has_text_tag(file, tiff, tiff + 4, TAG_WINDOWS_AUTHOR) ||
-           has_text_tag(file, tiff, find_tag(file, tiff, tiff + 4, TAG_DETAILS),
-                        TAG_OWNER);
-}
-
-/* Whether the attribute or element whose name ends at pos has any text. */
-static bool has_xml_text(struct assay_bytes file, uint64_t pos)
-{
-    bool is_in_tag = true;
-
-    if (has(file, pos, "=")) {
-        return number(file, pos + 1, 1, BIG) != number(file, pos + 2, 1, BIG);
-    }
-    for (uint64_t at = pos; at < file.len && at < pos + VALUE_LEN_MAX; at++) {
-        if (has(file, at, "</") || has(file, at, "/>")) {
-            return false;
-        }
-        if (!is_in_tag && file.data[at] > ' ' && file.data[at] != '<') {
-            return true;
-        }
-        is_in_tag = file.data[at] == '<' || (is_in_tag && file.data[at] != '>');
-    }
-    return false;
-}
-
-static bool has_xmp_owner(struct assay_bytes file, uint64_t pos)
-{
-    static const char *const names[] = {"<dc:creator",
-                                        " dc:creator",
-                                        "<dc:rights",
-                                        "<tiff:Artist",
-                                        " tiff:Artist",
-                                        "<aux:OwnerName",
-                                        " aux:OwnerName",
-                                        "<exifEX:CameraOwnerName",
-                                        " exifEX:CameraOwnerName"};
-
-    for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        if (has(file, pos, names[i]) &&
-            has_xml_text(file, pos + strlen(names[i]))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Photoshop's block with IPTC data begins at pos. Their by-line is 2:80. */
-static bool has_byline(struct assay_bytes file, uint64_t pos)
-{
-    uint64_t at = pos + 6 + (number(file, pos + 6, 1, BIG) + 2) / 2 * 2 + 4;
-
-    for (int i = 0; i < ENTRIES_MAX && has(file, at, "\034"); i++) {
-        const uint64_t len = number(file, at + 3, 2, BIG);
-
-        if (has(file, at + 1, "\002P") && has_words(file, at + 5, len)) {
-            return true;
-        }
-        at += 5 + len;
-    }
-    return false;
-}
-
-static bool begins_owner(struct assay_bytes file, size_t pos)
-{
-    switch (file.data[pos]) {
-    case '<':
-    case ' ':
-        return has_xmp_owner(file, pos);
-    case '8':
-        return has(file, pos, "8BIM\004\004") && has_byline(file, pos);
-    case 'X': /* PNG's chunks tEXt, iTXt and zTXt. */
-        return has(file, pos, "XtAuthor") || has(file, pos, "XtArtist");
-    default:
-        return begins_exif(file, pos) && has_exif_owner(file, pos);
-    }
-}
-
 struct fmt_container fmt_container_read(struct assay_bytes file,
                                         const char *type)
 {
@@ -319,27 +185,6 @@ struct fmt_container fmt_container_read(struct assay_bytes file,
     }
     found.orientation += found.orientation == 0;
     return found;
-}
-
-bool fmt_container_has_position(struct assay_bytes file)
-{
-    for (size_t pos = 0; pos < file.len; pos++) {
-        if ((begins_exif(file, pos) && has_latitude(file, pos)) ||
-            (file.data[pos] == ':' && has(file, pos, ":GPSLatitude"))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool fmt_container_has_owner(struct assay_bytes file)
-{
-    for (size_t pos = 0; pos < file.len; pos++) {
-        if (begins_owner(file, pos)) {
-            return true;
-        }
-    }
-    return false;
 }
 
 bool fmt_container_has_gain_map(struct assay_bytes file)

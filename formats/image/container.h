@@ -19,13 +19,6 @@ struct fmt_container {
 struct fmt_container fmt_container_read(struct assay_bytes file,
                                         const char *type);
 
-/* Whether the EXIF or XMP data of a picture say where it was taken. */
-bool fmt_container_has_position(struct assay_bytes file);
-
-/* Whether its EXIF, XMP or IPTC data, or a PNG's texts, name its author or the
- * camera's owner. */
-bool fmt_container_has_owner(struct assay_bytes file);
-
 /* Whether a HEIF file has an HDR version beside the photo, as since iOS 18. */
 bool fmt_container_has_gain_map(struct assay_bytes file);
 

@@ -142,7 +142,7 @@ enum assay_err fmt_media_convert(const struct fmt_conversion *conversion,
         return err;
     }
     /* ffmpeg reports success even if it could decode only a part. */
-    if (made.is_cut || made.has_position || is_too_short(&made, &original) ||
+    if (made.is_cut || is_too_short(&made, &original) ||
         made.has_video != original.has_video) {
         return ASSAY_E_MALFORMED;
     }

@@ -40,10 +40,6 @@ struct still {
 };
 
 /* Tags that tell nothing of who recorded, where or when. */
-static const char technical_tags[] =
-    " major_brand minor_version compatible_brands encoder language "
-    "handler_name vendor_id duration ";
-
 /* Not HEVC: whether that plays depends on the reader's hardware. */
 static const char played_codecs[] =
     " h264 vp8 vp9 av1 aac mp3 opus vorbis flac pcm_u8 pcm_s16le pcm_s24le "
@@ -241,43 +237,6 @@ static enum fmt_media_colours colours_of(const json_t *video)
                : FMT_COLOURS_ORDINARY;
 }
 
-static void read_tags(const json_t *owner, struct fmt_media_facts *facts)
-{
-    json_t *tags = json_object_get(owner, "tags");
-
-    for (void *at = json_object_iter(tags); at != NULL;
-         at = json_object_iter_next(tags, at)) {
-        const char *key = json_object_iter_key(at);
-        const struct assay_bytes name = assay_bytes_of(key);
-
-        facts->has_metadata |= !is_listed(key, technical_tags);
-        facts->has_position |=
-            assay_ascii_find(name, 0, "location") < name.len ||
-            assay_ascii_find(name, 0, "gps") < name.len;
-    }
-}
-
-static void read_metadata(const json_t *said, struct fmt_media_facts *facts)
-{
-    const json_t *tracks = json_object_get(said, "streams");
-    const json_t *format = json_object_get(said, "format");
-    const json_t *video = first_track(said, "video");
-    const json_t *sound = first_track(said, "audio");
-
-    facts->has_metadata =
-        json_array_size(json_object_get(said, "chapters")) > 0;
-    read_tags(format, facts);
-    for (size_t i = 0; i < json_array_size(tracks); i++) {
-        const json_t *track = json_array_get(tracks, i);
-
-        facts->has_metadata |= track != video && track != sound;
-        read_tags(track, facts);
-    }
-    facts->is_plain = facts->plays && !facts->has_metadata &&
-                      facts->colours < FMT_COLOURS_WIDE &&
-                      strcmp(text_of(format, "format_name"), "ogg") != 0;
-}
-
 /* Of the format or of a track. */
 static uint64_t duration_of(const json_t *owner)
 {
@@ -331,7 +290,6 @@ static enum assay_err read_facts(int fd, const struct system_output *result,
             .tag_filter = tag_filter_of(said, video),
             .sound_index = sound_index};
         read_size(video, facts_out);
-        read_metadata(said, facts_out);
     }
     json_decref(said);
     return has_track ? ASSAY_OK : ASSAY_E_MALFORMED;

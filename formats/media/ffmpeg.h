@@ -33,12 +33,7 @@ struct fmt_media_facts {
     uint64_t played_s;
     bool has_video; /* A cover picture is none. */
     bool is_cut;
-    bool plays;        /* Current browsers know the container and its codecs. */
-    bool has_position; /* A tag says where it was made. */
-    bool has_metadata; /* Further tracks, chapters, or tags beyond technical. */
-    /* A copy would gain nothing: it has no metadata, and older iPhones play it
-     * too, in the right colours. */
-    bool is_plain;
+    bool plays; /* Current browsers know the container and its codecs. */
     enum fmt_media_colours colours;
     /* A bitstream filter for a colour tag that this ffmpeg refuses; or NULL. */
     const char *tag_filter;

@@ -6,7 +6,6 @@
 #include "system/helper.h"
 #include "system/library.h"
 #include "transfer.h"
-#include "unread.h"
 
 /* The largest pasted page takes half a second, the largest chat a few. */
 #define PAGE_MAX_S 30
@@ -19,7 +18,6 @@ struct order {
     size_t lens[PART_COUNT];
     enum fmt_file_origin origin;
     bool wants_only_posts;
-    bool wants_look; /* At a ZIP file's members, and no thread. */
 };
 
 static void preload(struct assay_bytes input)
@@ -29,16 +27,14 @@ static void preload(struct assay_bytes input)
     }
 }
 
-/* Prints a thread; or after a look, whether the file has closed members. */
+/* Prints a thread. */
 static enum assay_err work(struct assay_bytes input,
                            struct assay_buffer *output)
 {
     struct assay_bytes parts[PART_COUNT];
     struct fmt_thread thread = {0};
     struct order order;
-    bool has_closed = false;
     size_t at = sizeof(order);
-    enum assay_err err = ASSAY_OK;
 
     if (input.len < sizeof(order)) {
         return ASSAY_E_MALFORMED;
@@ -56,13 +52,9 @@ static enum assay_err work(struct assay_bytes input,
                                          .origin = order.origin,
                                          .wants_only_posts =
                                              order.wants_only_posts};
-    if (order.wants_look) {
-        err = fmt_zip_look(file.bytes, &has_closed);
-        assay_buffer_add_byte(output, has_closed);
-    } else {
-        err = fmt_thread_read(&file, &thread);
-        fmt_transfer_write(&thread, output);
-    }
+    const enum assay_err err = fmt_thread_read(&file, &thread);
+
+    fmt_transfer_write(&thread, output);
     fmt_thread_clear(&thread);
     return err;
 }
@@ -78,7 +70,7 @@ __attribute__((constructor)) static void serve_if_child(int argc, char **argv)
     system_helper_serve(&helper, argc, argv);
 }
 
-static enum assay_err ask(const struct fmt_thread_file *file, bool wants_look,
+static enum assay_err ask(const struct fmt_thread_file *file,
                           struct assay_buffer *output_out,
                           enum system_failure *failure_out)
 {
@@ -97,7 +89,6 @@ static enum assay_err ask(const struct fmt_thread_file *file, bool wants_look,
     memset(&order, 0, sizeof(order)); /* The padding, too. */
     order.origin = file->origin;
     order.wants_only_posts = file->wants_only_posts;
-    order.wants_look = wants_look;
     for (size_t i = 0; i < PART_COUNT; i++) {
         order.lens[i] = parts[1 + i].len;
     }
@@ -110,7 +101,7 @@ static enum assay_err read_in_child(const struct fmt_thread_file *file,
 {
     struct assay_buffer output;
     enum system_failure failure;
-    const enum assay_err err = ask(file, false, &output, &failure);
+    const enum assay_err err = ask(file, &output, &failure);
     enum assay_err transfer_err = ASSAY_OK;
 
     *thread_out = (struct fmt_thread){
@@ -143,22 +134,5 @@ enum assay_err fmt_sandboxed_thread_read(const struct fmt_thread_file *file,
                 : "The program that reads this file has ended early.";
     }
     assay_hash(file->bytes, thread_out->sha256);
-    return err;
-}
-
-enum assay_err fmt_sandboxed_zip_look(struct assay_bytes zip,
-                                      bool *has_closed_out)
-{
-    struct assay_buffer output;
-    enum system_failure unused;
-
-    if (system_sandbox_probe() != ASSAY_OK) {
-        return fmt_zip_look(zip, has_closed_out);
-    }
-    const enum assay_err err =
-        ask(&(struct fmt_thread_file){.bytes = zip}, true, &output, &unused);
-
-    *has_closed_out = output.len > 0 && output.data[0] != 0;
-    assay_buffer_clear(&output);
     return err;
 }

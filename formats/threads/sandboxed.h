@@ -18,9 +18,4 @@ ASSAY_MUST_CHECK
 enum assay_err fmt_sandboxed_thread_read(const struct fmt_thread_file *file,
                                          struct fmt_thread *thread_out);
 
-/* As fmt_zip_look; also ASSAY_E_STOPPED. */
-ASSAY_MUST_CHECK
-enum assay_err fmt_sandboxed_zip_look(struct assay_bytes zip,
-                                      bool *has_closed_out);
-
 #endif

@@ -141,8 +141,6 @@ static void read_decoded(struct fmt_collector *collector,
     collector->input_len += text.len;
     if (is_json(text)) {
         fmt_collector_fail(collector, fmt_tree_of_json(text, &document.json));
-        collector->thread.is_cut |=
-            document.json != NULL && document.json->is_cut;
     }
     for (size_t i = 0; services[i] != NULL && collector->err == ASSAY_OK; i++) {
         if (collector->reader == NULL || collector->reader == services[i]) {

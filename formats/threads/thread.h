@@ -48,7 +48,6 @@ struct fmt_thread {
     size_t post_count;
     size_t missing_count; /* Posts that the file mentions and lacks. */
     bool is_missing_more; /* That count is only the least. */
-    bool is_cut;          /* It is JSON that ends early, or is damaged. */
     /* A sentence on why it can't be read, or on what is doubtful; or NULL. */
     const char *problem;
     enum system_failure failure; /* Of the child that was to read it. */

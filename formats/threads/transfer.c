@@ -39,9 +39,8 @@ static void pass_head(struct fmt_serializer *serializer,
                       struct fmt_thread *thread)
 {
     bool *const flags[] = {
-        &thread->is_chat,         &thread->is_transcript,
-        &thread->has_time_labels, &thread->has_signed_in_posts,
-        &thread->is_missing_more, &thread->is_cut};
+        &thread->is_chat, &thread->is_transcript, &thread->has_time_labels,
+        &thread->has_signed_in_posts, &thread->is_missing_more};
 
     for (size_t i = 0; i < sizeof(flags) / sizeof(flags[0]); i++) {
         *flags[i] = fmt_serializer_flag(serializer, *flags[i]);

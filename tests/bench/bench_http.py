@@ -77,7 +77,7 @@ class Bench:
         manifest = self.folder / "manifest.json"
         manifest.write_text(json.dumps({
             "format": "assay-manifest/1", "team": teams[0],
-            "captures": [{"key": page, "file": page} for page in pages],
+            "captures": [{"key": page, "file": page, "whole": True} for page in pages],
             "claims": [{
                 "key": "claim", "text": "The plant has no permit.",
                 "sources": [{"capture": page, "quote": "Paragraph 200 of",

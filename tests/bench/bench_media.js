@@ -70,7 +70,7 @@ fs.truncateSync(at("a.mp4"), SIZE);
 const manifest = { format: "assay-manifest/1", captures: [{ file: "a.mp4" }] };
 fs.writeFileSync(at("a.json"), JSON.stringify(manifest));
 
-const id = await run("capture FILE", folder, ["capture", at("a.mp4")]);
+const id = await run("capture FILE", folder, ["capture", at("a.mp4"), "--whole"]);
 await run("capture -", folder, ["capture", "-"], at("a.mp4"));
 await run("load", folder, ["load", at("a.json")]);
 const claim = ledger.run("claim", "add", "--text", "A flood.", "--capture", id);

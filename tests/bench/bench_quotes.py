@@ -85,7 +85,7 @@ def measure_pages(assay, folder, paths):
         server.page = pathlib.Path(path).read_bytes()
         seen, source, body = select(server, folder)
         body = letters(body)
-        capture = assay("capture", path, "--media-type", "text/html;charset=utf-8")
+        capture = assay("capture", path, "--whole", "--media-type", "text/html;charset=utf-8")
         unseen = [text for text in re.findall(r"\w+(?:,? \w+){5,}", source)
                   if letters(text) not in body]
         seen = re.split(r"(?<=[.!?])\s+|(?<=。)|[\n\t]", seen)
@@ -112,7 +112,7 @@ def measure_chain(assay, folder, build):
         (folder / f"{name}.html").write_text(page)
     (folder / "m.json").write_text(json.dumps({
         "format": "assay-manifest/1",
-        "captures": [{"key": name, "file": f"{name}.html"} for name in names],
+        "captures": [{"key": name, "file": f"{name}.html", "whole": True} for name in names],
         "claims": [{"key": "c", "text": "So.", "places": [
             {"capture": name, "quote": "is sentence 18000 of"} for name in names]}]}))
     assay("load", folder / "m.json")

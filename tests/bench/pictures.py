@@ -31,7 +31,7 @@ def measure(folder, program, photos):
     assay("init")
     assay("key", "new", "--name", "key", "--no-passphrase")
     assay("team", "found", "--name", "Desk", "--no-passphrase")
-    ids = [assay("capture", photo) for photo in photos]
+    ids = [assay("capture", photo, "--whole") for photo in photos]
     find(photos[0])
     print(f"first search: {times.pop() / len(photos):.0f} ms a saved photo")
     counts = {name: [0, 0] for name in COPIES}

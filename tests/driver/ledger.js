@@ -19,17 +19,42 @@ function hasWords(folder, words) {
   });
 }
 
+/** Adds --whole to a command that saves or cites a file. */
+function withWhole(words) {
+  let at = 0;
+  while (`${words[at]}`.startsWith("--")) at += ["--as", "--team"].includes(words[at]) ? 2 : 1;
+  const has = (name) => words.some((word) => `${word}`.split("=")[0] === name);
+  const takesIt = words[at] === "capture"
+    ? !has("--open") && !has("--text")
+    : /^(claim add|claim correct|source add)$/.test(words.slice(at, at + 2).join(" ")) &&
+      (has("--capture") || (has("--url") && has("--quote")));
+  return takesIt && !has("--whole") ? [...words, "--whole"] : words;
+}
+
 /**
  * A ledger in the scratch folder, which exists after init or a restore.
  * `program` is its assay. Its commands and nodes get the variables of `env`.
+ * Most tests take a local file for a page of the web, so commands publish their
+ * files whole. After keepFiles(), they have the product's default.
  */
 export class Ledger {
   constructor(name, { program = assay, env } = {}) {
     Object.assign(this, { name, folder: join(scratch, name), program, env });
+    this.sendsWhole = true;
+  }
+
+  keepFiles() {
+    this.sendsWhole = false;
+    return this;
+  }
+
+  #typed(words) {
+    const addsWhole = this.sendsWhole && this.program === assay;
+    return ["--ledger", this.folder, ...(addsWhole ? withWhole(words) : words)];
   }
 
   /** Runs a command that may fail; see attempt() of programs.js. */
-  attempt = (...words) => attempt(["--ledger", this.folder, ...words], this);
+  attempt = (...words) => attempt(this.#typed(words), this);
 
   /** Returns what a command prints. An error has its status and outputs. */
   run = (...words) => {
@@ -43,7 +68,7 @@ export class Ledger {
 
   /** Starts a command, whose outputs are pipes. */
   spawn(...words) {
-    return startProgram(this.program, ["--ledger", this.folder, ...words], {
+    return startProgram(this.program, this.#typed(words), {
       env: { ...process.env, ...this.env },
       stdio: ["ignore", "pipe", "pipe"],
     });

@@ -21,9 +21,29 @@ def needs_signoffs(words):
     return option(words, "--signoffs") not in (None, "0")
 
 
+def with_whole(words):
+    """Adds --whole to a command that saves or cites a file."""
+    names = [str(word).split("=")[0] for word in words]
+    at = 0
+    while at < len(names) and names[at].startswith("--"):
+        at += 2 if words[at] in ("--as", "--team") else 1
+    if names[at:at + 1] == ["capture"]:
+        at, takes_it = at + 1, not {"--open", "--text"} & set(names)
+    else:
+        takes_it = (names[at:at + 2] in (["claim", "add"], ["claim", "correct"], ["source", "add"])
+                    and ("--capture" in names or {"--url", "--quote"} <= set(names)))
+        at += 2
+    return (*words[:at], "--whole", *words[at:]) if takes_it and "--whole" not in names else words
+
+
 class Ledger:
     """The ledger folder/name, which exists after init() or a restore. It can
-    stand wherever a path can. Its commands run with env, if that is given."""
+    stand wherever a path can. Its commands run with env, if that is given.
+
+    Most tests take a local file for a page of the web, so commands and manifests
+    publish their files whole. After keep_files(), they have the product's default."""
+
+    sends_whole = True
 
     def __init__(self, folder, name="desk", programs=TODAY, env=None):
         self.folder = pathlib.Path(folder)
@@ -40,14 +60,24 @@ class Ledger:
 
     __repr__ = __fspath__
 
+    def keep_files(self):
+        self.sends_whole = False
+        return self
+
+    def _adds_whole(self):
+        return self.sends_whole and not self.programs.commit
+
+    def _typed(self, words):
+        return with_whole(words) if self._adds_whole() else words
+
     def command(self, *words):
-        return self.programs.command("--ledger", self, *words)
+        return self.programs.command("--ledger", self, *self._typed(words))
 
     def attempt(self, *words, by=None, env=None, **more):
         """Runs a command that may fail, with the key by. The other options and
         the result are those of programs.execute()."""
         signer = ["--as", by] if by else []
-        done = self.programs.attempt("--ledger", self, *signer, *words,
+        done = self.programs.attempt("--ledger", self, *signer, *self._typed(words),
                                      env=env or self.env, **more)
         self.said = done.stderr
         return done
@@ -125,6 +155,8 @@ class Ledger:
 
     def load(self, code=0, by=None, **members):
         """Loads a manifest with these members; returns the ids by key."""
+        if self._adds_whole() and "captures" in members:
+            members["captures"] = [{"whole": True, **each} for each in members["captures"]]
         file = self.write("manifest.json", json.dumps(
             {"format": "assay-manifest/1", **members}))
         lines = self.by(by, "load", file, code=code).splitlines()
@@ -160,6 +192,7 @@ class Ledger:
         """A copy beside this ledger, for another node."""
         other = Ledger(self.folder, name, self.programs, self.env)
         other.team, other.open_roots = self.team, set(self.open_roots)
+        other.sends_whole = self.sends_whole
         shutil.rmtree(other, ignore_errors=True)
         shutil.copytree(self, other, ignore=shutil.ignore_patterns(
             "node.key", "control.sock", *left_out))

@@ -16,9 +16,8 @@
 #define PAGE_POSTS_MIN 25000
 #define PAGE_COUNT_MAX 4
 
-/* The file's kind says whether it is a chat, or may be one. */
+/* A chat in a PDF or a mail is split into its messages, too. */
 static enum assay_err open_capture(struct web_desk_call *call,
-                                   struct capture_file *file,
                                    struct fmt_thread *thread)
 {
     struct store_ledger *ledger = call->desk->ledger;
@@ -27,12 +26,12 @@ static enum assay_err open_capture(struct web_desk_call *call,
     enum assay_err err = web_desk_capture(call, &row, &capture);
 
     if (err == ASSAY_OK && capture.tool.len == 0) {
-        err = capture_file_open(ledger, call->view, &row, file, thread);
+        err = capture_file_open(ledger, call->view, &row, thread);
     }
     if (err != ASSAY_OK) {
         return err;
     }
-    if (file->kind == CAPTURE_CHAT && thread->post_count > 0) {
+    if (thread->is_chat && thread->post_count > 0) {
         memcpy(thread->sha256, capture.sha256, sizeof(capture.sha256));
         return ASSAY_OK;
     }
@@ -92,11 +91,10 @@ enum assay_err web_desk_thread(struct web_desk_call *call)
         .media_type = assay_bytes_of("text/plain; charset=utf-8")};
     const bool takes_problem =
         json_is_true(json_object_get(call->in, "or_problem"));
-    struct capture_file file = {.kind = CAPTURE_ORDINARY};
     struct fmt_thread thread = {0};
     enum assay_err err = pasted.bytes.len > 0
                              ? fmt_sandboxed_thread_read(&pasted, &thread)
-                             : open_capture(call, &file, &thread);
+                             : open_capture(call, &thread);
 
     if (err == ASSAY_OK) {
         err = put_marks(call, &thread);
@@ -106,10 +104,6 @@ enum assay_err web_desk_thread(struct web_desk_call *call)
         err = ASSAY_OK;
     } else if (thread.problem != NULL) {
         err = web_desk_refuse(call, WEB_INVALID, thread.problem);
-    }
-    if (err == ASSAY_OK && takes_problem) {
-        fmt_doc_put_bool(&call->doc, call->out, "is_unread",
-                         file.kind == CAPTURE_UNREAD);
     }
     fmt_thread_clear(&thread);
     return err;

@@ -433,8 +433,7 @@ static enum assay_err list_remainders(struct web_comparison *comparison,
     for (size_t i = 0;
          err == ASSAY_OK && i < blackout->remainders.len / sizeof(*all); i++) {
         /* An unread file may stay in the copy of an erased capture. */
-        const bool is_unread = strcmp(all[i].reason, "unread") == 0 ||
-                               strcmp(all[i].reason, "owner") == 0;
+        const bool is_unread = strcmp(all[i].reason, "unread") == 0;
         struct store_view *view =
             view_for(is_unread ? &comparison->before : &comparison->after,
                      all[i].is_ours);

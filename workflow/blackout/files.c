@@ -6,7 +6,6 @@
  */
 #include "parts.h"
 
-#include "../capture/file_kind.h"
 #include "../capture/pdf_text.h"
 #include "../capture/sender.h"
 #include "formats/pdf/rows.h"
@@ -295,7 +294,6 @@ void blackout_read_file(struct blackout *blackout,
     capture_short_links_in_warc(blackout->ledger, &body,
                                 &blackout->short_links);
     blackout_is_ok(blackout, assay_buffer_err(&blackout->short_links));
-    part->has_owner = capture_file_has_owner(blackout->ledger, &body);
     if (part->lost_markup.len > 0) {
         add_markup(blackout, part->lost_markup, &file);
         part->can_mislead = store_page_can_mislead(&file.page);

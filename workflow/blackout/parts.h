@@ -43,7 +43,6 @@ struct blackout_part {
     bool file_has_words;
     bool is_unread;      /* It has no text that a program reads reliably. */
     bool has_picture;    /* Beside its text, there may be one in the file. */
-    bool has_owner;      /* A photo's metadata name one. */
     bool has_screenshot; /* A picture belongs to this page. */
     bool is_checked;     /* A claim was made in it. */
     bool is_quoted;      /* By a live part of this desk. */
@@ -143,7 +142,7 @@ void blackout_rewrite(struct blackout *blackout, struct blackout_body *body);
 
 /* files.c */
 
-/* Sets file_has_words, is_unread, has_picture, has_owner and can_mislead, and
+/* Sets file_has_words, is_unread, has_picture and can_mislead, and
  * adds to short_links. */
 void blackout_read_file(struct blackout *blackout,
                         const struct assay_record *capture,

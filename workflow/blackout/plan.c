@@ -161,15 +161,6 @@ static void spread(const struct step *step)
     spread_to_files(step);
 }
 
-/* No black-out changes a photo's metadata, and partners get them. */
-static void leave_unread(const struct step *step)
-{
-    leave(step, "unread");
-    if (step->part->has_owner) {
-        leave(step, "owner");
-    }
-}
-
 /* Once the thread is erased, nothing would show what such a post strikes out.
  */
 static bool loses_markup(const struct step *step)
@@ -196,7 +187,7 @@ static void decide_file(const struct step *step)
 
     if (!whole->has_words) {
         if (may_hide_words || (part->has_screenshot && !part->is_original)) {
-            leave_unread(step);
+            leave(step, "unread");
         }
         return;
     }
@@ -210,7 +201,7 @@ static void decide_file(const struct step *step)
         part->is_erased = true;
         /* If only its title or address has the words, the copy has the file. */
         if (may_hide_words && part->is_copied && !part->file_has_words) {
-            leave_unread(step);
+            leave(step, "unread");
         }
     }
 }

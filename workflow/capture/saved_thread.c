@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "saved_thread.h"
 
-#include "archived_page.h"
+#include "file_kind.h"
 #include "formats/threads/sandboxed.h"
 #include "formats/warc/http_exchange.h"
 #include "pdf_text.h"
@@ -56,14 +56,12 @@ static enum assay_err read_pdf(struct capture_pdf *pdf, struct assay_bytes url,
     return err;
 }
 
-static enum fmt_file_origin origin_of(struct assay_bytes tool)
+static enum fmt_file_origin origin_of(const struct assay_capture *capture)
 {
-    if (tool.len == 0) {
-        return FMT_FILE_LOCAL;
+    if (capture_file_is_archived(capture)) {
+        return FMT_FILE_OF_BROWSER;
     }
-    return assay_ascii_find(tool, 0, CAPTURE_FROM_ARCHIVE) < tool.len
-               ? FMT_FILE_OF_BROWSER
-               : FMT_FILE_FETCHED;
+    return capture_file_is_local(capture) ? FMT_FILE_LOCAL : FMT_FILE_FETCHED;
 }
 
 static enum assay_err read_files(struct store_ledger *ledger,
@@ -74,7 +72,7 @@ static enum assay_err read_files(struct store_ledger *ledger,
 {
     struct fmt_thread_file file = {.media_type = capture->media_type,
                                    .url = capture->url,
-                                   .origin = origin_of(capture->tool),
+                                   .origin = origin_of(capture),
                                    .wants_only_posts = wants_only_posts};
     enum assay_err err =
         store_captures_read(ledger, capture->sha256, &file.bytes);

@@ -161,6 +161,7 @@ export async function takingIn({ inland, ida }) {
     await ida.field("quote.page").selectOption({ index: 1 });
     const position = { x: 10, y: 12 };
     await ida.page.getByText("Taxes fell.").dblclick({ position });
+    await ida.press("edited.share.file");
     await ida.page.reload();
     const place = placeOf(await startCheck(ida));
     assert.deepEqual([place.state, place.text_quote], ["found", "Taxes"]);

@@ -221,10 +221,34 @@ await step("the member sees that a post was edited, and signs it", async () => {
   assert.equal(decode(Buffer.from(body, "base64")).get(12).get(4), true);
 });
 
-await step("a chat that can't be read can't go out", async () => {
+await step("a file that can't be read sends only a note", async () => {
   await drop("chat.zip", corpus("whatsapp.zip").subarray(0, -30));
-  await ann.sees("edited.unread");
-  assert.equal(await page.locator(".making [type=radio]").count(), 1);
+  await ann.sees("edited.outcome.nothing", { note: ann.t("edited.note.file") });
+});
+
+await step("a chat has no box for the whole file", async () => {
+  await drop("chat.zip", corpus("whatsapp.zip"));
+  await ann.sees("picker.chat");
+  assert.ok(await page.getByLabel(ann.t("edited.share.file")).isHidden());
+});
+
+await step("one box publishes the whole file", async () => {
+  const bytes = "<!doctype html><!-- by ann --><p>Logged in as ann<p>Owls swim.";
+  await drop("page.html", bytes);
+  await pick("Owls swim");
+  await ann.press("edited.share.file");
+  await ann.sees("edited.account");
+  const [place] = bodyOf(await publish()).places;
+  assert.deepEqual([place.state, place.text_quote, place.archived.size], ["found", "Owls swim.", bytes.length]);
+});
+
+await step("the box goes once words are blacked out", async () => {
+  await drop("notes.txt", "Olaf told me. Bats sing.");
+  await pick("Bats sing");
+  await ann.press("edited.share.file", "edited.share.file");
+  await ann.fill({ "edited.words": "Olaf" });
+  await ann.press("edited.hide");
+  assert.ok(await page.getByLabel(ann.t("edited.share.file")).isHidden());
 });
 
 await step("a saved page warns before all of it goes out", async () => {
@@ -234,15 +258,16 @@ await step("a saved page warns before all of it goes out", async () => {
   await ann.sees("edited.account");
 });
 
-await step("an archive can send only the selection", async () => {
+await step("an archive sends only the selection, and the address that is shown", async () => {
   await drop("thread.warc", corpus("bluesky.warc"));
   await pick("never sank");
-  await panel.getByText(ann.t("edited.account")).waitFor();
-  await ann.press("edited.share.quote");
+  await panel.getByText(ann.t("edited.brief.quote")).waitFor();
+  const address = await ann.field("edited.from").inputValue();
+  assert.match(address, /\/post\//);
   const [place] = bodyOf(await publish()).places;
   const { about } = harbor.ledger.json("show", place.capture);
   const whole = about.find(({ relation }) => relation === "edited-from").id;
-  assert.equal(textOf(place), place.text_quote);
+  assert.deepEqual([textOf(place), place.url], [place.text_quote, address]);
   assert.ok(harbor.ledger.json("show", whole).state.is_waiting);
 });
 

@@ -38,6 +38,7 @@ await ann.sees("today.title");
 
 await step("a sentence starts a check with its post", async () => {
   await drop("bluesky.warc");
+  await ann.press("edited.share.file");
   await pick(BOB);
   await pick(AGE);
   const claim = await startCheck(ann);

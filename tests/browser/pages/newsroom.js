@@ -86,7 +86,8 @@ export const runBesideServer = (ledger, ...words) =>
 export function load(ledger, manifest) {
   const head = { format: "assay-manifest/1", team: desk("Harbor") };
   const file = join(scratch, "manifest.json");
-  fs.writeFileSync(file, JSON.stringify({ ...head, ...manifest }));
+  const captures = manifest.captures?.map((each) => ({ whole: true, ...each }));
+  fs.writeFileSync(file, JSON.stringify({ ...head, ...manifest, captures }));
   const lines = ledger.run("load", file).split("\n");
   const named = lines.map((line) => line.split(/\s+/));
   return Object.fromEntries(named);

@@ -130,7 +130,7 @@ def a_manifest_quotes_alike(folder, _start):
     desk = QuotedPage(folder)
     (desk.folder / "m.json").write_text(json.dumps({
         "format": "assay-manifest/1",
-        "captures": [{"key": "p", "file": "page", "media_type": "text/html"}],
+        "captures": [{"key": "p", "file": "page", "media_type": "text/html", "whole": True}],
         "claims": [{"key": "c", "text": "So.", "places": [
             {"capture": "p", "quote": "we've cut burglaries"},
             {"capture": "p", "quote": "The mayor", "in_source": True}]}]}))

@@ -34,7 +34,7 @@ fs.writeFileSync("page.html", "<p>It <b>rains</b>.");
 assay("init");
 assay("key", "new", "--name=desk", "--no-passphrase");
 assay("team", "found", "--name=Desk", "--no-passphrase");
-const page = assay("capture", "page.html");
+const page = assay("capture", "page.html", "--whole");
 const claim = assay("claim", "add", "--text=Rain", "--quote=It rains.", "--capture", page);
 assay("verdict", "add", claim, "--rating=true", "--rationale=Wet.");
 assay("prove", claim, "-o", "proof");

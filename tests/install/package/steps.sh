@@ -61,9 +61,9 @@ at init
 at key new --name ann --no-passphrase
 team=$(at team found --name "Harbor Desk" --as ann --no-passphrase)
 echo "95% of US companies see no return on AI." >/page
-page=$(at capture /page --title "A page")
+page=$(at capture /page --whole --title "A page")
 claim=$(at claim add --text "Most companies see no return on AI." \
-    --capture "$page" --quote "95% of US companies")
+    --capture "$page" --whole --quote "95% of US companies")
 at verdict add "$claim" --rating misleading --rationale "It was a pilot."
 at chain "$claim" >/before
 grep -q misleading /before

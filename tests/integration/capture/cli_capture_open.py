@@ -16,7 +16,7 @@ def the_chain_names_the_picture(folder, _start):
     run(*here, "team", "profile", "--hold", "yes")
     page = desk.run_capture("--warc", desk.write(
         "a.warc", response("/", b"Ferry") + screenshot("/")))[0]
-    claim = run(*here, "claim", "add", "--text", "A.", "--capture", page).strip()
+    claim = run(*here, "claim", "add", "--text", "A.", "--capture", page, "--whole").strip()
     picture = re.search(r"assay capture --open (\w+)", run(*here, "chain", claim))[1]
     check(pathlib.Path(desk.run_capture("--open", picture)[0]).read_bytes() == PNG,
           picture)

@@ -254,7 +254,7 @@ expect 0 '' export "$hostile" --output hostile.proof
 
 # Captured bytes go along where they are asked for, and where not, not.
 printf 'It rained all day.\n' >page
-expect 0 '' capture page --as ann
+expect 0 '' capture page --whole --as ann
 capture=$(cat out)
 holds()
 {

@@ -59,7 +59,7 @@ expect 0 '' team found --name Other --as bob
 # Captures: bytes by their hash, once.
 printf 'The mine ran. The plant ran. In 2015 the owner went bankrupt.\n' >page
 expect 4 'no such file' capture nowhere --as ann
-added capture capture page --url https://a.example/ --title Page --as ann
+added capture capture page --whole --url https://a.example/ --title Page --as ann
 capture=$id
 hash=$(sha256sum page | cut -c 1-64)
 cmp page "ledger/captures/$(echo "$hash" | cut -c 1-2)/$(echo "$hash" |
@@ -285,7 +285,7 @@ expect 0 '' chain "$claim"
 # A manifest: all or nothing.
 cat >bad.json <<'END'
 {"format":"assay-manifest/1","team":"Desk",
- "captures":[{"key":"page","file":"page"}],
+ "captures":[{"key":"page","file":"page","whole":true}],
  "claims":[{"key":"one","text":"One.",
    "places":[{"capture":"page","quote":"The mine ran"}]},
   {"key":"two","text":"Two.",

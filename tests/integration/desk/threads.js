@@ -98,13 +98,13 @@ await check("the app learns what the command line knows of a file", async () => 
   async function read(bytes, name) {
     const id = await ann.keepOriginal(new Blob([bytes]), { name });
     const found = await ann.thread(id, { unmarked: true, or_problem: true });
-    return [found.is_chat, found.is_unread, found.posts?.length];
+    return [found.is_chat, found.posts?.length];
   }
   const chat = "27/03/2026, 21:20 - Ann: Hello.\n27/03/2026, 21:21 - Bob: Bye.\n";
-  assert.deepEqual(await read(`<!doctype html>${chat.replaceAll("\n", "<p>")}`, "a.html"), [true, false, 2]);
-  assert.deepEqual(await read(`<!doctype html><pre>${chat}</pre>`, "b.html"), [false, true, 1]);
-  assert.deepEqual(await read(gzipSync(chat), "a.gz"), [false, true, undefined]);
-  assert.deepEqual(await read("Dear Bob.", "a.txt"), [false, false, 1]);
+  assert.deepEqual(await read(`<!doctype html>${chat.replaceAll("\n", "<p>")}`, "a.html"), [true, 2]);
+  assert.deepEqual(await read(`<!doctype html><pre>${chat}</pre>`, "b.html"), [false, 1]);
+  assert.deepEqual(await read(gzipSync(chat), "a.gz"), [false, undefined]);
+  assert.deepEqual(await read("Dear Bob.", "a.txt"), [false, 1]);
 });
 
 await check("a long chat is read in pages", async () => {

@@ -6,7 +6,7 @@ import pathlib
 import shutil
 import subprocess
 
-from driver import check, main, new_desk, new_ledger, same
+from driver import check, main, new_desk, new_ledger, same, web
 from integration.media.films import hash_of, photo_with_position, recorded, write
 
 POSITION = "+12.3456+065.4321/"
@@ -32,7 +32,7 @@ def phone_video(folder):
 
 
 def holding_desk(folder):
-    desk = new_ledger(folder, "desk")
+    desk = new_ledger(folder, "desk").keep_files()
     desk.new_team("Harbor", "--hold", "yes")
     return desk
 
@@ -71,32 +71,36 @@ def only_a_clean_copy_of_a_video_is_published(folder, _):
     check(desk.state(original)["is_waiting"], "the original is public")
 
 
-def the_original_of_another_key_is_not_named(folder, _):
-    """The desk app signs the same records, with a key of its own."""
+def a_cited_photo_goes_out_as_a_copy(folder, _):
     desk = holding_desk(folder)
-    original = desk.run("capture", photo_with_position(folder))
-    show(desk, original, "--show", "picture")
-    desk.add_member("ann", "editor")
-    desk.refuses("private original", "claim", "add", "--text", "So.", "--capture", original,
-                 by="ann", code=3)
+    original = desk.run("capture", photo_with_position(folder), "--author", "The port")
+    for options in ("--show", "picture"), ():
+        claim, copy, file, _ = show(desk, original, *options)
+        check(copy["derived"] == "converted" and b"Exif" not in file.read_bytes(), copy)
+        same((copy["author"], desk.json("chain", claim)["claim"]["speaker"]), ("The port", None))
+    same(show(desk, original, "--quote", "No entry")[2].read_bytes(), b"No entry")
+    same(show(desk, original, "--show", "picture", "--whole")[1]["record"]["id"], original)
 
 
-def a_photo_loses_its_position_or_its_author_is_told(folder, _):
-    desk = holding_desk(folder)
-    original = desk.run("capture", photo_with_position(folder))
-    _, copy, file, _ = show(desk, original, "--show", "picture")
-    check(copy["derived"] == "converted" and b"Exif" not in file.read_bytes(), copy)
-    check("GPS position" in show(desk, original)[3], "no warning")
+def nothing_of_a_recording_leaves_unless_it_is_shown(folder, _):
+    desk, path = new_desk(folder).keep_files(), write(folder, "a.mp4", recorded()["mp4"])
+    claim, _, file, _ = show(desk, path, "--moment", "1")
+    same(file.read_bytes(), b"A file that the desk keeps private")
+    same(desk.json("chain", claim)["claim"]["places"][0]["moment_s"], 1)
+    same(show(desk, path, "--quote", "It is red")[2].read_bytes(), b"It is red")
+    same(show(desk, path, "--moment", "1", "--show", "picture")[1]["derived"], "still")
+    same(show(desk, path, "--show", "player")[1]["derived"], "converted")
+    check(recorded()["mp4"] not in pathlib.Path(desk.export()).read_bytes(), "the video has left")
 
 
-def a_public_voice_note_is_converted_with_a_warning(folder, _):
-    desk, path = new_desk(folder), write(folder, "note.m4a", b"")
+def a_public_voice_note_is_converted(folder, _):
+    desk, path = new_desk(folder).keep_files(), write(folder, "note.m4a", b"")
     run("ffmpeg", "-f", "lavfi", "-i", "sine=d=1:r=8000", "-brand", "3gp4",
         "-metadata", f"location={POSITION}", "-f", "mp4", "-y", path)
-    original = desk.run("capture", path)
-    _, copy, file, said = show(desk, original, "--show", "player")
+    original = desk.run("capture", path, "--whole")
+    _, copy, file, _ = show(desk, original, "--show", "player")
     same((copy["media_type"], copy["derived"]), ("audio/mp4", "converted"))
-    check(b"loci" not in file.read_bytes() and "partners can already get it" in said, said)
+    check(b"loci" not in file.read_bytes(), "readers get the position")
 
 
 def refusal(desk, capture, **more):
@@ -107,14 +111,9 @@ def refusal(desk, capture, **more):
 
 
 def without_ffmpeg_no_recording_is_shown(folder, _):
-    desk, bare = new_desk(folder), {"env": {"PATH": str(folder)}}
-    for name, tag in ("a.mp4", "location"), ("a.mov", "location"), ("b.mp4", "title"):
-        path = write(folder, name, b"")
-        value = POSITION if tag == "location" else "A walk"
-        run("ffmpeg", "-f", "lavfi", "-i", "sine=d=9", "-metadata", f"{tag}={value}", "-y", path)
-        original = desk.run("capture", path)
-        said = refusal(desk, original, **bare)
-        check("package ffmpeg" in said and ("GPS position" in said) == (tag == "location"), said)
+    desk, bare = new_desk(folder).keep_files(), {"env": {"PATH": str(folder)}}
+    said = refusal(desk, desk.run("capture", write(folder, "a.mp4", recorded()["mp4"])), **bare)
+    check("package ffmpeg" in said, said)
 
 
 def a_failed_conversion_publishes_nothing(folder, _):
@@ -127,22 +126,13 @@ def a_failed_conversion_publishes_nothing(folder, _):
     desk.write("ffmpeg", f"#!/bin/sh\necho >>/dev/stdin\necho >>{path}\nexit 1\n", 0o755)
     before = hash_of(path)
     said = refusal(desk, original, env={"PATH": str(folder)})
-    check("no copy without it" in said, said)
+    check("no copy of the file" in said, said)
     same({hash_of(path), hash_of(desk.saved_file(before))}, {before})
     # The file has its full size, but ffmpeg stops without an error in the middle.
     data = pathlib.Path(path).read_bytes()
     half = data[:len(data) // 2].ljust(len(data), b"\0")
     said = refusal(desk, desk.run("capture", write(folder, "half.mkv", half)))
     check("plays to its end" in said, said)
-
-
-def a_failed_conversion_that_reveals_nothing_only_warns(folder, _):
-    desk, path = holding_desk(folder), write(folder, "note.ogg", recorded()["ogg"])
-    (desk.folder / "ffprobe").symlink_to(shutil.which("ffprobe"))
-    desk.write("ffmpeg", "#!/bin/sh\nexit 1\n", 0o755)
-    _, whole, _, said = show(desk, desk.run("capture", path), "--show", "player",
-                             env={"PATH": str(folder)})
-    check(whole["sha256"] == hash_of(path) and "no copy could be made" in said, said)
 
 
 def a_longer_second_track_is_no_damage(folder, _):
@@ -152,14 +142,14 @@ def a_longer_second_track_is_no_damage(folder, _):
     same(show(desk, desk.run("capture", path), "--show", "player")[1]["derived"], "converted")
 
 
-def a_manifest_warns_if_it_names_the_original_too(folder, _):
-    desk = new_desk(folder)
+def a_manifest_names_only_copies(folder, _):
+    desk = new_desk(folder).keep_files()
     photo_with_position(desk.folder)
-    places = [{"capture": "a", "show": "picture"}, {"capture": "a"}]
-    for count in 1, 2:
-        desk.load(captures=[{"key": "a", "file": "photo.jpg"}], claims=[
-            {"key": "b", "text": "It is blue.", "places": places[:count]}])
-        same("partners get the original" in " ".join(desk.said.split()), count == 2)
+    ids = desk.load(captures=[{"key": "a", "file": "photo.jpg"}], claims=[
+        {"key": "b", "text": "It is blue.", "places": [{"capture": "a", "show": "picture"}, {"capture": "a"}]}])
+    same([place["archived"]["derived"] for place in desk.json("chain", ids["b"])["claim"]["places"]],
+         ["converted"] * 2)
+    check(desk.state(ids["a"])["is_waiting"], "the original is public")
 
 
 def a_private_original_takes_its_copy_along(folder, _):
@@ -177,32 +167,34 @@ def a_private_original_takes_its_copy_along(folder, _):
     check(desk.state(copy["record"]["id"])["retraction"] and not file.exists(), "the copy stays")
 
 
-def only_a_plain_file_is_named_itself(folder, _):
-    desk, path = new_desk(folder), write(folder, "a.mp4", recorded()["mp4"])
-    same(show(desk, desk.run("capture", path), "--show", "player")[1]["sha256"], hash_of(path))
-    unplayable = desk.run("capture", write(folder, "a.mkv", recorded()["mkv"]))
+def a_whole_file_must_play_as_it_is(folder, _):
+    desk, path = new_desk(folder).keep_files(), write(folder, "a.mp4", recorded()["mp4"])
+    same(show(desk, path, "--show", "player", "--whole")[1]["sha256"], hash_of(path))
+    unplayable, before = write(folder, "a.mkv", recorded()["mkv"]), desk.run("log")
+    desk.refuses("browsers don't play", "claim", "add", "--text", "So.", "--capture", unplayable,
+                 "--show", "player", "--whole", code=3)
+    same(desk.run("log"), before)
     same(show(desk, unplayable, "--show", "player")[1]["media_type"], "video/mp4")
 
 
-def a_still_that_sends_the_whole_video_warns(folder, _):
-    desk, path = holding_desk(folder), write(folder, "a.mp4", recorded()["mp4"])
-    original, still = desk.run("capture", path), ("--moment", "1", "--show", "picture")
-    claim, named, _, said = show(desk, original, *still)
-    check(named["sha256"] == hash_of(path) and "partners get the whole video" in said, said)
-    check("whole video" not in show(desk, original, "--show", "player")[3], "a player warns")
-    desk.run("publish", claim)
-    check("whole video" not in show(desk, original, *still)[3], "a public video warns")
+def a_fetched_recording_is_converted_only_to_play(folder, _):
+    desk = new_desk(folder).keep_files()
+    site = web.Web({"/a.mp4": web.answer(recorded()["mp4"], Content_Type="video/mp4"),
+                    "/a.mkv": web.answer(recorded()["mkv"], Content_Type="video/x-matroska")})
+    for path, derived in ("/a.mp4", None), ("/a.mkv", "converted"):
+        capture = desk.run("capture", site.url(path), "--allow-private")
+        same(show(desk, capture, "--show", "player")[1]["derived"], derived)
 
 
-main([the_original_of_another_key_is_not_named,
-      only_a_clean_copy_of_a_video_is_published,
-      a_photo_loses_its_position_or_its_author_is_told,
-      a_public_voice_note_is_converted_with_a_warning,
-      without_ffmpeg_no_recording_is_shown,
-      a_failed_conversion_publishes_nothing,
-      a_failed_conversion_that_reveals_nothing_only_warns,
-      a_longer_second_track_is_no_damage,
-      a_manifest_warns_if_it_names_the_original_too,
-      a_private_original_takes_its_copy_along,
-      a_still_that_sends_the_whole_video_warns,
-      only_a_plain_file_is_named_itself])
+if __name__ == "__main__":
+    main([only_a_clean_copy_of_a_video_is_published,
+          a_cited_photo_goes_out_as_a_copy,
+          nothing_of_a_recording_leaves_unless_it_is_shown,
+          a_public_voice_note_is_converted,
+          without_ffmpeg_no_recording_is_shown,
+          a_failed_conversion_publishes_nothing,
+          a_longer_second_track_is_no_damage,
+          a_manifest_names_only_copies,
+          a_private_original_takes_its_copy_along,
+          a_whole_file_must_play_as_it_is,
+          a_fetched_recording_is_converted_only_to_play])

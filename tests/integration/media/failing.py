@@ -29,7 +29,7 @@ FAILURES = (("kill -KILL $$", "was killed"), ("kill -TERM $$", "was killed"),
 
 
 def desk_that(folder, holds, name="desk"):
-    desk = new_ledger(folder, f"{name}-{holds}")
+    desk = new_ledger(folder, f"{name}-{holds}").keep_files()
     desk.new_team("Harbor", "--hold", holds)
     return desk
 
@@ -91,28 +91,27 @@ def bringing(path, how, *command):
             "--url", "https://example.org/v", "--show", how)
 
 
-def words_of(done):
-    same(done.returncode, 0)
-    return " ".join(done.stderr.split())
+def check_nothing_is_public(desk):
+    for capture in desk.ids("captures"):
+        check(desk.state(capture)["is_waiting"], f"{capture} is public")
+    desk.run("list", "sources", code=1)
 
 
 def a_refused_file_is_not_published(folder, _):
     desk, path = desk_that(folder, "no"), clip(folder, "-metadata", "location=+48.85+002.29/")
     claim = desk.run("claim", "add", "--text", "It floats.")
-    before = desk.run("log")
     for name, how in ("ffprobe", "player"), ("ffmpeg", "player"), ("ffmpeg", "picture"):
         env = programs(folder, **{name: "#!/bin/sh\nkill -KILL $$\n"})
         for command in (), ("source", "add", claim, "--stance", "supports"):
             done = desk.attempt(*bringing(path, how, *command), env=env)
             check_refusal(done, "was killed")
-            check("partners" not in done.stderr, done.stderr)
-    same(desk.run("log"), before)
+            check("as a draft" in " ".join(done.stderr.split()), done.stderr)
+    check_nothing_is_public(desk)
     check_copy(desk, path, "player")
 
 
 def an_interrupted_conversion_publishes_nothing(folder, _):
     desk, path = desk_that(folder, "no"), clip(folder)
-    before = desk.run("log")
     command = desk.spawn(*bringing(path, "player"), env=programs(folder, ffmpeg=HANGS))
 
     def converts():
@@ -124,29 +123,14 @@ def an_interrupted_conversion_publishes_nothing(folder, _):
     until(converts, "the conversion begins")
     command.send_signal(signal.SIGINT)
     same(command.communicate()[0], "")
-    same(desk.run("log"), before)
+    check_nothing_is_public(desk)
 
 
 def without_ffmpeg_the_metadata_stays_here(folder, _):
     desk, env = desk_that(folder, "no"), programs(folder)
     pathlib.Path(folder, "ffmpeg").unlink()
-    before = desk.run("log")
     desk.refuses("package ffmpeg", *bringing(clip(folder), "player"), env=env, code=3)
-    same(desk.run("log"), before)
-
-
-def releasing_a_position_warns(folder, _):
-    desk = desk_that(folder, "no")
-    for path, how in ((clip(folder, "-metadata", "location=+48.85+002.29/"), "player"),
-                      (photo_with_position(folder), "picture")):
-        capture = desk.run("capture", path)
-        said = words_of(desk.attempt("room", "release", capture))
-        check("GPS position" in said, said)
-        said = words_of(desk.attempt(*showing(capture, how)))
-        check("with its metadata" in said and "without metadata" not in said, said)
-        same(words_of(desk.attempt("room", "release", "--undo", capture)).count("GPS"), 0)
-    said = words_of(desk.attempt("room", "release", desk.run("capture", clip(folder))))
-    check("GPS" not in said, said)
+    check_nothing_is_public(desk)
 
 
 def a_probe_that_hangs_is_too_slow(folder, _):
@@ -226,6 +210,6 @@ def a_node_outlives_a_killed_helper(folder, start):
 
 main([no_failure_shows_the_original, a_probe_that_hangs_is_too_slow,
       a_refused_file_is_not_published, an_interrupted_conversion_publishes_nothing,
-      without_ffmpeg_the_metadata_stays_here, releasing_a_position_warns,
+      without_ffmpeg_the_metadata_stays_here,
       the_number_of_cores_changes_nothing, a_killed_decoder_is_not_taken_for_damage,
       a_killed_parser_is_not_taken_for_a_large_file, a_node_outlives_a_killed_helper])

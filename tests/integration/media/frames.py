@@ -32,7 +32,7 @@ def screen_recording(folder, name, frames, *options):
 
 class Shown:
     def __init__(self, folder):
-        self.desk = new_ledger(folder, "desk")
+        self.desk = new_ledger(folder, "desk").keep_files()
         self.desk.new_team("Harbor", "--hold", "yes")
 
     def words(self, path, how, moment):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A photo that goes out with its owner's name is warned of."""
+"""Wherever a photo has its owner's name, partners don't get it."""
 
 import io
 import struct
@@ -7,10 +7,10 @@ import struct
 from PIL import Image, PngImagePlugin
 
 from driver import check, main, new_desk, same
-from integration.media.copying import holding_desk, show
+from integration.media.copying import show
+from integration.threads.chats import partner_gets
 
 NAME = "Tilda Marsh"
-WARNING = "owner's name"
 
 
 def picture(form="JPEG", tags=None, **options):
@@ -29,64 +29,39 @@ def with_xmp(text):
     return with_segment(0xE1, b"http://ns.adobe.com/xap/1.0/\0" + text.encode())
 
 
-def with_iptc(number):
-    fields = b"\x1c\x02\0\0\x02\0\x04" + struct.pack(">BBBH", 28, 2, number, 5) + b"Tilda"
+def with_iptc():
+    fields = b"\x1c\x02\0\0\x02\0\x04" + struct.pack(">BBBH", 28, 2, 80, 5) + b"Tilda"
     return with_segment(0xED, b"Photoshop 3.0\08BIM\4\4\0\0" + struct.pack(">I", 17) + fields)
 
 
-def with_png_text():
+def with_png_text(key, is_packed):
     texts = PngImagePlugin.PngInfo()
-    texts.add_text("Author", NAME)
+    texts.add_text(key, NAME, zip=is_packed)
     return picture("PNG", pnginfo=texts)
 
 
-def names_are_found_and_empty_fields_are_not(folder, _):
-    desk = holding_desk(folder)
-    creator = "<dc:creator>\n <rdf:Seq><rdf:li>{}</rdf:li></rdf:Seq></dc:creator>".format
-    named = [picture(tags={0x013B: NAME}), picture(tags={0x013B: "Li"}),
-             picture(tags={0x8769: {0xA430: NAME}}), picture("PNG", {0x8298: NAME}),
-             with_xmp(creator(NAME)), with_xmp(f'<a aux:OwnerName="{NAME}"/>'),
-             with_iptc(80), with_png_text()]
-    plain = [picture(), picture(tags={0x013B: " " * 30, 0x8769: {0xA430: ""}}),
-             with_xmp(creator("")), with_xmp('<a aux:OwnerName=""/><dc:creator/>'), with_iptc(90)]
-    for index, data in enumerate(named + plain):
+def a_copy_has_only_pixels(folder, _):
+    desk = new_desk(folder).keep_files()
+    photos = [picture(tags={0x013B: NAME}), picture(tags={0x8769: {0xA430: NAME, 0x927C: NAME.encode()}}),
+              picture("PNG", {0x8298: NAME}), picture("WEBP", {0x013B: NAME}), picture(comment=NAME),
+              picture() + NAME.encode(), with_xmp(f'<a aux:OwnerName="{NAME}"/>'), with_iptc(),
+              with_png_text("Author", False), with_png_text("Raw profile type exif", True)]
+    for index, data in enumerate(photos):
         original = desk.run("capture", desk.write(f"{index}.img", data))
-        said = show(desk, original, "--show", "picture")[3]
-        same((index, WARNING in said), (index, data in named))
+        for options in (), ("--show", "picture"):
+            with Image.open(show(desk, original, *options)[2]) as copy:
+                same((index, copy.size, dict(copy.getexif())), (index, (64, 48), {}))
+        check(desk.state(original)["is_waiting"], f"photo {index} is public")
+    same(partner_gets(desk, "Tilda", "Raw profile"), [])
 
 
-def a_copy_without_the_name_is_not_warned_of(folder, _):
-    desk = holding_desk(folder)
-    data = picture(tags={0x013B: NAME, 0x8825: {1: "N", 2: (12.0, 34.0, 56.0)}})
-    original = desk.run("capture", desk.write("photo.jpg", data))
-    _, _, file, said = show(desk, original, "--show", "picture")
-    check(WARNING not in said and NAME.encode() not in file.read_bytes(), said)
-    check(WARNING in show(desk, original)[3], "no warning")
+def nothing_leaves_of_a_damaged_photo(folder, _):
+    desk = new_desk(folder).keep_files()
+    cut = desk.write("cut.jpg", picture(tags={0x013B: NAME})[:-40])
+    check("nothing of it goes out" in show(desk, cut)[3], "the member is not told")
+    desk.refuses("no picture can be made", "claim", "add", "--text", "So.", "--capture", cut,
+                 "--show", "picture", code=3)
+    same(partner_gets(desk, "Tilda"), [])
 
 
-def a_public_or_released_photo_is_warned_of(folder, _):
-    desk = new_desk(folder)
-    original = desk.run("capture", desk.write("photo.jpg", picture(tags={0x013B: NAME})))
-    check("partners can already get it" in show(desk, original)[3], "no warning")
-    desk.run("room", "release", original)
-    check(WARNING in " ".join(desk.said.split()), desk.said)
-
-
-def a_black_out_names_a_photo_with_an_owner(folder, _):
-    desk = new_desk(folder)
-    claim = desk.add_claim(f"{NAME} is wrong.")
-    named, plain = (desk.run("capture", desk.write(f"{index}.jpg", picture(tags=tags)))
-                    for index, tags in enumerate([{0x013B: NAME}, None]))
-    for photo in named, plain:
-        desk.run("source", "add", claim, "--stance", "refutes", "--capture", photo)
-    stays = desk.json("blackout", claim, "--words", NAME, "--dry-run")["stays"]
-    same([each["id"] for each in stays if each["reason"] == "owner"], [named])
-    check(WARNING in " ".join(desk.run("blackout", claim, "--words", NAME, "--dry-run").split()), "not named")
-
-
-main([
-    a_black_out_names_a_photo_with_an_owner,
-    names_are_found_and_empty_fields_are_not,
-    a_copy_without_the_name_is_not_warned_of,
-    a_public_or_released_photo_is_warned_of,
-])
+main([a_copy_has_only_pixels, nothing_leaves_of_a_damaged_photo])

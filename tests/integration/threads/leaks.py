@@ -21,7 +21,7 @@ def after_first_messages(data):
 
 
 def a_cut_chat_stays(folder, _):
-    desk, draw = new_desk(folder), random.Random(SEED)
+    desk, draw = new_desk(folder).keep_files(), random.Random(SEED)
     files = [(name, data, after_first_messages(data)) for name, data in FORMS.items()]
     for name in ("whatsapp.txt", "whatsapp.zip", "telegram.json", "telegram.html"):
         data = (FOLDER / name).read_bytes()
@@ -50,11 +50,10 @@ def fail_each_read(desk, *words):
 
 
 def a_chat_that_cannot_be_read_stays(folder, _):
-    desk = new_desk(folder)
+    desk = new_desk(folder).keep_files()
     for name in ("telegram.txt", "telegram.zip", "whatsapp.pdf"):
         for capture in filter(None, list(fail_each_read(desk, "capture", desk.write(name, FORMS[name])))):
             check(desk.state(capture)["is_waiting"], f"{name} is public")
-    # Here a waiting file goes out with its check, unless it is known to be private.
     desk.run("team", "profile", "--hold", "yes")
     file = desk.write("telegram.txt", FORMS["telegram.txt"])
     for capture in (file, desk.run("capture", file, "--url", "https://chat.example/")):

@@ -2,18 +2,48 @@
 """What of a local file leaves the desk, in scripts and on a terminal."""
 
 import gzip
+import json
 import zipfile
 
 from conformance.reading.small_pdf import pdf
-from driver import check, main, new_desk, same
+from driver import check, main, new_desk, new_ledger, same
 from integration.threads.chats import FORMS, QUOTE, SECRET, WHATSAPP, partner_gets, zipped
-from integration.threads.samples import FOLDER
+from integration.threads.samples import discourse
 
 LETTER = f"Dear Bob, my {SECRET} came back.\n{QUOTE}\n"
 PAGE = f"<!doctype html><title>Inbox of heron</title><p>Signed in as heron</p><p>{QUOTE}</p>"
-MAIL = "From: a@b.example\nTo: c@d.example\nSubject: Chat\nMIME-Version: 1.0\n"
-QUESTION = "Send the whole file"
+MAIL = "From: heron@b.example\nTo: c@d.example\nSubject: heron\nMIME-Version: 1.0\n"
 CLAIM = "claim", "add", "--text", "It sank.", "--quote", QUOTE, "--capture"
+TEXTS = {"letter.txt": LETTER, "page.html": PAGE, "a.pdf": pdf(f"My {SECRET} came back.", QUOTE),
+         "a.eml": f"{MAIL}Content-Type: text/plain\n\n{LETTER}",
+         "a.json": json.dumps({"to": SECRET, "text": QUOTE})}
+OTHERS = {"a.docx": zipped("word/document.xml", LETTER), "scan.pdf": pdf() + f"%{SECRET}".encode(),
+          "cut.pdf": pdf(SECRET)[:-200], "a.txt.gz": gzip.compress(LETTER.encode(), 0),
+          "a.zip": zipped("inner.zip", FORMS["whatsapp.zip"]), "a.bin": b"\0\1" + SECRET.encode(),
+          "a.svg": f'<svg xmlns="http://www.w3.org/2000/svg"><!-- {SECRET} --></svg>'}
+
+
+def open_desk(folder):
+    """It publishes all else at once."""
+    return new_desk(folder).keep_files()
+
+
+def holding_desk(folder):
+    desk = new_ledger(folder, "holding").keep_files()
+    desk.new_team("Harbor", "--hold", "yes")
+    return desk
+
+
+def place_of(desk, claim):
+    return desk.json("chain", claim)["claim"]["places"][0]
+
+
+def archive_of(url, media_type, data):
+    answer = f"HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n\r\n".encode() + data
+    return (f"WARC/1.1\r\nWARC-Type: response\r\nWARC-Record-ID: <urn:uuid:1>\r\n"
+            f"WARC-Date: 2026-03-28T10:00:00Z\r\nWARC-Target-URI: {url}\r\n"
+            "Content-Type: application/http;msgtype=response\r\n"
+            f"Content-Length: {len(answer)}\r\n\r\n").encode() + answer + b"\r\n\r\n"
 
 
 def waits(desk, record):
@@ -24,54 +54,125 @@ def last_id(seen, kind):
     return [word for word in seen.split() if word.startswith(kind + "1")][-1]
 
 
-def ordinary_files_go_out_in_scripts(folder, _):
-    desk = new_desk(folder)
-    for name, data in (("letter.txt", LETTER), ("a.docx", zipped("word/document.xml", LETTER)),
-                       ("a.pdf", pdf(QUOTE)), ("scan.pdf", pdf()),
-                       ("b.docx", zipped("word/media/a.emz", gzip.compress(b"drawing"))),
-                       ("a.json", '{"cost": 5}')):
-        capture = desk.run("capture", desk.write(name, data))
-        same((name, "stays" in desk.said, "account" in desk.said), (name, False, False))
-        check(not waits(desk, capture), name)
-    for more in ("", "<p>Bridge shut<p>Today, 10:20<p>Storm coming<p>Today, 09:12<p>Imprint",
-                 "<p>Reuters — March 27, 2026 10:20 AM<p>Yes.<p>Updated — March 27, 2026 11:42 AM<p>No.",
-                 "<p>Ann Lee<p>10:11<p>It is safe.<p>Ann Lee<p>10:12<p>It is not."):
-        capture = desk.run("capture", desk.write("page.html", PAGE + more))
-        check("account" in desk.said and not waits(desk, capture), more + desk.said)
-    desk.load(captures=[{"key": "page", "file": "page.html"}], claims=[{"text": "It sank."}])
-    check("account" in desk.said, desk.said)
+def only_the_quote_leaves_however_a_file_comes_in(folder, _):
+    for desk in open_desk(folder), holding_desk(folder):
+        claims = [desk.run(*CLAIM, desk.run("capture", "-", stdin=LETTER))]
+        for name, data in TEXTS.items():
+            file = desk.write(name, data)
+            capture = desk.run("capture", file, "--url", f"https://a.example/{name}")
+            check("stays in your desk" in desk.said, desk.said)
+            claims += [desk.run(*CLAIM, file), desk.run(*CLAIM, capture),
+                       desk.load(captures=[{"key": "a", "file": name}], claims=[
+                           {"key": "c", "text": "It sank.", "places": [{"capture": "a", "quote": QUOTE}]}])["c"]]
+            same(place_of(desk, claims[-2])["url"], f"https://a.example/{name}")
+        claims.append(desk.run(*CLAIM[:-1], "--url", "https://a.example/page.html"))
+        claims.append(last_id(desk.on_terminal(*CLAIM, desk.folder / "page.html"), "claim"))
+        for claim in claims:
+            same(place_of(desk, claim)["state"], "found")
+            desk.attempt("publish", claim)
+            check(not waits(desk, claim), desk.said)
+        desk.run("claim", "correct", claims[0], "--capture", capture, "--quote", "sank twice", "--publish")
+        same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE])
 
 
-def unread_files_stay(folder, _):
-    desk = new_desk(folder)
-    word = zipped("word/document.xml", LETTER)
-    for name, data, cause in (
-            ("a.docx", word.replace(b"Dear", b"Deer"), "damaged"),
-            ("b.docx", word[:-9], "cut off"),
-            ("a.json", f'{{"letter": "{SECRET}", "to": [', "cut off"),
-            ("a.txt.gz", gzip.compress(LETTER.encode(), 0), "does not open"),
-            ("b.zip", zipped("inner.zip", FORMS["whatsapp.zip"]), "does not open"),
-            ("a.html", f"<!doctype html><pre>{WHATSAPP}</pre>", "told apart"),
-            ("c.zip", zipped("print", FORMS["whatsapp.pdf"]), "does not open"),
-            ("a.eml", MAIL + f"Content-Type: multipart/mixed; boundary=B\n\n--B\n\nSee.\n--B\n\n{SECRET}\n--B--\n",
-             "attachments"),
-            ("a.pdf", pdf(SECRET)[:-200], "PDF is damaged"),
-            ("a.zip", zipped("result.json", " " * (65 << 20), zipfile.ZIP_DEFLATED), "too large")):
-        capture = desk.run("capture", desk.write(name, data))
-        check(cause in desk.said and waits(desk, capture), f"{name}: {desk.said}")
+def nothing_leaves_of_a_file_that_is_not_quoted(folder, _):
+    desk = open_desk(folder)
+    claim = desk.add_claim("It sank.")
+    for name, data in (TEXTS | OTHERS).items():
+        check(waits(desk, desk.run("capture", desk.write(name, data))), name)
+        source = desk.run("source", "add", claim, "--stance", "context", "--capture", desk.folder / name)
+        check(not waits(desk, source), name)
+    desk.load(captures=[{"key": "a", "file": "a.docx"}, {"file": "letter.txt"}],
+              claims=[{"text": "It is cited.", "places": [{"capture": "a"}]}])
+    same(partner_gets(desk, SECRET, "heron", QUOTE, "keeps private"), ["keeps private"])
+
+
+def readers_learn_that_typed_words_are_unchecked(folder, _):
+    desk = open_desk(folder)
+    scan = desk.write("scan.pdf", OTHERS["scan.pdf"])
+    for title, shown in ((), "Words typed from a file"), (("--title", "A letter"), "A letter (words typed"), \
+            (("--title", "ä" * 125), "Words typed from a file"):
+        claim = desk.run(*CLAIM, desk.run("capture", scan, *title))
+        check("not checked" in desk.said, desk.said)
+        check(place_of(desk, claim)["archived"]["title"].startswith(shown), shown)
+    same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
+
+
+def a_copy_has_what_was_typed_about_its_file(folder, _):
+    desk = open_desk(folder)
+    capture = desk.run("capture", desk.write("letter.txt", LETTER), "--title", "A letter",
+                       "--author", "The port", "--published", "2026-03")
+    claim = desk.json("chain", desk.run(*CLAIM, capture))["claim"]
+    copy = claim["places"][0]["archived"]
+    same((copy["title"], copy["author"], copy["published"], claim["speaker"]),
+         ("A letter", "The port", "2026-03", None))
+    chat = desk.run("capture", desk.write("chat.txt", WHATSAPP), "--title", "With heron")
+    desk.run(*CLAIM, chat)
+    same(partner_gets(desk, "heron", "letter.txt"), [])
+
+
+def a_saved_forum_gives_only_the_day(folder, _):
+    desk, topic = open_desk(folder), discourse([1, 2], total=2)
+    topic["title"] = "Seen by heron"
+    topic["post_stream"]["posts"][1].update(
+        cooked=f"<p>My {SECRET}. {QUOTE}</p>", username="tipster", created_at="2026-03-14T09:26:53Z")
+    capture = desk.run("capture", desk.write("topic.json", json.dumps(topic)))
     claim = desk.run(*CLAIM, capture)
-    check("not checked" in desk.said, desk.said)
-    check("unchecked because it is too large" in desk.run("chain", claim), "readers are not told")
-    desk.run("source", "add", claim, "--stance", "context", "--capture", desk.folder / "a.pdf")
-    desk.load(captures=[{"key": "a", "file": "a.docx"}], claims=[
-        {"text": "It sank.", "places": [{"capture": "a", "quote": "sank twice"}, {"capture": "a"}]}])
+    check("by tipster" in desk.said, desk.said)
+    claim = desk.json("chain", claim)["claim"]
+    same((claim["speaker"], claim["said"], claim["places"][0]["url"]), (None, "2026-03-14", None))
+    same(partner_gets(desk, SECRET, "heron", "tipster", "09:26", QUOTE), [QUOTE])
+    claim = desk.run(*CLAIM, capture, "--speaker", "Tom", "--url", "https://forum.example/t/7/2")
+    same(place_of(desk, claim)["url"], "https://forum.example/t/7/2")
+
+
+def a_transcript_gives_its_speaker(folder, _):
+    desk = open_desk(folder)
+    turns = f"ANN BIRCH: My {SECRET}.\nTOM REED: Well. {QUOTE}\nANN BIRCH: No.\nTOM REED: Yes.\n"
+    cues = (f"WEBVTT\n\n00:01.000 --> 00:02.000\n<v TOM REED>My {SECRET}. The ferry\n\n"
+            "00:02.000 --> 00:03.000\n<v TOM REED>sank twice.\n")
+    for name, text in ("debate.txt", turns), ("debate.vtt", cues):
+        claim = desk.json("chain", desk.run(*CLAIM, desk.write(name, text)))["claim"]
+        same((claim["speaker"], claim["places"][0]["state"]), ("TOM REED", "found"))
+    same(partner_gets(desk, SECRET, "ANN BIRCH"), [])
+
+
+def one_option_publishes_the_whole_file(folder, _):
+    for desk in open_desk(folder), holding_desk(folder):
+        files = [desk.write(f"{word}.txt", f"{word}\n{QUOTE}\n") for word in ("alder", "birch", "cedar", "rowan")]
+        loaded = desk.load(captures=[{"key": "a", "file": "cedar.txt", "whole": True}], claims=[
+            {"key": "c", "text": "It sank.", "places": [{"capture": "a", "quote": QUOTE}]}])
+        for claim in (desk.run(*CLAIM, files[0], "--whole"), loaded["c"],
+                      desk.run(*CLAIM, desk.run("capture", files[1]), "--whole")):
+            desk.attempt("publish", claim)
+        desk.run("publish", desk.run("capture", files[3]))
+        same(partner_gets(desk, "alder", "birch", "cedar", "rowan"), ["alder", "birch", "cedar", "rowan"])
+    desk.refuses("--whole needs --capture", "claim", "add", "--text", "So.", "--whole", code=2)
+    desk.refuses("can't be used with --open", "capture", "--text", loaded["a"], "--whole", code=2)
+    desk.load(code=3, captures=[{"file": "cedar.txt", "whole": "yes"}])
+
+
+def a_withdrawn_choice_is_not_remembered(folder, _):
+    desk = holding_desk(folder)
+    capture = desk.run("capture", desk.write("letter.txt", LETTER), "--whole")
+    check("add --whole to the claim or source, too" in " ".join(desk.said.split()), desk.said)
+    desk.run(*CLAIM, capture, "--whole")
+    desk.run("publish", desk.run(*CLAIM, capture))
+    same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
+
+
+def a_chat_goes_out_only_by_its_own_id(folder, _):
+    desk = open_desk(folder)
+    capture = desk.run("capture", desk.write("chat.txt", WHATSAPP), "--whole")
+    desk.run(*CLAIM, capture, "--whole")
+    desk.run(*CLAIM, desk.write("a.html", f"<!doctype html><pre>{WHATSAPP}</pre>"), "--whole")
     same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
     desk.run("publish", capture)
-    check("may be a private chat" in desk.said and not waits(desk, capture), desk.said)
+    check("is a private chat" in desk.said and not waits(desk, capture), desk.said)
 
 
 def a_chat_in_another_file_or_a_pipe_stays(folder, _):
-    desk = new_desk(folder)
+    desk = open_desk(folder)
     files = {"a.pdf": FORMS["whatsapp.pdf"], "a.zip": zipped("chat.log", WHATSAPP),
              "a.eml": f"{MAIL}Content-Type: text/plain\n\n{WHATSAPP}",
              "b.html": "<!doctype html><p>" + FORMS["telegram.txt"].decode().replace("\n", "<p>")}
@@ -84,7 +185,7 @@ def a_chat_in_another_file_or_a_pipe_stays(folder, _):
 
 
 def a_chat_whose_senders_cannot_be_read_stays(folder, _):
-    desk = new_desk(folder)
+    desk = open_desk(folder)
     chinese = f"[2026/3/27 晚上9:20:00] 安：{QUOTE}\n[2026/3/27 晚上9:21:00] 波：It is my own {SECRET}.\n"
     files = {"gbk.txt": chinese.encode("gbk"), "big5.txt": chinese.encode("big5"),
              "a.html": f'<!doctype html><div data-pre-plain-text="[21:20] Ann: ">{SECRET}</div>',
@@ -105,86 +206,39 @@ def a_chat_whose_senders_cannot_be_read_stays(folder, _):
 
 
 def words_of_several_days_get_no_date(folder, _):
-    desk = new_desk(folder)
+    desk = open_desk(folder)
     chat = desk.write("a.txt", f"27/03/2026, 21:20 - Ann: False: {QUOTE}\n29/03/2026, 21:22 - Cy: {QUOTE}\n")
     claim = desk.run(*CLAIM, chat)
     check("several days" in desk.said, desk.said)
     same(desk.json("chain", claim)["claim"]["said"], None)
 
 
-def a_person_sees_what_goes_out(folder, _):
-    desk = new_desk(folder)
-    page, letter = desk.write("page.html", PAGE), desk.write("letter.txt", LETTER)
-    for command in (("capture", page), (*CLAIM, page)):
-        seen = desk.on_terminal(*command, typed=b"n\n", code=1)
-        check(0 < seen.find("Signed in as heron") < seen.find("account") < seen.find(QUESTION), seen)
-    desk.run("list", "captures", code=1)
-    seen = desk.on_terminal("capture", page, "--url", "https://a.example/7", typed=b"q\n")
-    seen = desk.on_terminal(*CLAIM, last_id(seen, "capture"))
-    place = desk.json("chain", last_id(seen, "claim"))["claim"]["places"][0]
-    same((place["state"], place["url"], QUESTION in seen), ("found", "https://a.example/7", False))
-    same(desk.on_terminal(*CLAIM, letter, typed=b"q\n").count(QUESTION), 1)
+def the_pages_of_a_web_archive_stay(folder, _):
+    desk = open_desk(folder)
+    for name, media_type, data in (("page", "text/html", PAGE.encode()),
+                                   ("chat", "text/plain", FORMS["telegram.txt"])):
+        archive = desk.write("a.warc", archive_of(f"https://a.example/heron/{name}", media_type, data))
+        capture = desk.run("capture", "--warc", archive, "--all")
+        place = place_of(desk, desk.run(*CLAIM, capture))
+        same((place["state"], place["url"], place["archived"]["captured_at"]), ("found", None, None))
+        same(place_of(desk, desk.run(*CLAIM, capture, "--url", "https://a.example/7"))["url"],
+             "https://a.example/7")
     same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE])
-    page, letter = desk.write("page.html", PAGE + "New."), desk.write("letter.txt", LETTER + "New.")
-    check(QUESTION not in desk.on_terminal("capture", page, "--yes"), "--yes is asked")
-    desk.on_terminal(*CLAIM, letter, typed=b"y\n")
-    same(partner_gets(desk, SECRET, "heron"), [SECRET, "heron"])
+    archive = desk.write("b.warc", archive_of("https://a.example/8", "text/html", PAGE.encode()))
+    desk.run("capture", "--warc", archive, "--whole")
+    same(partner_gets(desk, "Signed in as heron"), ["Signed in as heron"])
 
 
-def a_web_archive_may_name_an_account(folder, _):
-    desk = new_desk(folder)
-    command = "capture", "--warc", FOLDER / "bluesky.warc"
-    check("account" in desk.on_terminal(*command, typed=b"n\n", code=1), "no warning")
-    desk.run("list", "captures", code=1)
-    check("capture1" in desk.on_terminal(*command, typed=b"y\n"), "not saved")
-    desk.run(*command)
-    check("account" in desk.said, desk.said)
-    answer = b"HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\n\r\n" + FORMS["telegram.txt"]
-    head = ("WARC/1.1\r\nWARC-Type: response\r\nWARC-Record-ID: <urn:uuid:1>\r\n"
-            "WARC-Date: 2026-03-28T10:00:00Z\r\nWARC-Target-URI: https://files.example/chat.txt\r\n"
-            f"Content-Type: application/http;msgtype=response\r\nContent-Length: {len(answer)}\r\n\r\n")
-    desk.run(*CLAIM, desk.run("capture", "--warc", desk.write("a.warc", head.encode() + answer + b"\r\n\r\n")))
-    same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
-
-
-def a_kept_file_stays_when_it_is_saved_again(folder, _):
-    desk = new_desk(folder)
-    for hold in ("no", "yes"):
-        desk.run("team", "profile", "--hold", hold)
-        letter = desk.write("letter.txt", LETTER + hold)
-        desk.on_terminal(*CLAIM, letter, typed=b"q\n")
-        claim = desk.run("claim", "add", "--text", "Twice.", "--quote", "sank twice", "--capture", letter)
-        check("private original" in desk.said, desk.said)
-        loaded = desk.load(captures=[{"key": "a", "file": "letter.txt"}], claims=[
-            {"key": "c", "text": "It is a ferry.", "places": [{"capture": "a", "quote": "The ferry"}]}])
-        for each in (claim, loaded["c"]):
-            desk.attempt("publish", each)
-        same(partner_gets(desk, SECRET, "sank twice"), ["sank twice"])
-
-
-def a_draft_is_asked_about_with_its_check(folder, _):
-    desk = new_desk(folder)
-    desk.run("team", "profile", "--hold", "yes")
-    page, letter = desk.write("page.html", PAGE), desk.write("letter.txt", LETTER)
-    desk.on_terminal(*CLAIM, letter, typed=b"n\n", code=1)
-    desk.run("list", "captures", code=1)
-    kept, whole = (last_id(desk.on_terminal("capture", file), "capture") for file in (letter, page))
-    for capture, typed in ((kept, b"q\n"), (kept, b""), (whole, b"y\n"), (whole, b""), (letter, b""),
-                           (desk.write("second.txt", LETTER + "2"), b"q\n")):
-        seen = desk.on_terminal(*CLAIM, capture, typed=typed)
-        same(seen.count(QUESTION), len(typed) // 2)
-        desk.run("publish", claim := last_id(seen, "claim"))
-    # The file now has a copy, as an original of the desk app has.
-    desk.run("publish", desk.run("source", "add", claim, "--stance", "context", "--capture", kept))
-    seen = desk.on_terminal("claim", "correct", claim, "--capture",
-                            desk.run("capture", desk.write("third.txt", LETTER + "3")),
-                            "--quote", "sank twice", "--publish", typed=b"q\ny\n")
-    same(seen.count(QUESTION), 1)
-    same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE, "heron"])
-
-
-main([a_chat_whose_senders_cannot_be_read_stays,
-      ordinary_files_go_out_in_scripts, unread_files_stay, a_chat_in_another_file_or_a_pipe_stays,
-      words_of_several_days_get_no_date, a_kept_file_stays_when_it_is_saved_again,
-      a_person_sees_what_goes_out, a_draft_is_asked_about_with_its_check,
-      a_web_archive_may_name_an_account])
+main([only_the_quote_leaves_however_a_file_comes_in,
+      nothing_leaves_of_a_file_that_is_not_quoted,
+      readers_learn_that_typed_words_are_unchecked,
+      a_copy_has_what_was_typed_about_its_file,
+      a_saved_forum_gives_only_the_day,
+      a_transcript_gives_its_speaker,
+      one_option_publishes_the_whole_file,
+      a_withdrawn_choice_is_not_remembered,
+      a_chat_goes_out_only_by_its_own_id,
+      a_chat_in_another_file_or_a_pipe_stays,
+      a_chat_whose_senders_cannot_be_read_stays,
+      words_of_several_days_get_no_date,
+      the_pages_of_a_web_archive_stay])

@@ -110,7 +110,7 @@ def a_chat_needs_its_file(folder, start):
     for holds in ("no", "yes"):
         desk.run("team", "profile", "--hold", holds)
         for command in (quote(chat, "never sank"), quote(chat, "")[:-2]):
-            desk.refuses("private chat", *command, code=3)
+            desk.refuses("not on this node", *command, code=3)
 
 
 def a_manifest_quotes_posts(folder, start):
@@ -146,7 +146,7 @@ def a_thread_is_published_without_other_drafts(folder, start):
 
 
 def an_original_stays_in_the_desk(folder, start):
-    desk = new_desk(folder)
+    desk = new_desk(folder).keep_files()
     desk.run("team", "profile", "--hold", "yes")
     thread = desk.run("capture", FOLDER / "bluesky.json", "--url", PAGE)
     for holds, words in (("no", "40 years"), ("yes", "never sank")):
@@ -154,17 +154,8 @@ def an_original_stays_in_the_desk(folder, start):
         claim = desk.run(*quote(thread, words))
     desk.run("source", "add", claim, "--stance", "context", "--capture", thread)
     desk.run("publish", claim)
-    same(desk.json("chain", claim)["claim"]["speaker"], "bob")
+    same(desk.json("chain", claim)["claim"]["speaker"], None)
     same(public(desk, "40 years", "twice", "never sank"), ["40 years", "never sank"])
-
-
-def a_dropped_file_is_an_original(folder, start):
-    desk = new_desk(folder)
-    desk.run("team", "profile", "--hold", "yes")
-    # The desk app signs the same record: a draft without an address.
-    thread = desk.run("capture", FOLDER / "bluesky.json")
-    desk.run("publish", desk.run(*quote(thread, "40 years")))
-    same(public(desk, "40 years", "twice", "never sank"), ["40 years"])
 
 
 def a_thread_goes_with_its_last_check(folder, start):
@@ -230,7 +221,6 @@ def a_blackout_reaches_the_thread(folder, start):
 main([a_quote_takes_its_post, words_stay_in_their_own_mouth, an_address_finds_the_saved_copy,
       a_chat_stays_in_the_desk, a_manifest_quotes_posts, a_thread_is_published_without_other_drafts,
       a_thread_goes_with_its_last_check, posts_go_with_their_thread, a_thread_travels_with_its_check,
-      a_hidden_post_is_not_shown_in_its_thread, a_withdrawn_thread_gets_no_new_post,
-      a_dropped_file_is_an_original, a_chat_needs_its_file,
+      a_hidden_post_is_not_shown_in_its_thread, a_withdrawn_thread_gets_no_new_post, a_chat_needs_its_file,
       an_author_is_named_with_or_without_the_server,
       an_original_stays_in_the_desk, a_blackout_reaches_the_thread])

@@ -44,8 +44,8 @@ static struct assay_id sign(struct desk *desk, struct cli_builder *builder)
 
 static struct full_check sign_full_check(struct desk *desk)
 {
-    const struct desk_id capture =
-        DESK_RUN(desk, "capture", desk_file(desk, "call.txt", "Hello."));
+    const struct desk_id capture = DESK_RUN(
+        desk, "capture", desk_file(desk, "call.txt", "Hello."), "--whole");
     const struct full_check check = full_check_make(&capture.id);
     struct cli_builder builder;
 
@@ -292,9 +292,9 @@ static json_t *manifest_of(const struct full_check *check)
     json_object_set_new(claim, "verdicts",
                         json_pack("[{ss ss} o]", "rating", "true", "rationale",
                                   "So.", verdict));
-    return json_pack("{ss s[{ss ss ss}] s[o]}", "format", "assay-manifest/1",
+    return json_pack("{ss s[{ss ss ss sb}] s[o]}", "format", "assay-manifest/1",
                      "captures", "key", "call", "file", "call", "media_type",
-                     "audio/mpeg", "claims", claim);
+                     "audio/mpeg", "whole", true, "claims", claim);
 }
 
 static void a_manifest_loses_what_is_declared(void **state)

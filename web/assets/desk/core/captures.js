@@ -460,6 +460,13 @@ export async function mediaUrl({ call }, api, id) {
 export const mediaFacts = ({ call }, id) => call("media-facts", { id });
 
 /**
+ * Whether a member has brought it, by itself or in a web archive, and it waits.
+ * @param {Json} entry A capture with its body.
+ */
+const isOriginal = ({ body: { tool }, state }) =>
+  state.is_waiting && (!tool || tool.includes(" from a web archive"));
+
+/**
  * @param {Member} member
  * @param {string} id
  */
@@ -480,6 +487,8 @@ export async function captureText({ call }, id) {
     media_type: body.media_type,
     picture: /^image\/(png|jpeg|gif|webp)/.test(body.media_type) ? id : picture,
     original: originalOf(entry) ?? null,
+    ...(isOriginal(entry) && !originalOf(entry) && !thread &&
+      { isOriginal: true }),
     ...(text ? { unmarked: String(output).slice(0, -1) } : {}),
     ...(body.derived ? { derived: String(body.derived) } : {}),
     ...(bodyOf(recordOf(entry))?.origin?.servedBy && { isFetched: true }),

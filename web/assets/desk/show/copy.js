@@ -7,11 +7,12 @@ import { hasCode } from "../core/error.js";
 import { choice, labelled, worded } from "../page/controls.js";
 import { fill, h, isAddress } from "../page/dom.js";
 import { explain, say, t } from "../page/words.js";
+import { wholeBox } from "./page-share.js";
 import { PictureCopy } from "./picture-copy.js";
 import { RecordingCopy } from "./recording-copy.js";
 import { isRecording, showingFields } from "./showing.js";
 import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
-import { mayBeChat, readSaved, threadNotes } from "./thread.js";
+import { isChat, readSaved, threadNotes } from "./thread.js";
 
 /** @import { Span } from "../core/blackout.js" */
 /** @import { Place, Quote } from "../core/drafts.js" */
@@ -28,7 +29,7 @@ import { mayBeChat, readSaved, threadNotes } from "./thread.js";
  * @property {boolean} [isInUse] Another claim has a copy of the original.
  * @property {boolean} [isApart] Readers are not to learn that.
  * @property {import("./thread.js").Earlier} [earlier]
- * @property {string} [share] One of the editor's shares.
+ * @property {string} [share] One of the editor's shares, or "file": all of it.
  * @property {Span} [span] The quote.
  * @property {string[]} hidden Words that are blacked out.
  * @property {string[]} [known] Those that were, for other checks of the file.
@@ -68,12 +69,12 @@ export const firstChoices = (id, from = "") =>
 /** @param {string} type */
 const opaque = (type) => type === "application/pdf" ? "pdf" : "opaque";
 
-/** @type {(choices: Choices, type: string) => Editor} */
-const fileCopy = (choices, type) => ({
+/** @type {(type: string) => Editor} */
+const fileCopy = (type) => ({
   kind: "file",
-  shares: ["nothing", "file"],
+  shares: ["nothing"],
   original: say(`edited.${opaque(type)}`),
-  draw: () => choices.share === "file",
+  draw: () => false,
   suggestion: () => "",
   make: async () => ({}),
 });
@@ -114,7 +115,7 @@ async function editorFor(desk, saved, choices, changed) {
   }
   if (facts) {
     const notice = t("edited.no-converter", { name: facts.missing });
-    return { ...fileCopy(choices, type), original: h("p", "notice", notice) };
+    return { ...fileCopy(type), original: h("p", "notice", notice) };
   }
   try {
     const picture = await pictureOf(desk, saved);
@@ -126,15 +127,10 @@ async function editorFor(desk, saved, choices, changed) {
       hasCode(error, "no-package") && say("edited.screenshot"),
       say("edited.opaque"),
     ];
-    return { ...fileCopy(choices, type), original };
+    return { ...fileCopy(type), original };
   }
-  const editor = fileCopy(choices, type);
-  const notes = threadNotes(saved.thread);
-  if (!mayBeChat(saved.thread)) {
-    return { ...editor, original: [editor.original, notes] };
-  }
-  const original = [say("edited.unread"), notes];
-  return { ...editor, shares: ["nothing"], original };
+  const editor = fileCopy(type);
+  return { ...editor, original: [editor.original, threadNotes(saved.thread)] };
 }
 
 /** @type {(desk: Desk, id: string) => Promise<string>} */
@@ -148,7 +144,14 @@ const erase = (desk, id) =>
  */
 async function signCopy(desk, choices, editor) {
   editor.checkDone?.();
-  const note = editor.draw() ? undefined : t(`edited.note.${editor.kind}`);
+  const isWhole = choices.share === "file";
+  // Readers are told that the copy of a picture is edited or converted.
+  if (isWhole && editor.kind === "picture") {
+    const url = isAddress(choices.from) ? choices.from : undefined;
+    return { capture: choices.id, url };
+  }
+  const goesOut = editor.draw() || isWhole;
+  const note = goesOut ? undefined : t(`edited.note.${editor.kind}`);
   /** @type {Made} */
   const { file, quote, derived, sign } = note
     ? { file: new Blob([note], { type: PLAIN_TEXT }) }
@@ -235,12 +238,33 @@ export async function copyMaker(desk, choices, onChange) {
     .map((each) => textField(choices, each, () => [draw(), onChange()]));
   const linking =
     editor.kind === "text" && choices.isInUse && linkField(choices, onChange);
+  const tools = h("div", "", editor.tools);
+  const whole = wholeBox(false, (isTicked) => {
+    choices.share = isTicked ? "file" : editor.shares[0];
+    changed();
+  });
   /** @type {unknown[]} */
   let facts = [];
 
+  /** The whole file would have what is blacked out. */
+  function drawShares() {
+    whole.hidden =
+      isChat(saved) || choices.hidden.length + choices.areas.length > 0;
+    const offered = [...editor.shares, !whole.hidden && "file"];
+    if (!offered.includes(choices.share ?? "")) {
+      choices.share = editor.shares[0];
+    }
+    const inputs = [shares, whole].flatMap((part) =>
+      [...part.querySelectorAll("input")]);
+    for (const input of inputs) input.checked = input.value === choices.share;
+    tools.hidden = choices.share === "file";
+    shares.hidden = tools.hidden || editor.shares.length === 1;
+    texts[0].hidden = tools.hidden && editor.kind === "picture";
+  }
   function draw() {
+    drawShares();
     const note = t(`edited.note.${editor.kind}`);
-    const key = editor.draw() ? choices.share : "nothing";
+    const key = editor.draw() || tools.hidden ? choices.share : "nothing";
     showing.hidden = key === "nothing";
     const account = mayNameAccount(saved, choices) && t("edited.account");
     const said = t(`edited.outcome.${key}`, { note });
@@ -258,11 +282,7 @@ export async function copyMaker(desk, choices, onChange) {
     onChange();
   }
 
-  if (!editor.shares.includes(choices.share ?? "")) {
-    choices.share = editor.shares[0];
-  }
   for (const radio of shares.querySelectorAll("input")) {
-    radio.checked = radio.value === choices.share;
     radio.onchange = () => {
       choices.share = radio.value;
       changed();
@@ -278,7 +298,7 @@ export async function copyMaker(desk, choices, onChange) {
       h("p", "small", t(stays)), media, editor.original,
     ],
     outgoing: h("div", "making",
-      shares, outcome, editor.tools, showing, linking, texts),
+      shares, whole, outcome, tools, showing, linking, texts),
     /** What goes out of a text, in short phrases. */
     facts: () => [...facts, linking && !linking.hidden && !choices.isApart &&
       t("edited.brief.linked")],
@@ -286,7 +306,8 @@ export async function copyMaker(desk, choices, onChange) {
     suggestion: () => editor.suggestion(),
     post: () => editor.post?.(),
     async place() {
-      const shown = showing.hidden ? {} : editor.details?.() ?? details();
+      const own = tools.hidden ? undefined : editor.details?.();
+      const shown = showing.hidden ? {} : own ?? details();
       return { ...(await signCopy(desk, choices, editor)), ...shown };
     },
   };

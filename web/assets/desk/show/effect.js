@@ -26,7 +26,7 @@ const CHANGES = [
 const REASONS = [
   "part", "shared-part", "version",
   "left-out", "shared", "words", "other-desk", "draft", "discarded",
-  "unread", "owner", "original", "other-check", "address", "cites", "final",
+  "unread", "original", "other-check", "address", "cites", "final",
   "missing", "damaged", "same-file", "same-material", "their-material",
 ];
 

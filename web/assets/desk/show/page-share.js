@@ -1,55 +1,85 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// What goes out of a saved page that is no original: one that the node fetched,
-// or one of a member's web archive.
+// What goes out of a saved page: all of one that the node fetched, and only the
+// quote of a chat or of a page of a member's web archive.
 import { wholeQuote } from "../core/blackout.js";
-import { choice, worded } from "../page/controls.js";
-import { h } from "../page/dom.js";
+import { labelled } from "../page/controls.js";
+import { h, isAddress } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
 import { PLAIN_TEXT } from "./text-copy.js";
+import { isChat } from "./thread.js";
 
 /** @import { Place } from "../core/drafts.js" */
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk } from "../session.js" */
 /** @import { Quote } from "./picker.js" */
-
-/** @param {Json} [saved] */
-export const isChat = (saved) => Boolean(saved?.thread.answer.is_chat);
-
 /**
- * An archive was made in a browser, perhaps while the member was logged in.
- * @type {(chosen: {share?: string}, changed?: () => void) => HTMLElement}
+ * What the member has decided about a page that stays; plain JSON.
+ * @typedef {{isWhole?: boolean, from?: string}} Sharing
  */
-export function archiveField(chosen, changed) {
-  const options = worded("edited.share", ["page", "quote"]);
-  const shares = choice("archive-share", "edited.share", options);
-  chosen.share ??= "page";
-  for (const radio of shares.querySelectorAll("input")) {
-    radio.checked = radio.value === chosen.share;
-    radio.onchange = () => [(chosen.share = radio.value), changed?.()];
-  }
-  return h("div", "making", shares, h("p", "small", t("edited.archive")));
+
+/** @type {(isTicked: boolean, changed: (isTicked: boolean) => void) => any} */
+export function wholeBox(isTicked, changed) {
+  const box = h("input", { type: "checkbox", value: "file" });
+  box.checked = isTicked;
+  box.onchange = () => changed(box.checked);
+  return h("label", "tick", box, t("edited.share.file"));
 }
 
-/** @type {(desk: Desk, saved: Json, quote: Quote) => Promise<Place>} */
-async function excerptOf(desk, saved, { prefix, exact, suffix, page, post }) {
+/** @type {(saved: Json, sharing?: Sharing) => boolean} */
+export const isExcerpt = (saved, sharing) =>
+  isChat(saved) || (saved.isOriginal && !sharing?.isWhole);
+
+/**
+ * The fields for a page that stays; nothing for others. `offer` shows the
+ * address of a chosen quote's post, which is signed only as it stands there.
+ * @type {(saved: Json, sharing: Sharing, changed?: () => void) =>
+ *   {view: HTMLElement, offer: (quote?: Json) => void} | undefined}
+ */
+export function sharingFields(saved, sharing, changed) {
+  if (!saved.isOriginal || isChat(saved)) return undefined;
+  let offered = saved.url ?? "";
+  const from = h("input", { dir: "auto", value: sharing.from ??= offered });
+  from.oninput = () => [(sharing.from = from.value.trim()), changed?.()];
+  const address = labelled("edited.from", from);
+  address.hidden = Boolean(sharing.isWhole);
+  const box = wholeBox(address.hidden, (isTicked) => {
+    sharing.isWhole = address.hidden = isTicked;
+    changed?.();
+  });
+  return {
+    view: h("div", "making", address, box,
+      h("p", "small", t("edited.archive"))),
+    offer(quote) {
+      const next = quote?.post?.url ?? saved.url ?? "";
+      if (sharing.from === offered) sharing.from = from.value = next;
+      offered = next;
+    },
+  };
+}
+
+/**
+ * @type {(desk: Desk, saved: Json, quote: Quote, from?: string) =>
+ *   Promise<Place>}
+ */
+async function excerptOf(desk, saved, quote, from = "") {
+  const { prefix, exact, suffix, page, post } = quote;
   const text = prefix + exact + suffix;
   const span = wholeQuote(text, [prefix.length, prefix.length + exact.length]);
   const words = text.slice(...span);
   const file = new Blob([words], { type: PLAIN_TEXT });
-  const url = post?.isChat ? undefined : post?.url ?? saved.url;
-  const copy = await desk.signCopy(saved.id, file, { url, post });
+  const origin = isAddress(from) ? { url: from } : { title: from };
+  const copy = await desk.signCopy(saved.id, file, { ...origin, post });
   return desk.place(copy, { exact: words, page });
 }
 
 /**
- * Without a quote a place names the whole page, which a chat's never may.
- * @type {(desk: Desk, saved: Json, quote?: Quote, share?: string) =>
+ * Without a quote a place names the whole page, which one that stays never may.
+ * @type {(desk: Desk, saved: Json, quote?: Quote, sharing?: Sharing) =>
  *   Promise<Place>}
  */
-export async function placeIn(desk, saved, quote, share) {
-  const isExcerpt = share === "quote" || isChat(saved);
-  if (!isExcerpt) return desk.place(saved.id, quote);
+export async function placeIn(desk, saved, quote, sharing) {
+  if (!isExcerpt(saved, sharing)) return desk.place(saved.id, quote);
   if (!quote) throw problem("unselected");
-  return excerptOf(desk, saved, quote);
+  return excerptOf(desk, saved, quote, isChat(saved) ? "" : sharing?.from);
 }

@@ -17,13 +17,15 @@ export const canQuote = ({ lines }) => lines.some(Boolean);
  * @param {Desk} desk
  * @param {Json} saved From readSaved().
  * @param {string} [present] The words that are quoted so far.
+ * @param {(quote: Quote) => void} [onPick]
  */
-export function passageField(desk, saved, present = "") {
+export function passageField(desk, saved, present = "", onPick = undefined) {
   const live = { dir: "auto", "aria-live": "polite" };
   const chosen = h("blockquote", live, tame(present));
   const facts = h("p");
   const page = savedView(desk, saved, (picked) => {
     field.quote = picked;
+    onPick?.(picked);
     fill(chosen, tame(picked.exact));
     fill(facts, byline(...originFacts(picked.post?.origin)));
   });

@@ -112,6 +112,7 @@ export class RecordingCopy {
     if (this.choices.share === "still") {
       return { file: await this.still(), derived: "still" };
     }
-    return { sign: this.convert.bind(this) };
+    const isWhole = this.choices.share === "file";
+    return isWhole ? {} : { sign: this.convert.bind(this) };
   }
 }

@@ -14,7 +14,7 @@ import { whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { contactsNotice, hidingNotice, wordsButton } from "./contacts.js";
 import { quotePicker } from "./picker.js";
-import { mayBeChat, postAt } from "./thread.js";
+import { postAt } from "./thread.js";
 
 /** @import { Span } from "../core/blackout.js" */
 /** @import { Choices, Editor } from "./copy.js" */
@@ -41,7 +41,7 @@ export class TextCopy {
   constructor(lines, choices, changed, pages = [], thread = undefined) {
     this.thread = thread;
     // Only its posts would tell one message from a whole chat.
-    if (mayBeChat(thread) && !thread?.posts[0]) {
+    if (thread?.answer.is_chat && !thread.posts[0]) {
       this.shares = ["quote", "nothing"];
     }
     this.text = lines.join("\n");
@@ -179,7 +179,9 @@ export class TextCopy {
 
   /** The phone numbers and mail addresses of which something would go out. */
   openContacts() {
-    const going = this.choices.share === "text" ? this.whole : this.claimed;
+    /** @type {Record<string, Span>} */
+    const wholes = { text: this.whole, file: [0, this.text.length] };
+    const going = wholes[this.choices.share ?? ""] ?? this.claimed;
     const bars = spansOf(this.text, this.choices.hidden);
     const open = this.contacts
       .filter((span) => going && overlap(span, going))
@@ -226,11 +228,14 @@ export class TextCopy {
   async make() {
     const { quoted } = this;
     const quote = this.quoteAt(quoted);
-    const isWhole = this.choices.share === "text";
-    const words = isWhole ? quote : { exact: quote?.exact };
+    const { share } = this.choices;
+    const page = quoted && pageAt(this.pages, quoted[0]);
+    if (share === "file") {
+      return { quote: { ...quote, page, post: this.post() } };
+    }
     return {
       file: new Blob([this.outgoing()], { type: PLAIN_TEXT }),
-      quote: { ...words, page: quoted && pageAt(this.pages, quoted[0]) },
+      quote: { ...(share === "text" ? quote : { exact: quote?.exact }), page },
     };
   }
 }

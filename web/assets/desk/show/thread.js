@@ -80,17 +80,17 @@ const textOf = ({ parts }) => parts.map((part) => part.text).join("");
  * @type {(answer: Json, index: number, known: Known) => Post}
  */
 function postOf(answer, index, { earlier, isFetched }) {
-  const { title, is_chat: isChat, is_transcript: isTurn } = answer;
+  const { title, is_chat, is_transcript: isTurn } = answer;
   const { text, author, time, url, origin: found } = answer.posts[index];
   const isForSignedIn = answer.posts[index].is_for_signed_in;
   const origin = isFetched ? found : { ...found, served_by: null };
-  const source = isChat ? {} : { author, url, title };
+  const source = is_chat ? {} : { author, url, title };
   const said = time?.slice(0, "YYYY-MM-DD".length);
   const spoken = !origin?.is_forwarded && { speaker: source.author, said };
   const offered =
     earlier?.index === index ? earlier : { ...spoken, link: source.url };
   const hasTimeLabels = answer.has_time_labels;
-  const kind = { isChat, isTurn, isForSignedIn, hasTimeLabels };
+  const kind = { isChat: is_chat, isTurn, isForSignedIn, hasTimeLabels };
   return { text, time, origin, ...kind, index, offered, ...source };
 }
 
@@ -144,7 +144,7 @@ export async function readSaved(desk, id, known = {}) {
  */
 export async function findPost(desk, id, words) {
   const answer = await desk.thread(id, { unmarked: true, or_problem: true });
-  if (!answer.service) return answer.is_unread ? -1 : undefined;
+  if (!answer.service) return answer.problem ? -1 : undefined;
   const wanted = squeezed(words);
   const has = Array.from(answer.posts, ({ text }) =>
     wanted !== "" && squeezed(text ?? "").includes(wanted));
@@ -169,12 +169,8 @@ export function originFacts(origin = {}) {
   ];
 }
 
-/**
- * A chat, or a file that may be one because the node could not read it.
- * @param {Thread} [thread]
- */
-export const mayBeChat = (thread) =>
-  Boolean(thread?.answer.is_chat || thread?.answer.is_unread);
+/** @param {Json} [saved] From readSaved(). */
+export const isChat = (saved) => Boolean(saved?.thread.answer.is_chat);
 
 /** @type {(thread: Thread | undefined, at: number) => Json | undefined} */
 export const postAt = (thread, at) =>

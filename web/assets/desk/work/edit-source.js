@@ -121,7 +121,8 @@ async function quoteEditor(desk, place) {
     const picked = unquoted ? undefined : passage.quote;
     if (!unquoted && !picked) return undefined;
     const quote = picked && await withPage(desk, saved, picked);
-    const next = await placeIn(desk, saved, quote);
+    // The source names this file already.
+    const next = await placeIn(desk, saved, quote, { isWhole: true });
     const isSameFile = next.capture === place.capture;
     const url = isSameFile ? place.url : next.url;
     return { ...detailsOf(place), ...withPosition(place, next), url };

@@ -71,9 +71,7 @@ export function intake(desk) {
     }
     const id = crypto.randomUUID();
     const { pages } = saved;
-    const archive = file && pages.length > 0 ? {} : undefined;
-    const taken =
-      { pages, url, originals, archive, isFetched: !file, name: file?.name };
+    const taken = { pages, url, originals, isFetched: !file, name: file?.name };
     if (!keepUnsent(`taken/${id}`, taken)) throw problem("no-storage");
     go(`quote=${id}`, isShared(url) ? t("sender.left-out") : "");
   }

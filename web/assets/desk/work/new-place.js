@@ -11,7 +11,7 @@ import { fill, h } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
 import { abilities } from "../session.js";
 import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
-import { archiveField, isChat, placeIn } from "../show/page-share.js";
+import { isExcerpt, placeIn, sharingFields } from "../show/page-share.js";
 import { canQuote, passageField } from "../show/passage.js";
 import { save, savedView } from "../show/saved.js";
 import { secondsOf, showingFields } from "../show/showing.js";
@@ -24,34 +24,34 @@ import { wordsIn } from "./picture-warnings.js";
 
 /**
  * This and the next two give nothing if the member cancels.
- * @type {(desk: Desk, saved: Json, isArchive: boolean) => Promise<any>}
+ * @type {(desk: Desk, saved: Json) => Promise<any>}
  */
-async function askForPassage(desk, saved, isArchive) {
-  const passage = passageField(desk, saved);
-  /** @type {{share?: string}} */
-  const archive = {};
-  const shares = isArchive && !isChat(saved) && archiveField(archive);
-  const also = !shares && !isChat(saved) &&
+async function askForPassage(desk, saved) {
+  const sharing = {};
+  const shares = sharingFields(saved, sharing);
+  const passage = passageField(desk, saved, "", shares?.offer);
+  const also = !isExcerpt(saved) &&
     submit("passage.none", { name: "unquoted", value: "yes" });
   let place;
   /** @param {Json} values */
   async function send({ unquoted }) {
     if (also && !unquoted && !passage.quote) throw problem("no-quote");
     const quote = unquoted ? undefined : passage.quote;
-    place = await placeIn(desk, saved, quote, archive.share);
+    place = await placeIn(desk, saved, quote, sharing);
   }
   const title = shares ? "edited.source" : "passage";
-  await ask(title, { send, also }, passage.view, shares);
+  await ask(title, { send, also }, passage.view, shares?.view);
   return place;
 }
 
 /** @type {(desk: Desk, saved: Json, values: Json) => Promise<any>} */
-async function askAboutPage(desk, saved, { passage, file, position: moment }) {
+async function askAboutPage(desk, saved, { passage, position: moment }) {
+  if (isExcerpt(saved)) return askForPassage(desk, saved);
   const { media, fields, details } =
     await showingFields(desk, saved, { moment });
   if (!fields) {
-    return (passage && canQuote(saved)) || file || isChat(saved)
-      ? askForPassage(desk, saved, Boolean(file))
+    return passage && canQuote(saved)
+      ? askForPassage(desk, saved)
       : desk.place(saved.id);
   }
   let place;

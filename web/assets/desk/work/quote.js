@@ -16,7 +16,7 @@ import { go, replaceRoute, showTrouble, whisper } from "../page/stage.js";
 import { language, problem, say, section, t } from "../page/words.js";
 import { abilities } from "../session.js";
 import { copyMaker, discardOriginal } from "../show/copy.js";
-import { archiveField, isChat, placeIn } from "../show/page-share.js";
+import { isExcerpt, placeIn, sharingFields } from "../show/page-share.js";
 import { savedView } from "../show/saved.js";
 import { showingFields } from "../show/showing.js";
 import { originFacts, readSaved } from "../show/thread.js";
@@ -45,11 +45,11 @@ const hiddenIn = ({ makers }) =>
 
 /** @type {(desk: Desk, work: Work) => Promise<any[]>} */
 async function placesOf(desk, { name, taken, makers, saved, showing }) {
-  const { quote, url, archive } = taken;
+  const { quote, url, sharing } = taken;
   const details = showing?.details();
   /** @type {import("../core/drafts.js").Place[]} */
   const places = saved
-    ? [{ ...details, ...await placeIn(desk, saved, quote, archive?.share) }]
+    ? [{ ...details, ...await placeIn(desk, saved, quote, sharing) }]
     : [];
   for (const maker of makers) {
     places.push(await maker.place());
@@ -121,13 +121,13 @@ const chosenPost = ({ taken, makers }) =>
 /** @type {(work: Work) => unknown[]} */
 function factsOf(work) {
   const { taken, makers, saved } = work;
-  const share = isChat(saved) ? "quote" : taken.archive?.share;
+  const isQuote = saved && isExcerpt(saved, taken.sharing);
   const { origin } = chosenPost(work) ?? {};
-  const isCopy = !saved || share === "quote";
   return [
-    ...originFacts(isCopy ? withoutSender(origin) : origin),
-    share && t(`edited.brief.${share}`),
-    share === "page" && t("edited.account"),
+    ...originFacts(!saved || isQuote ? withoutSender(origin) : origin),
+    ...(isQuote ? [t("edited.brief.quote")] : []),
+    ...(saved?.isOriginal && !isQuote
+      ? [t("edited.brief.file"), t("edited.account")] : []),
     ...makers.flatMap((maker) => maker.facts()),
   ];
 }
@@ -212,9 +212,12 @@ async function pageView(desk, work, text) {
   const { taken } = work;
   const view = h("div");
   const chosen = h("blockquote", { dir: "auto", "aria-live": "polite" });
+  /** @type {ReturnType<typeof sharingFields>} */
+  let shares;
   /** @param {Json} [quote] */
   function pick(quote) {
     taken.quote = quote;
+    shares?.offer(quote);
     suggest(work, text);
     fill(chosen, tame(quote?.exact));
   }
@@ -222,19 +225,19 @@ async function pageView(desk, work, text) {
   async function open(id) {
     const saved = (work.saved = await readSaved(desk, id, taken));
     const quote = id === taken.page ? taken.quote : undefined;
+    if (id !== taken.page || !taken.sharing) taken.sharing = {};
     taken.page = id;
+    const keep = () => keepUnsent(work.name, taken);
+    shares =
+      sharingFields(saved, taken.sharing, () => [keep(), work.start.draw()]);
     pick(quote);
     const origin = h("p", "small", placeLink({ archived: saved }));
     const seen = saved.picture === id && samePicture(desk, id);
-    const keep = () => keepUnsent(work.name, taken);
     work.showing = await showingFields(desk, saved, taken.showing ??= {}, keep);
     const { media, fields } = work.showing;
     const page = media ?? savedView(desk, saved, pick);
     const warning = warningView(saved, taken.url && saveWithBrowser);
-    const hasChoice = taken.archive && !isChat(saved) && !fields;
-    const changed = () => [keep(), work.start.draw()];
-    const shares = hasChoice && archiveField(taken.archive, changed);
-    fill(view, origin, warning, page, shares, fields, seen);
+    fill(view, origin, warning, page, shares?.view, fields, seen);
     work.start.draw();
   }
   async function saveWithBrowser() {
