@@ -482,6 +482,7 @@ void import_reasons_find_stale_headline(struct import_job *job,
     struct import_versions versions = import_known_versions(job);
     struct assay_bytes stale = ASSAY_BYTES_NONE;
     bool is_kept = false;
+    bool may_have_dropped = false;
 
     if (rating == 0 || !entry->check.is_verdict) {
         return;
@@ -495,7 +496,13 @@ void import_reasons_find_stale_headline(struct import_job *job,
         } else if (leads) {
             stale = import_job_keep(job, held[FMT_CHECK_HEADLINE]);
         }
+        may_have_dropped = held[FMT_CHECK_HEADLINE].len == 0 &&
+                           job->held.item.verdict.change.cause != 0;
     } while (!is_kept && import_known_step_back(job, &versions, &job->held));
+    /* A black-out or an erasure has taken the version that would tell. */
+    if (may_have_dropped && stale.len == 0) {
+        stale = entry->headline.len > 0 ? entry->headline : entry->title;
+    }
     if (versions.count > 0) {
         (void)import_known_read(job, entry->known);
     }

@@ -43,7 +43,7 @@ FEW = ["draft move approve", "draft reasons discard", "takedown rating undo", "e
        "blackout pull withdraw return", "edit typo blackout", "draft speaker typo move",
        "draft retract reasons move", "edit rating takedown pull", "blackout speaker retract",
        "rename blackout move", "unlink skip edit rating", "retract number pull",
-       "pull draft blackout", "blackout reasons pull withdraw"]
+       "rating blackout", "pull draft blackout", "blackout reasons pull withdraw"]
 
 
 def failure_of(desk, play, act):
