@@ -217,6 +217,17 @@ static enum cli_exit convert_past(struct cli_values *values,
     return code;
 }
 
+static void drop_senders(const char *option_name, char *text)
+{
+    if (cli_values_is_exact(option_name)) {
+        return;
+    }
+    if (fmt_sender_find_code(assay_bytes_of(text), false).len > 0) {
+        cli_note("An address in --%s " FMT_SENDER_LEFT_OUT, option_name);
+    }
+    fmt_sender_drop_in_text(text);
+}
+
 static enum cli_exit convert_option(struct cli_values *values,
                                     const struct cli_option *option,
                                     const char **value)
@@ -230,10 +241,16 @@ static enum cli_exit convert_option(struct cli_values *values,
     if (looks_back(option->name)) {
         return convert_past(values, subject, value);
     }
-    return convert(values, subject,
-                   cli_values_is_exact(option->name) ? FMT_TEXT_EXACT
-                                                     : form_of(option->value),
-                   value);
+    const enum cli_exit code =
+        convert(values, subject,
+                cli_values_is_exact(option->name) ? FMT_TEXT_EXACT
+                                                  : form_of(option->value),
+                value);
+
+    if (code == CLI_DONE && strcmp(option->value, "TEXT") == 0) {
+        drop_senders(option->name, values->items[values->count - 1]);
+    }
+    return code;
 }
 
 static enum cli_exit convert_positionals(struct cli_values *values,
@@ -303,6 +320,7 @@ enum cli_exit cli_values_decode(const char *option_name,
         cli_note("The input for --%s %s", option_name, remark.words);
     }
     fmt_chars_unify_lines(*text_out);
+    drop_senders(option_name, *text_out);
     return CLI_DONE;
 }
 

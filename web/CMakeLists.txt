@@ -7,7 +7,8 @@ file(GLOB_RECURSE assets CONFIGURE_DEPENDS assets/*)
 # These scripts are built in with all that they import: a page on a disk can't
 # import modules, and a request for each module is slow on a phone.
 # The reader of saved pages stays apart, since few proofs need it.
-set(entries verify/browser.js verify/view/file.js desk/app.js)
+set(entries verify/browser.js verify/view/file.js desk/app.js
+  pages/address.js)
 set(bundled "${CMAKE_CURRENT_BINARY_DIR}/bundled")
 list(TRANSFORM entries PREPEND "${bundled}/" OUTPUT_VARIABLE bundles)
 add_custom_command(OUTPUT ${bundles}

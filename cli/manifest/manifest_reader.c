@@ -4,6 +4,7 @@
 #include "../options.h"
 #include "formats/fields/body_values.h"
 #include "formats/text/characters.h"
+#include "formats/url/senders.h"
 #include "protocol/check.h"
 #include "system/message.h"
 
@@ -153,6 +154,9 @@ static const char *read_text(struct cli_manifest_reader *reader,
         cli_manifest_fail(reader, ASSAY_E_MALFORMED, "the value %s",
                           remark.words);
     } else {
+        if (form == FMT_TEXT_LONG || form == FMT_TEXT_TITLE) {
+            fmt_sender_drop_in_text(converted);
+        }
         note_assumed(reader, &remark);
         text = keep(reader, value, converted);
     }

@@ -267,7 +267,8 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
                                       "the address from the browser.");
     }
     memcpy(url_out, url.text, url.len + 1);
-    if (fmt_sender_drop(assay_bytes_of(url_out), url_out, NULL).len < url.len) {
+    (void)fmt_sender_drop(assay_bytes_of(url_out), url_out, NULL);
+    if (fmt_sender_is_in_url(assay_bytes_of(url.text))) {
         (void)fmt_remark_set(remark, FMT_SENDER_LEFT_OUT "%s",
                              url.had_user ? " So was a user name or password."
                                           : "");
@@ -301,7 +302,10 @@ bool fmt_url_has_user(struct assay_bytes text)
 
 bool fmt_url_has_private(struct assay_bytes text)
 {
-    return fmt_url_has_user(text) || fmt_sender_is_in_url(text);
+    char copy[ASSAY_URL_MAX + 1];
+
+    return fmt_url_has_user(text) ||
+           fmt_sender_drop(text, copy, NULL).len < text.len;
 }
 
 struct assay_bytes fmt_url_without_private(struct assay_bytes url,

@@ -1,31 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "senders.h"
 
-#include "compare.h"
 #include "protocol/reading/ascii.h"
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-
-/* Addresses that are encoded more often count as one. */
-#define DEPTH_MAX 3
+#include "services.h"
+#include "split.h"
 
 /* A shorter value is no code that anybody could black out. */
 #define CODE_MIN 6
 
-/* Lists with spaces, in small letters. docs/reference/formats.md has the source
- * of each row. */
-static const struct {
-    const char *site;   /* A label of the host; NULL for any host. */
-    const char *names;  /* Each of these tells of a sender. */
-    const char *beside; /* These may name the page, so they go only with one. */
-} rules[] = {
-    /* Instagram, TikTok, Xiaohongshu and Bilibili. */
-    {NULL, "igsh igshid", "user_id"},
-    {NULL, "u_code sec_user_id share_iid share_link_id", "user_id _d"},
-    {NULL, "appuid shareredid", "user_id share_id"},
-    {NULL, "share_session_id buvid", "user_id mid"},
-    {"pinterest", "invite_code sender", ""},
-    {"substack", "r", ""}};
+/* Of a value that only looks like a code. */
+#define UNKNOWN_CODE_MIN 8
+
+#define FLAG_MAX 2
 
 /* A byte of an address, with how many times it was percent-encoded. */
 struct sign {
@@ -34,12 +20,35 @@ struct sign {
     size_t end;
 };
 
+/* An address, or a text with addresses. */
+struct reading {
+    struct assay_bytes bytes;
+    bool is_text;
+    bool is_tiktoks; /* Its mirrors are known by its parameters. */
+    size_t pos;
+};
+
 struct pair {
     size_t begin; /* Of the "?" or "&" before it. */
     struct sign lead;
     struct assay_bytes name;
-    size_t value;
+    struct assay_bytes value;
+    size_t end;
 };
+
+static bool has(struct assay_bytes bytes, const char *word)
+{
+    return assay_ascii_find(bytes, 0, word) < bytes.len;
+}
+
+static struct reading reading_of(struct assay_bytes bytes, bool is_text)
+{
+    return (struct reading){
+        .bytes = bytes,
+        .is_text = is_text,
+        .is_tiktoks = has(bytes, "sec_user_id") ||
+                      (has(bytes, "u_code") && has(bytes, "user_id"))};
+}
 
 static struct sign sign_at(struct assay_bytes text, size_t pos)
 {
@@ -59,169 +68,269 @@ static struct sign sign_at(struct assay_bytes text, size_t pos)
     return sign;
 }
 
-/* Finds the next parameter from *pos on, and moves *pos to its value. */
-static bool next_pair(struct assay_bytes text, size_t *pos, struct pair *pair)
+static bool is_digit(int byte)
 {
-    while ((*pos = assay_ascii_until(text, *pos, "?&%")) < text.len) {
-        *pair = (struct pair){.begin = *pos, .lead = sign_at(text, *pos)};
-        size_t end = *pos = pair->lead.end;
-
-        while (assay_ascii_is_letter(assay_ascii_at(text, end)) ||
-               assay_ascii_at(text, end) == '_') {
-            end++;
-        }
-        const struct sign equals = sign_at(text, end);
-
-        if ((pair->lead.byte == '?' || pair->lead.byte == '&') &&
-            equals.byte == '=') {
-            pair->name = assay_ascii_slice(text, pair->lead.end, end);
-            *pos = pair->value = equals.end;
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_listed(struct assay_bytes name, const char *list)
-{
-    for (struct assay_bytes rest = assay_bytes_of(list); rest.len > 0;) {
-        const struct assay_bytes word = fmt_url_cut(&rest, " ");
-        size_t same = 0;
-
-        while (same < word.len && assay_ascii_lower(assay_ascii_at(
-                                      name, same)) == word.data[same]) {
-            same++;
-        }
-        if (same == word.len && same == name.len) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_on_site(struct assay_bytes host, const char *site)
-{
-    bool is_on = site == NULL;
-
-    while (!is_on && host.len > 0) {
-        is_on = assay_ascii_is(fmt_url_cut(&host, "."), site);
-    }
-    return is_on;
-}
-
-/* An address inside another has parameters of its own. */
-static unsigned bit_of(size_t rule, const struct pair *pair)
-{
-    const size_t depth =
-        pair->lead.depth < DEPTH_MAX ? pair->lead.depth : DEPTH_MAX;
-
-    return 1U << (depth * COUNT(rules) + rule);
-}
-
-/* The bits of the rules that find a sender. */
-static unsigned rules_of(struct assay_bytes text, struct assay_bytes host)
-{
-    unsigned found = 0;
-    struct pair pair;
-
-    for (size_t pos = 0; next_pair(text, &pos, &pair);) {
-        for (size_t i = 0; i < COUNT(rules); i++) {
-            if (is_listed(pair.name, rules[i].names) &&
-                is_on_site(host, rules[i].site)) {
-                found |= bit_of(i, &pair);
-            }
-        }
-    }
-    return found;
-}
-
-static unsigned rules_of_url(struct assay_bytes url)
-{
-    struct assay_bytes date;
-
-    return url.len > ASSAY_URL_MAX
-               ? 0
-               : rules_of(url, fmt_url_original(url, &date).host);
-}
-
-static bool is_dropped(const struct pair *pair, unsigned found)
-{
-    for (size_t i = 0; i < COUNT(rules); i++) {
-        if ((found & bit_of(i, pair)) != 0 &&
-            (is_listed(pair->name, rules[i].names) ||
-             is_listed(pair->name, rules[i].beside))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A sign that is encoded more often than the pair's own is in the value. */
-static size_t end_of(struct assay_bytes url, const struct pair *pair)
-{
-    size_t pos = pair->value;
-
-    while (pos < url.len) {
-        const struct sign sign = sign_at(url, pos);
-
-        if ((sign.byte == '&' || sign.byte == '#') &&
-            sign.depth <= pair->lead.depth) {
-            break;
-        }
-        pos = sign.end;
-    }
-    return pos;
-}
-
-struct assay_bytes fmt_sender_drop(struct assay_bytes url,
-                                   char copy[ASSAY_URL_MAX + 1],
-                                   struct assay_buffer *values)
-{
-    const unsigned found = rules_of_url(url);
-    struct pair pair;
-
-    if (found == 0) {
-        return url;
-    }
-    url.data = memmove(copy, url.data, url.len);
-    for (size_t pos = 0; next_pair(url, &pos, &pair);) {
-        if (!is_dropped(&pair, found)) {
-            continue;
-        }
-        const size_t end = end_of(url, &pair);
-        const struct sign next = sign_at(url, end);
-        /* The next parameter moves up behind the question mark. */
-        const bool keeps_lead = pair.lead.byte == '?' && next.byte == '&' &&
-                                next.depth == pair.lead.depth;
-        const size_t to = keeps_lead ? pair.lead.end : pair.begin;
-        const size_t from = keeps_lead ? next.end : end;
-
-        if (values != NULL) {
-            assay_buffer_add(values, assay_ascii_slice(url, pair.value, end));
-            assay_buffer_add_byte(values, '\n');
-        }
-        memmove(copy + to, copy + from, url.len - from);
-        url.len -= from - to;
-        pos = pair.begin;
-    }
-    copy[url.len] = '\0';
-    return url;
-}
-
-bool fmt_sender_is_in_url(struct assay_bytes url)
-{
-    return rules_of_url(url) != 0;
-}
-
-static bool is_in_code(int byte)
-{
-    return assay_ascii_is_letter(byte) || (byte >= '0' && byte <= '9') ||
-           byte == '_' || byte == '-';
+    return byte >= '0' && byte <= '9';
 }
 
 static bool is_in_link(int byte)
 {
     return byte > ' ' && byte < 0x7f && strchr("\"'<>()[]`*|", byte) == NULL;
+}
+
+static bool ends_sentence(int byte)
+{
+    return strchr(".,;:!?", byte) != NULL;
+}
+
+/* A sign that is encoded more often than the pair's own is in the pair. In a
+ * text, so is an index as in Facebook's __cft__[0]. */
+static size_t end_of(const struct reading *reading, const struct sign *lead)
+{
+    const struct assay_bytes bytes = reading->bytes;
+    size_t pos = lead->end;
+
+    while (pos < bytes.len && pos - lead->end < ASSAY_URL_MAX) {
+        const struct sign sign = sign_at(bytes, pos);
+
+        if ((sign.byte == '&' || sign.byte == '#') &&
+            sign.depth <= lead->depth) {
+            return pos;
+        }
+        if (assay_ascii_has(bytes, pos, "[0]")) {
+            pos += strlen("[0]");
+        } else if (!reading->is_text || is_in_link(bytes.data[pos])) {
+            pos = sign.end;
+        } else {
+            break;
+        }
+    }
+    while (reading->is_text && pos > lead->end &&
+           ends_sentence(bytes.data[pos - 1])) {
+        pos--;
+    }
+    return pos;
+}
+
+static struct pair pair_at(const struct reading *reading, size_t begin)
+{
+    const struct assay_bytes bytes = reading->bytes;
+    struct pair pair = {.begin = begin, .lead = sign_at(bytes, begin)};
+    size_t equals = pair.lead.end;
+
+    pair.end = end_of(reading, &pair.lead);
+    while (equals < pair.end && sign_at(bytes, equals).byte != '=') {
+        equals++;
+    }
+    pair.name = assay_ascii_slice(bytes, pair.lead.end, equals);
+    pair.value = assay_ascii_slice(
+        bytes, equals < pair.end ? sign_at(bytes, equals).end : pair.end,
+        pair.end);
+    return pair;
+}
+
+/* Finds the next parameter, also inside the value of the last. */
+static bool next_pair(struct reading *reading, struct pair *pair_out)
+{
+    const struct assay_bytes bytes = reading->bytes;
+
+    while ((reading->pos = assay_ascii_until(bytes, reading->pos, "?&%")) <
+           bytes.len) {
+        const size_t begin = reading->pos;
+        const struct sign lead = sign_at(bytes, begin);
+
+        reading->pos = lead.end;
+        if (lead.byte == '?' || lead.byte == '&') {
+            *pair_out = pair_at(reading, begin);
+            if (pair_out->name.len > 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A path may have letters that are not encoded. */
+static bool may_precede(int byte)
+{
+    return is_in_link(byte) || byte >= 0x80 || byte == '[' || byte == ']';
+}
+
+/* Writes the link before a pair, as far as that is encoded like the pair. */
+static void decode_link(const struct reading *reading, const struct pair *pair,
+                        char link_out[ASSAY_URL_MAX + 1])
+{
+    const struct assay_bytes bytes = reading->bytes;
+    size_t pos = pair->begin;
+    size_t len = 0;
+
+    while (pos > 0 && pair->begin - pos < ASSAY_URL_MAX - 1 &&
+           (!reading->is_text || may_precede(bytes.data[pos - 1]))) {
+        pos--;
+    }
+    while (pos <= pair->begin) {
+        const struct sign sign = sign_at(bytes, pos);
+        const bool is_decoded = sign.depth <= pair->lead.depth;
+        const int byte = is_decoded ? sign.byte : '%';
+
+        link_out[len++] =
+            (char)(byte > 0 && byte < 0x80 ? assay_ascii_lower(byte) : '.');
+        pos = is_decoded ? sign.end : pos + 1;
+    }
+    link_out[len] = '\0';
+}
+
+/* The page is the last address before the last question mark. It borrows from
+ * link. */
+static struct fmt_service_page page_of(const struct reading *reading,
+                                       const struct pair *pair,
+                                       char link[ASSAY_URL_MAX + 1])
+{
+    decode_link(reading, pair, link);
+    char *query = strrchr(link, '?');
+    char *host = link;
+
+    if (query != NULL) {
+        *query = '\0';
+    }
+    for (char *scheme; (scheme = strstr(host, "://")) != NULL;) {
+        host = scheme + strlen("://");
+    }
+    const char *path = host + strcspn(host, "/");
+
+    return (struct fmt_service_page){
+        {(const uint8_t *)host, strcspn(host, ":/")}, path};
+}
+
+static bool names_sender(const struct reading *reading, const struct pair *pair)
+{
+    char link[ASSAY_URL_MAX + 1];
+
+    if (!fmt_service_may_name_sender(pair->name)) {
+        return false;
+    }
+    const struct fmt_service_page page = page_of(reading, pair, link);
+    const struct fmt_service_page tiktok = {assay_bytes_of("tiktok.com"), ""};
+
+    return fmt_service_names_sender(&page, pair->name) ||
+           (reading->is_tiktoks &&
+            fmt_service_names_sender(&tiktok, pair->name));
+}
+
+static bool is_dropped(const struct reading *reading, const struct pair *pair)
+{
+    char link[ASSAY_URL_MAX + 1];
+    const struct fmt_service_page page = page_of(reading, pair, link);
+
+    return names_sender(reading, pair) ||
+           fmt_service_is_beside_post(&page, pair->name);
+}
+
+/* The beginning of a value, as far as every encoding spells it alike. */
+static struct assay_bytes code_of(const struct pair *pair)
+{
+    struct assay_bytes code = {pair->value.data, 0};
+
+    while (code.len < pair->value.len &&
+           (assay_ascii_is_letter(code.data[code.len]) ||
+            is_digit(code.data[code.len]) || code.data[code.len] == '_' ||
+            code.data[code.len] == '-')) {
+        code.len++;
+    }
+    return code;
+}
+
+static bool looks_like_code(const struct pair *pair)
+{
+    const struct assay_bytes code = code_of(pair);
+
+    return code.len >= UNKNOWN_CODE_MIN &&
+           assay_ascii_until(code, 0, "0123456789") < code.len &&
+           !assay_ascii_has(pair->name, 0, "utm_");
+}
+
+/* Takes a pair out of what is being read, which is at text. */
+static void cut(struct reading *reading, const struct pair *pair, char *text)
+{
+    const struct sign next = sign_at(reading->bytes, pair->end);
+    /* The next parameter moves up behind the question mark. */
+    const bool keeps_lead = pair->lead.byte == '?' && next.byte == '&' &&
+                            next.depth == pair->lead.depth;
+    const size_t to = keeps_lead ? pair->lead.end : pair->begin;
+    const size_t from = keeps_lead ? next.end : pair->end;
+
+    memmove(text + to, text + from, reading->bytes.len - from);
+    reading->bytes.len -= from - to;
+    text[reading->bytes.len] = '\0';
+    reading->pos = pair->begin;
+}
+
+struct assay_bytes fmt_sender_drop(struct assay_bytes url,
+                                   char copy[ASSAY_URL_MAX + 1],
+                                   struct assay_buffer *codes)
+{
+    struct reading reading = reading_of(url, false);
+    struct pair pair;
+
+    while (url.len <= ASSAY_URL_MAX && next_pair(&reading, &pair)) {
+        if (!is_dropped(&reading, &pair)) {
+            continue;
+        }
+        const bool is_code =
+            names_sender(&reading, &pair) || looks_like_code(&pair);
+
+        if (codes != NULL && is_code) {
+            assay_buffer_add(codes, pair.value);
+            assay_buffer_add_byte(codes, '\n');
+        }
+        if (codes == NULL || is_code || pair.value.len > FLAG_MAX) {
+            reading.bytes.data =
+                memmove(copy, reading.bytes.data, reading.bytes.len);
+            cut(&reading, &pair, copy);
+        }
+    }
+    return reading.bytes;
+}
+
+void fmt_sender_drop_in_text(char *text)
+{
+    struct reading reading = reading_of(assay_bytes_of(text), true);
+    struct pair pair;
+
+    while (next_pair(&reading, &pair)) {
+        if (is_dropped(&reading, &pair)) {
+            cut(&reading, &pair, text);
+        }
+    }
+}
+
+bool fmt_sender_is_in_url(struct assay_bytes url)
+{
+    struct reading reading = reading_of(url, false);
+    struct pair pair;
+
+    while (url.len <= ASSAY_URL_MAX && next_pair(&reading, &pair)) {
+        if (names_sender(&reading, &pair)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct assay_bytes fmt_sender_find_code(struct assay_bytes text, bool is_wary)
+{
+    struct reading reading = reading_of(text, true);
+    struct pair pair;
+
+    while (next_pair(&reading, &pair)) {
+        if (code_of(&pair).len >= CODE_MIN &&
+            (names_sender(&reading, &pair) ||
+             (is_wary && looks_like_code(&pair) &&
+              is_dropped(&reading, &pair)))) {
+            return code_of(&pair);
+        }
+    }
+    return ASSAY_BYTES_NONE;
 }
 
 /* Where the link begins that goes on at a position. */
@@ -246,7 +355,7 @@ struct assay_bytes fmt_url_next_in_text(struct assay_bytes text, size_t *pos)
         }
         struct assay_bytes link = assay_ascii_slice(text, begin, *pos);
 
-        while (strchr(".,;:!?", link.data[link.len - 1]) != NULL) {
+        while (ends_sentence(link.data[link.len - 1])) {
             link.len--;
         }
         if (assay_ascii_until(link, 0, ".") < link.len) {
@@ -254,46 +363,4 @@ struct assay_bytes fmt_url_next_in_text(struct assay_bytes text, size_t *pos)
         }
     }
     return ASSAY_BYTES_NONE;
-}
-
-/* The bits of the rules for one site, if a pair is in a link to that site. */
-static unsigned site_rules_of(struct assay_bytes text, const struct pair *pair)
-{
-    unsigned found = 0;
-
-    for (size_t i = 0; i < COUNT(rules); i++) {
-        if (rules[i].site != NULL && is_listed(pair->name, rules[i].names)) {
-            const struct fmt_url link = fmt_url_split(assay_ascii_slice(
-                text, begin_of_link(text, pair->begin), pair->begin));
-
-            found |= is_on_site(link.host, rules[i].site) ? bit_of(i, pair) : 0;
-        }
-    }
-    return found;
-}
-
-struct assay_bytes fmt_sender_next_code(struct assay_bytes text,
-                                        struct fmt_sender_cursor *cursor)
-{
-    struct pair pair;
-
-    if (cursor->pos == 0) {
-        cursor->found = rules_of(text, ASSAY_BYTES_NONE);
-    }
-    while (next_pair(text, &cursor->pos, &pair)) {
-        while (is_in_code(assay_ascii_at(text, cursor->pos))) {
-            cursor->pos++;
-        }
-        if (cursor->pos - pair.value >= CODE_MIN &&
-            is_dropped(&pair, cursor->found | site_rules_of(text, &pair))) {
-            return assay_ascii_slice(text, pair.value, cursor->pos);
-        }
-    }
-    return ASSAY_BYTES_NONE;
-}
-
-bool fmt_sender_is_in_text(struct assay_bytes text)
-{
-    return fmt_sender_next_code(text, &(struct fmt_sender_cursor){0, 0}).len >
-           0;
 }

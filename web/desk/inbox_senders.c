@@ -24,8 +24,7 @@ static void look_at_text(void *context, struct assay_bytes *text,
     size_t pos = 0;
 
     if (look->words.len == 0) {
-        look->words =
-            fmt_sender_next_code(*text, &(struct fmt_sender_cursor){0, 0});
+        look->words = fmt_sender_find_code(*text, false);
     }
     if (look->words.len > 0) {
         return;
@@ -106,7 +105,7 @@ struct assay_bytes web_inbox_sender_words(const struct web_desk_call *call,
 enum assay_err web_inbox_add_senders(struct web_desk_call *call,
                                      struct web_inbox *inbox)
 {
-    char name[sizeof("senders-12345678")];
+    char name[sizeof("senders2-12345678")];
     struct web_inbox_scan scan = {.call = call,
                                   .kind = WEB_INBOX_SENDER,
                                   .name = name,
@@ -115,7 +114,7 @@ enum assay_err web_inbox_add_senders(struct web_desk_call *call,
 
     /* Any record may have a short link that has just become known, so the scan
      * begins anew. */
-    (void)snprintf(name, sizeof(name), "senders-%08" PRIx32,
+    (void)snprintf(name, sizeof(name), "senders2-%08" PRIx32,
                    capture_short_links_version(call->desk->ledger));
     return web_inbox_scan(&scan, inbox);
 }

@@ -112,14 +112,9 @@ static void find_numbers(struct search *search, struct assay_bytes marked)
 
 static void find_senders(struct search *search, struct assay_bytes text)
 {
-    struct fmt_sender_cursor cursor = {0, 0};
+    const struct assay_bytes code = fmt_sender_find_code(text, false);
 
-    while (json_array_size(search->list) < WARNINGS_MAX) {
-        const struct assay_bytes code = fmt_sender_next_code(text, &cursor);
-
-        if (code.len == 0) {
-            return;
-        }
+    if (code.len > 0) {
         warn(search, "sender", code, (struct fmt_range){0, code.len});
     }
 }

@@ -60,6 +60,11 @@ static bool has_value(const struct assay_buffer *text,
     return false;
 }
 
+static bool has_code(struct assay_bytes text)
+{
+    return fmt_sender_find_code(text, false).len > 0;
+}
+
 static enum assay_err collect(void *context, struct assay_bytes bytes)
 {
     return fmt_buffer_add(context, bytes, ASSAY_CAPTURE_MAX);
@@ -73,7 +78,7 @@ static bool forwards_to_sender(const struct fmt_exchange *answer)
     const bool does =
         answer->body.len > 0 &&
         fmt_unpack(answer, FORWARDING_MAX, collect, &body) == ASSAY_OK &&
-        fmt_sender_is_in_text(assay_buffer_bytes(&body));
+        has_code(assay_buffer_bytes(&body));
 
     assay_buffer_clear(&body);
     return does;
@@ -96,8 +101,8 @@ static bool is_in_body(const struct fmt_exchange *answer,
 static bool tells_of_sender(const struct fmt_exchange *answer,
                             const struct values *values)
 {
-    return fmt_sender_is_in_text(assay_buffer_bytes(&answer->head)) ||
-           fmt_sender_is_in_text(assay_buffer_bytes(&answer->request)) ||
+    return has_code(assay_buffer_bytes(&answer->head)) ||
+           has_code(assay_buffer_bytes(&answer->request)) ||
            has_value(&answer->head, values) ||
            has_value(&answer->request, values) || is_in_body(answer, values);
 }
@@ -252,7 +257,7 @@ bool capture_sender_is_in_file(struct store_ledger *ledger,
     const bool is_in =
         capture->url.len > 0 && !assay_capture_is_media(capture->media_type) &&
         store_captures_read(ledger, capture->sha256, &bytes) == ASSAY_OK &&
-        fmt_sender_is_in_text(bytes);
+        has_code(bytes);
 
     store_captures_release(bytes);
     return is_in;

@@ -22,6 +22,7 @@
 #include "formats/url/clean.h"
 #include "formats/url/senders.h"
 #include "formats/url/split.h"
+#include "identity.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "protocol/utf8.h"
@@ -358,7 +359,8 @@ static struct assay_bytes value_of(const struct reader *reader,
     case FMT_TEXT_NAME:
         return short_text_of(reader, field, ASSAY_NAME_MAX);
     case FMT_TEXT_TITLE:
-        return short_text_of(reader, field, ASSAY_TITLE_MAX);
+        return import_identity_without_senders(
+            reader->job, short_text_of(reader, field, ASSAY_TITLE_MAX));
     case FMT_TEXT_URL:
         return url_of(reader, field);
     case FMT_TEXT_LANG:
@@ -368,6 +370,8 @@ static struct assay_bytes value_of(const struct reader *reader,
                        field == FMT_FIELD_SAID ? rules->said
                                                : rules->published);
     case FMT_TEXT_LONG:
+        return import_identity_without_senders(reader->job,
+                                               text_of(reader, field));
     case FMT_TEXT_EXACT:
     case FMT_TEXT_TIME:
     case FMT_TEXT_CODE:
@@ -515,7 +519,8 @@ void import_cells_read(struct import_job *job,
         fmt_language_fits(texts[FMT_CHECK_CLAIM], texts[FMT_CHECK_LANG])) {
         texts[FMT_CHECK_CLAIM_LANG] = texts[FMT_CHECK_LANG];
     }
-    entry->title = text_of(&reader, FMT_FIELD_TITLE);
+    entry->title =
+        import_identity_without_senders(job, text_of(&reader, FMT_FIELD_TITLE));
     entry->body = texts[FMT_CHECK_RATIONALE];
     entry->headline = texts[FMT_CHECK_HEADLINE];
     texts[FMT_CHECK_RATIONALE] = ASSAY_BYTES_NONE;

@@ -159,13 +159,29 @@ static struct assay_id mark_pieces(struct assay_bytes text, uint8_t bit,
     return end(&digits);
 }
 
+struct assay_bytes import_identity_without_senders(struct import_job *job,
+                                                   struct assay_bytes text)
+{
+    char *copy = assay_ascii_until(text, 0, "=") < text.len
+                     ? fmt_table_alloc(&job->table, text.len + 1, 1)
+                     : NULL;
+
+    if (copy == NULL) {
+        return text;
+    }
+    fmt_sender_drop_in_text(memcpy(copy, text.data, text.len));
+    return assay_bytes_of(copy);
+}
+
 bool import_identity_same_text(struct import_job *job, struct assay_bytes a,
                                struct assay_bytes b)
 {
     if (assay_bytes_equal(a, b)) {
         return true;
     }
-    const struct assay_id keys[] = {text_key(job, a), text_key(job, b)};
+    const struct assay_id keys[] = {
+        text_key(job, import_identity_without_senders(job, a)),
+        text_key(job, import_identity_without_senders(job, b))};
     return assay_id_equal(&keys[0], &keys[1]);
 }
 

@@ -20,6 +20,11 @@ enum import_key_form {
     IMPORT_FORM_COUNT
 };
 
+/* A text with its addresses as they are signed. It lives as long as both the
+ * text and the job. */
+struct assay_bytes import_identity_without_senders(struct import_job *job,
+                                                   struct assay_bytes text);
+
 /* Ignores capitals, spacing, the style of quotation marks and dashes, and
  * quotation marks and full stops around the text. */
 bool import_identity_same_text(struct import_job *job, struct assay_bytes a,

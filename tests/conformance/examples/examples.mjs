@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { formsIn } from "../../../web/assets/desk/core/alike.js";
 import { blackOut, contactsIn, wholeQuote } from "../../../web/assets/desk/core/blackout.js";
 import { url } from "../../../web/assets/desk/core/input.js";
+import { dropSenders } from "../../../web/assets/desk/core/senders.js";
 import { decode } from "../../../web/assets/verify/cbor.js";
 import { KIND, RATINGS, RATING_SIDES } from "../../../web/assets/verify/kinds.js";
 import { findInPassage, readPassage } from "../../../web/assets/verify/quotes.js";
@@ -27,11 +28,16 @@ test("addresses are cleaned or refused", () => {
   }
 });
 
+test("the addresses in a text are cleaned", () => {
+  for (const [typed, cleaned] of urls.texts) assert.equal(dropSenders(typed, true), cleaned);
+});
+
 test("addresses are the same page", async () => {
   // Node would not take a file of that folder for a module.
-  const source = readFileSync(at("web/assets/pages/address.js"), "base64");
+  const source = readFileSync(at("web/assets/pages/address.js"), "utf8")
+    .replace("../desk/", at("web/assets/desk/"));
   const { pageKey, placeFilter } =
-    await import(`data:text/javascript;base64,${source}`);
+    await import(`data:text/javascript,${encodeURIComponent(source)}`);
   const posts = ["", "#post-11", "#p12"].map((to) => `https://a.example/${to}`);
   const found = (to) => posts.filter(placeFilter(posts[0] + to));
   assert.deepEqual(

@@ -4,6 +4,7 @@
 #include "formats/quote/phrases.h"
 #include "formats/url/clean.h"
 #include "formats/url/compare.h"
+#include "formats/url/senders.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/proof/passages.h"
 #include "protocol/reading/ascii.h"
@@ -79,6 +80,22 @@ static void addresses_are_the_same_page_or_citation(void **state)
     (void)state;
     expect_keys(FMT_URL_PAGE, 1);
     expect_keys(FMT_URL_CITATION, 2);
+}
+
+static void the_addresses_in_a_text_are_cleaned(void **state)
+{
+    json_t *rows = load("urls.json", "texts");
+
+    (void)state;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        char *text = strdup(cell(rows, i, 0));
+
+        assert_non_null(text);
+        fmt_sender_drop_in_text(text);
+        assert_string_equal(text, cell(rows, i, 1));
+        free(text);
+    }
+    json_decref(rows);
 }
 
 /* Marks and erasures store fmt_url_key, so a sender still counts there. */
@@ -337,6 +354,7 @@ int main(void)
         cmocka_unit_test(other_forms_of_a_name_are_found),
         cmocka_unit_test(addresses_are_cleaned_or_refused_with_a_reason),
         cmocka_unit_test(addresses_are_the_same_page_or_citation),
+        cmocka_unit_test(the_addresses_in_a_text_are_cleaned),
         cmocka_unit_test(a_sender_makes_no_other_citation),
         cmocka_unit_test(an_address_from_a_web_archive_loses_its_password),
         cmocka_unit_test(ratings_have_their_numbers_and_sides),

@@ -125,15 +125,22 @@ def a_web_archive_loses_its_sender(folder, _):
     same(found_in(desk.export(), SECRETS), set())
 
 
-def a_sender_inside_a_text_is_warned_of_and_listed(folder, _):
-    desk, tip = new_desk(folder), "See https://www.instagram.com/p/N1/?igsh=MW1zSENDER%3D now."
-    claim = desk.add_claim("So.")
-    desk.run("source", "add", claim, "--stance", "context", "--url", "https://a.example/", "--note", tip)
-    check('"MW1zSENDER"' in desk.said, desk.said)
-    desk.add_verdict(claim, "false", "No.", "--cite-all")
-    same(listed(desk), ["sender"])
-    desk.run("blackout", claim, "--words", "MW1zSENDER", "--yes")
-    same(listed(desk), [])
+def a_text_loses_its_senders(folder, _):
+    desk = new_desk(folder)
+    tip, clean = (f"See https://www.instagram.com/p/N1/?img_index=2{code}, now." for code in ("&new=SENDERCODE", ""))
+    claim = desk.add_claim(tip)
+    desk.run("source", "add", claim, "--stance", "context", "--url", "https://a.example/",
+             "--title", tip, "--note", f"a.example/?{CODES}")
+    check(TOLD in desk.said, desk.said)
+    desk.run("verdict", "add", claim, "--rating", "false", "--rationale", "-", "--cite-all", stdin=tip)
+    desk.load(claims=[{"key": "c", "text": f"Again: {tip}"}])
+    sheet = desk.write("checks.csv", f'claim,rating,url,rationale\n"Pigs fly? {tip}",false,https://desk.example/1,"{tip}"\n')
+    desk.run("import", sheet, "--own", "--yes")
+    size = os.path.getsize(desk.export())
+    desk.run("import", sheet, "--own", "--yes")
+    same(os.path.getsize(desk.export()), size)
+    kept = [clean, f"Again: {clean}", f"Pigs fly? {clean}"]
+    same([found_in(desk.export(), SECRETS + kept), listed(desk)], [set(kept), []])
 
 
 def a_page_that_forwards_by_script_is_warned_of(folder, _):
@@ -192,14 +199,14 @@ def a_short_link_that_is_known_later_is_listed(folder, _):
 def the_inbox_names_what_to_black_out(folder, _):
     desk, web = new_desk(folder), site()
     for claim in (desk.run("claim", "add", "--text", "So.", "--url", web.url(SHORT)),
-                  desk.add_claim(f"See {web.url(SHORT)}."), desk.add_claim("See a.example/?igsh=MW1zSENDER.")):
+                  desk.add_claim(f"See {web.url(SHORT)}.")):
         desk.add_verdict(claim, "false", "No.")
     save(desk, web.url(SHORT))
     rows = desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]
-    same(sorted(row["note"] for row in rows), ["MW1zSENDER", web.url(SHORT), web.url(SHORT)])
+    same(sorted(row["note"] for row in rows), [web.url(SHORT)] * 2)
     for row in rows:
         desk.run("blackout", row["claim"], "--words", row["note"])
-    same([listed(desk), found_in(desk.export(), [SHORT, "MW1zSENDER"])], [[], set()])
+    same([listed(desk), found_in(desk.export(), [SHORT])], [[], set()])
 
 
 def a_known_short_link_is_warned_of_in_drafts_and_texts(folder, _):
@@ -226,12 +233,12 @@ def a_short_link_is_never_forgotten(folder, _):
     desk.refuses("short link", "claim", "add", "--text", "So.", "--url", web.url(SHORT), code=3)
 
 
-def one_sites_codes_are_warned_of_only_in_its_links(folder, _):
+def one_sites_codes_are_dropped_only_from_its_links(folder, _):
     desk = new_desk(folder)
     desk.add_claim("[Tip](https://x.substack.com/p/a?r=1abcde), pinterest.de/pin/1/?invite_code=abcdef12&sender=x2345678 "
-                   "and https://a.example/substack.com?r=plain1&sender=plain2")
-    same([code for code in ("1abcde", "abcdef12", "x2345678", "plain1", "plain2") if code in desk.said],
-         ["1abcde", "abcdef12", "x2345678"])
+                   "and https://a.example/substack.com?r=plain1&sender=plain2&u_code=plain3")
+    kept = ["plain1", "plain2", "plain3"]
+    same(found_in(desk.export(), ["1abcde", "abcdef12", "x2345678", *kept]), set(kept))
 
 
 if "--browser" in sys.argv:
@@ -239,8 +246,8 @@ if "--browser" in sys.argv:
 
 main([a_short_link_that_is_known_later_is_listed,
       a_known_short_link_is_warned_of_in_drafts_and_texts, a_short_link_is_never_forgotten,
-      one_sites_codes_are_warned_of_only_in_its_links, the_inbox_names_what_to_black_out,
-      a_sender_inside_a_text_is_warned_of_and_listed, a_page_that_forwards_by_script_is_warned_of,
+      one_sites_codes_are_dropped_only_from_its_links, the_inbox_names_what_to_black_out,
+      a_text_loses_its_senders, a_page_that_forwards_by_script_is_warned_of,
       an_import_leaves_a_known_short_link_out, a_page_that_adds_a_sender_to_itself_is_no_short_link,
       a_typed_address_loses_its_sender, a_short_link_is_not_published,
       a_short_link_is_known_though_its_page_is_refused, other_redirects_are_kept,

@@ -24,6 +24,11 @@ await check("a typed address loses its sender", async () => {
   assert.equal(addressOf(await cite({ url: "https://a.example/v?igsh=SENDERCODE" })), "https://a.example/v");
 });
 
+await check("so does one in a text", async () => {
+  const claim = await ann.claim({ text: "See https://youtu.be/N1?si=SENDERCODE&t=9." });
+  assert.equal(ledger.json("chain", claim).claim.text, "See https://youtu.be/N1?t=9.");
+});
+
 await check("a short link gives way to the page's address", async () => {
   const capture = await ann.captureUrl(`${site}to/video`);
   assert.equal(addressOf(await cite(await ann.place(capture))), `${site}video`);

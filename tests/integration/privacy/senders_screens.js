@@ -10,7 +10,7 @@ import { allowFetching, serve } from "../../driver/index.js";
 
 const site = await serve(({ url }, response) => {
   if (url.startsWith("/to/")) {
-    response.writeHead(301, { Location: `${url.slice(3)}?u_code=SENDERCODE` });
+    response.writeHead(301, { Location: `${url.slice(3)}?igsi=SENDERCODE` });
     return response.end();
   }
   response.writeHead(200, { "Content-Type": "text/html" });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // When two web addresses name the same page, as in formats/url/compare.c.
+import { dropSenders } from "../desk/core/senders.js";
 
 const WAYBACK = /^https?:\/\/web\.archive\.org\/web\/[^/]*\//i;
 const START = /^(https?:\/\/)?([^/?#]*@)?(www\.|m\.|mobile\.)?/i;
@@ -11,17 +12,6 @@ const VIDEO =
 const TRACKING = new RegExp(
   "^($|utm_|igsh|__cft__|__xts__|(fbclid|gclid|mibextid|ref_src|__tn__|" +
     "mc_[ce]id|is_from_webapp|sender_device)=)", "i");
-// As in formats/url/senders.c: a host, the parameters that tell of the person
-// who has shared a link, and those that go only with them.
-/** @type {[RegExp, string, string][]} */
-const SENDERS = [
-  [/^/, "igsh|igshid", "user_id"],
-  [/^/, "u_code|sec_user_id|share_iid|share_link_id", "user_id|_d"],
-  [/^/, "appuid|shareredid", "user_id|share_id"],
-  [/^/, "share_session_id|buvid", "user_id|mid"],
-  [/(^|\.)pinterest\./i, "invite_code|sender", "sender"],
-  [/(^|\.)substack\./i, "r", "r"],
-];
 // As in formats/url/posts.c.
 const IDLE = new RegExp(
   "^(_bhlid|_hsenc|_hsmi|__hs(tc|sc|fp)|mkt_tok|ck_subscriber_id|vero_id|" +
@@ -38,27 +28,17 @@ const ANCHOR = new RegExp(
 const decoded = (part) =>
   unescape(String.fromCharCode(...new TextEncoder().encode(part)));
 
-/** @type {(host: string, pairs: string[]) => string[]} */
-function dropSender(host, pairs) {
-  /** @type {(names: string) => (pair: string) => boolean} */
-  const among = (names) => (pair) => new RegExp(`^(${names})=`, "i").test(pair);
-  const dropped = SENDERS
-    .filter(([site, names]) => site.test(host) && pairs.some(among(names)))
-    .map(([, names, beside]) => among(`${names}|${beside}`));
-  return pairs.filter((pair) => !dropped.some((has) => has(pair)));
-}
-
 /**
  * The same text for all addresses of a page; "" for other text.
  * @param {string} text
  */
 export function pageKey(text) {
   if (!/^(https?:\/\/|www\.)\S{1,4096}$/i.test(text)) return "";
-  const plain = text.replace(WAYBACK, "").replace(START, "");
+  const plain = dropSenders(text).replace(WAYBACK, "").replace(START, "");
   const post = (POST.exec(plain) ?? VIDEO.exec(plain))?.[1];
   const [, host = "", path = "", query = "", route = ""] =
     PARTS.exec(plain) ?? [];
-  const kept = dropSender(host, query.split("&"))
+  const kept = query.split("&")
     .filter((pair) => !TRACKING.test(pair) && !IDLE.test(pair));
   const parts = [host.toLowerCase(), path.replace(/\/+$/, ""), route];
   const pairs = kept.map(decoded).sort();

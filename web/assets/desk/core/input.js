@@ -9,6 +9,7 @@ import { parseId } from "../../verify/id.js";
 import { unlessRefused } from "../../verify/refusal.js";
 import { cleanAddress, shortLinks } from "./address.js";
 import { DeskError } from "./error.js";
+import { dropSenders } from "./senders.js";
 
 /** @typedef {string | null | undefined} Typed */
 /** @typedef {(field: string, typed: Typed) => string | undefined} Convert */
@@ -43,14 +44,21 @@ const clean = (typed) =>
     .trim();
 
 /** @type {Convert} */
-export const text = (field, typed) => verbatim(field, clean(typed));
+export const quote = (field, typed) => verbatim(field, clean(typed));
+
+/** @type {Convert} */
+export const text = (field, typed) =>
+  quote(field, dropSenders(typed ?? "", true));
 
 /** @type {(max: number) => Convert} */
 const line = (max) => (field, typed) =>
   verbatim(field, clean(typed).replace(/[\n\t]+/g, " "), max);
 
 export const name = line(NAME_MAX);
-export const title = line(TITLE_MAX);
+
+/** @type {Convert} */
+export const title = (field, typed) =>
+  line(TITLE_MAX)(field, dropSenders(typed ?? "", true));
 
 /** @type {(read: (value: unknown) => any) => Convert} */
 const checked = (read) => (field, typed) =>

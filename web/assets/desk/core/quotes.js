@@ -115,7 +115,7 @@ async function hasWordsOnce(member, capture, words) {
  * @returns {Promise<Place>}
  */
 export async function place(member, capture, selection) {
-  const exact = input.text("quote", selection?.exact);
+  const exact = input.quote("quote", selection?.exact);
   if (!exact) {
     return { capture, url: (await entryOf(member.call, capture)).body?.url };
   }

@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * services.h - what the parameters of an address mean on the services that
+ * Assay knows. docs/reference/formats.md has the source of each row.
+ */
+#ifndef ASSAY_FORMATS_URL_SERVICES_H
+#define ASSAY_FORMATS_URL_SERVICES_H
+
+#include "protocol/bytes.h"
+
+/* An address without its scheme and parameters, in small letters. */
+struct fmt_service_page {
+    struct assay_bytes host;
+    const char *path;
+};
+
+bool fmt_service_names_sender(const struct fmt_service_page *page,
+                              struct assay_bytes name);
+
+/* Whether any page has a sender in a parameter of that name. */
+bool fmt_service_may_name_sender(struct assay_bytes name);
+
+/* Whether the page is a post, and the parameter names neither that, nor a
+ * comment, nor a moment. */
+bool fmt_service_is_beside_post(const struct fmt_service_page *page,
+                                struct assay_bytes name);
+
+#endif
