@@ -264,8 +264,15 @@ enum cli_exit cli_context_effect(struct cli_context *context,
     if (err != ASSAY_OK) {
         return cli_context_err(context, err);
     }
-    return context->effect.is_wanted ? find_effect(context, batch)
-                                     : warn(context, view, after_lsn);
+    if (context->effect.is_wanted) {
+        return find_effect(context, batch);
+    }
+    const enum cli_exit code = warn(context, view, after_lsn);
+
+    return code == CLI_DONE && context->effect.names_drafts &&
+                   context->publishing.released_count > 0
+               ? find_effect(context, batch)
+               : code;
 }
 
 enum cli_exit cli_context_batch_end(struct cli_context *context,

@@ -41,6 +41,7 @@ typedef enum cli_exit (*cli_ask_fn)(void);
 /* What a command's write changes for readers and partners. */
 struct cli_effect {
     bool is_wanted;
+    bool names_drafts; /* If not, but it publishes, it names those that stay. */
     /* For a command that shows no effect: asks before blacked-out words go
      * out again. May be NULL. */
     cli_ask_fn ask;

@@ -21,6 +21,8 @@ void cli_batch_begin(struct cli_batch_signer *writer)
             store_view_last_lsn(store_batch_view(writer->batch));
         cli_act_begin(writer->context, writer->batch, writer->signer,
                       &writer->act);
+        /* An import brings finished checks. */
+        writer->act.holds_unfinished = false;
         writer->act.will_publish = writer->act.publishes;
         writer->act.publishes = false;
         cli_interrupt_catch();

@@ -39,6 +39,8 @@ static const struct cli_option options[] = {
     {"text", "ID", "print the text of a capture, to quote from", false, false},
     {"pages", NULL, "with --text: print a form feed before each page of a PDF",
      false, false},
+    {"publish", NULL, "publish it now, without waiting for a verdict", false,
+     false},
     {"unsigned", NULL,
      "save the files, and leave the signing to another program", false, false},
     CLI_YES_OPTION,
@@ -83,6 +85,7 @@ static const struct {
      "needs --warc FILE or --wacz FILE"},
     {"whole", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
     {"unsigned", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
+    {"publish", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
     {"max-bytes", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
     {"pages", JOB_OPEN, "needs --text ID"},
 };
@@ -223,6 +226,9 @@ static enum cli_exit write_capture(struct cli_context *context,
     enum cli_exit exit_code = signs ? cli_signer_choose(context, false, &signer)
                                     : open_unsigned(context, &signer.team);
 
+    if (exit_code == CLI_DONE && cli_args_has(args, "publish")) {
+        exit_code = cli_signer_publish_at_once(&signer);
+    }
     if (exit_code == CLI_DONE) {
         exit_code =
             cli_builder_option(args, "title", FMT_TEXT_TITLE, &capture->title);
@@ -269,6 +275,10 @@ static enum cli_exit run(struct cli_context *context,
     int fd = -1;
 
     if (path == NULL || !do_options_fit(args, job)) {
+        return CLI_USAGE;
+    }
+    if (cli_args_has(args, "publish") && cli_args_has(args, "unsigned")) {
+        cli_report("use either --publish or --unsigned.");
         return CLI_USAGE;
     }
     if (job == JOB_OPEN) {

@@ -18,6 +18,8 @@ static const struct cli_option options[] = {
     {"said", "DATE", "when it was said", false, false},
     {"topic", "WORD", "a topic of the claim (repeatable)", false, true},
     {"lang", "TAG", "the language of the text", false, false},
+    {"publish", NULL, "publish it now, without waiting for a verdict", false,
+     false},
     {NULL, NULL, NULL, false, false}};
 
 static enum cli_exit read_options(const struct cli_args *args,
@@ -119,6 +121,7 @@ static enum cli_exit run(struct cli_context *context,
         chosen.option = "quote";
         chosen.plan = plan_quoted;
     }
+    context->publishing.is_asked = cli_args_has(args, "publish");
     memset(&claim, 0, sizeof(claim));
     exit_code = read_options(args, &claim);
     return exit_code == CLI_DONE

@@ -22,7 +22,7 @@ static const struct cli_option options[] = {
     {"topic", "WORD", "a topic of the claim (repeatable)", false, true},
     {"lang", "TAG", "the language of the text", false, false},
     {"note", "TEXT", "tell readers what was wrong", false, false},
-    {"publish", NULL, "if your team keeps drafts: publish at once", false,
+    {"publish", NULL, "if your team's edits wait: publish at once", false,
      false},
     CLI_SPEAKER_OPTIONS,
     CLI_EFFECT_OPTIONS,

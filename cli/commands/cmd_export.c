@@ -47,14 +47,15 @@ static void tell_size(const char *path, uint64_t count, off_t size,
 static void tell_left_out(struct cli_context *context, struct store_view *view)
 {
     struct store_teams own = {.count = 0};
-    bool holds = false;
+    struct store_holding holding = {};
     enum assay_err err = store_own_teams(context->ledger, view, &own);
 
-    for (size_t i = 0; err == ASSAY_OK && !holds && i < own.count; i++) {
-        err = store_team_holds(view, &own.ids[i], &holds);
+    for (size_t i = 0; err == ASSAY_OK && !holding.unfinished && i < own.count;
+         i++) {
+        err = store_team_holds(view, &own.ids[i], &holding);
     }
     store_teams_clear(&own);
-    if (holds) {
+    if (holding.unfinished) {
         cli_note("The file has no drafts. For a colleague, add --unpublished.");
     }
 }

@@ -56,13 +56,16 @@ const struct cli_command cli_cmd_publish = {
     .positional_max = 1,
     .options = options,
     .details =
-        "If your team's verdicts need a sign-off, its claims, sources, saved "
-        "pages and verdicts stay in the desk until the last sign-off publishes "
-        "them. Other teams publish as they write, unless they run \"assay team "
-        "profile --hold yes\". Drafts are in your ledger and on the nodes in "
-        "\"assay desk list\".\n\nThis command publishes what needs no further "
-        "sign-off. A claim or verdict goes out with its sources, saved pages "
-        "and approvals. Withdrawn and replaced drafts stay in the desk. "
+        "New claims, sources and saved pages stay in the desk until a verdict "
+        "takes them out. If your team's verdicts need a sign-off, or it has "
+        "run \"assay team profile --hold yes\", verdicts wait, too. With "
+        "--hold no, nothing waits. Drafts are in your ledger and on the nodes "
+        "in \"assay desk list\".\n\nThis command publishes what needs no "
+        "further sign-off. A verdict goes out with its claim, its approvals, "
+        "the sources that it cites, what those are traced to, and their saved "
+        "pages. A first verdict that cites nothing takes the sources that its "
+        "author has added, and so does a claim without a verdict. Other "
+        "sources stay in the desk until you publish them by their ids. "
         "Publishing can't be undone.\n\nWith --at, the command prints the id "
         "of the scheduled publication; \"assay retract\" cancels it, and "
         "leaves the draft. To move the hour, run this command again. A desk "

@@ -28,6 +28,8 @@ static const struct cli_option options[] = {
     CLI_SAVE_OPTIONS,
     {"note", "TEXT", "what the evidence says (- reads standard input)", false,
      false},
+    {"publish", NULL, "publish it now, without waiting for a verdict", false,
+     false},
     {NULL, NULL, NULL, false, false}};
 
 /* No page is saved for a claim that can't be found. */
@@ -76,6 +78,7 @@ static enum cli_exit run(struct cli_context *context,
     const char *stance = cli_args_value(args, "stance");
     struct request request = {.claim = {{0}}};
 
+    context->publishing.is_asked = cli_args_has(args, "publish");
     request.source.stance = assay_stance_by_name(assay_bytes_of(stance));
     if (request.source.stance == 0) {
         cli_report("--stance must be supports, refutes or context, not %s.",

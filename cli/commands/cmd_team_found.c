@@ -35,8 +35,8 @@ static const struct cli_option options[] = {
     {"contact", "TEXT", "how to reach the team", false, false},
     {"lang", "LANG", "a language the team works in (repeatable)", false, true},
     {"hold", "yes|no",
-     "keep checks in the desk until they are published (default: if verdicts "
-     "need sign-offs)",
+     "yes: even verdicts wait to be published; no: nothing waits (default: "
+     "claims, sources and saved pages wait)",
      false, false},
     {"signoffs", "K", "sign-offs that a new member's verdicts need", false,
      false},

@@ -122,8 +122,8 @@ static const struct cli_option options[] = {
     {"word", "RATING=WORD", "your own word for a rating (repeatable)", false,
      true},
     {"hold", "yes|no",
-     "keep checks in the desk until they are published (default: if verdicts "
-     "need sign-offs)",
+     "yes: even verdicts wait to be published; no: nothing waits (default: "
+     "claims, sources and saved pages wait)",
      false, false},
     {"signoffs", "K",
      "sign-offs that the verdicts of checkers and new members need", false,

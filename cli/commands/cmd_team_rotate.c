@@ -204,8 +204,7 @@ static enum cli_exit prepare(struct cli_team_act *act,
                                           .grant = rotation->root.grant,
                                           .team = rotation->root.team};
         code = cli_context_err(context,
-                               store_team_holds(view, &rotation->root.team,
-                                                &act->signer.does_team_hold));
+                               cli_signer_read_holding(view, &act->signer));
     }
     if (code == CLI_DONE) {
         code = cli_team_act_lasts(act, view, &rotation->lasts);

@@ -64,6 +64,8 @@ static enum cli_exit add_signer(struct cli_load *load, const char *team,
     enum cli_exit exit_code =
         cli_signer_choose_for(load->context, team, as, &added->signer);
     if (exit_code == CLI_DONE) {
+        /* A manifest is finished work. */
+        added->signer.holds_unfinished = false;
         added->team = team;
         added->as = as;
         added->same = first_like(load, &added->signer);

@@ -86,7 +86,7 @@ static const struct group reasons[] = {
      "Ask that desk, or take one off your own pages with assay takedown or "
      "with: assay hide RECORD"},
     {"draft", "These drafts would stay in the desk:",
-     "These drafts stay in the desk:", NULL},
+     "These drafts stay in the desk:", "To publish one: assay publish RECORD"},
     {"discarded", "These sources would be discarded with the edit:",
      "These sources were discarded with the edit:",
      "To keep one, name it with --cite in another edit, or run: assay publish "

@@ -39,6 +39,7 @@ void cli_act_begin(struct cli_context *context, struct store_batch *batch,
                     signer->secret != NULL ? signer->secret->bytes : NULL,
                     context->now_s);
     act_out->makes_drafts = signer->does_team_hold;
+    act_out->holds_unfinished = signer->holds_unfinished;
     act_out->publishes = context->publishing.is_asked;
     act_out->at_s = context->publishing.at_s;
     act_out->choosing = cli_choices_begin(context);

@@ -20,12 +20,17 @@ static bool has_option(const struct cli_command *command, const char *name)
     return false;
 }
 
+static bool may_have_effect(const struct cli_command *command)
+{
+    return has_option(command, "yes") && has_option(command, "dry-run") &&
+           !command->shows_own_plan;
+}
+
 /* A verdict or wording has an effect to show only if it is to be published. */
 static bool has_effect(const struct cli_command *command,
                        const struct cli_args *args)
 {
-    return has_option(command, "yes") && has_option(command, "dry-run") &&
-           !command->shows_own_plan &&
+    return may_have_effect(command) &&
            (!has_option(command, "publish") || cli_args_has(args, "publish") ||
             cli_args_has(args, "at") || cli_args_has(args, "dry-run"));
 }
@@ -39,7 +44,7 @@ static enum cli_exit show(struct cli_context *context, FILE *out,
     if (code == CLI_DONE) {
         cli_effect_text(out, view, context->effect.found, form);
     }
-    if (context->effect.agreed == NULL) {
+    if (context->effect.is_wanted && context->effect.agreed == NULL) {
         (void)fflush(out);
         cli_private_details_tell(
             json_object_get(context->effect.found, "warnings"));
@@ -165,11 +170,16 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
 
     context->effect.is_wanted = has_effect(command, args);
     if (!context->effect.is_wanted) {
-        /* In a desk without drafts, a quote is public at once. */
+        context->effect.names_drafts = may_have_effect(command);
+        /* A quote may be public at once. */
         if (has_option(command, "quote") && cli_confirm_asks(args)) {
             context->effect.ask = cli_confirm_ask;
         }
         code = command->run(context, args);
+        if (code == CLI_DONE && context->effect.found != NULL &&
+            !context->effect.is_wanted) {
+            code = show(context, stderr, CLI_EFFECT_STAYS);
+        }
     } else {
         code = (cli_args_has(args, "dry-run") ? tell_only : run)(context,
                                                                  command, args);

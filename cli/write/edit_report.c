@@ -155,6 +155,8 @@ void cli_edit_move_report(struct store_act *act,
                         STORE_REFUSAL_NOT_THE_AUTHOR, &old.item.id)) {
         return;
     }
+    const bool is_public = !old.item.is_waiting;
+
     request->edit.source_count = 0;
     if (store_claims_differ(&request->before.claim, &request->after.claim)) {
         store_act_edit(act, &request->edit);
@@ -164,10 +166,16 @@ void cli_edit_move_report(struct store_act *act,
                                                STORE_FOR_DESK, &wordings))) {
         return;
     }
+    const bool publishes = act->publishes;
+
+    act->publishes |= is_public && store_act_finishes(act);
     store_act_source(act, &wordings.current, &request->after.source);
     const struct assay_id report = act->outcome.id;
 
-    store_act_publish_new(act, &report);
+    act->publishes = publishes;
+    if (act->at_s != 0) {
+        store_act_publish_new(act, &report);
+    }
     (void)store_act_put_note(act, &retraction, assay_bytes_of(NOTE));
     act->outcome.id = report;
 }

@@ -42,11 +42,6 @@ void cli_hints_report(const struct store_outcome *outcome)
     if ((outcome->hints & STORE_HINT_SOURCE_DROPPED) != 0) {
         cli_note("A source is withdrawn or missing, and is not cited again.");
     }
-    if ((outcome->hints & STORE_HINT_SOURCE_STAYS) != 0) {
-        cli_note("A new source of yours stays a draft, since a minor edit "
-                 "takes only those that you name with --cite. See: assay list "
-                 "waiting");
-    }
     if ((outcome->hints & STORE_HINT_NOTE_LEFT_OUT) != 0) {
         cli_note(
             "Readers never saw the earlier version, so the note is left out.");

@@ -49,8 +49,7 @@ static bool is_citable(const struct cli_statement *statement,
            !store_cover_is_any(
                store_cover_of(statement->view, NULL, &item->id)) &&
            !is_reserved(statement, item) &&
-           !store_edited_is_left_over(statement->view, &item->row->record,
-                                      NULL);
+           !store_edited_drops_source(statement->view, &item->row->record);
 }
 
 static enum assay_err add_sources(const struct cli_statement *statement,

@@ -11,6 +11,7 @@
 #include "act.h"
 #include "input.h"
 #include "protocol/check.h"
+#include "refusals.h"
 #include "store/acts/successors.h"
 #include "store/log.h"
 #include "store/teams/desk_peers.h"
@@ -329,8 +330,7 @@ static enum cli_exit take(struct cli_context *context,
         .signoffs = choice->authority.signoffs,
     };
     if (code == CLI_DONE) {
-        err = store_team_holds(view, &signer_out->team,
-                               &signer_out->does_team_hold);
+        err = cli_signer_read_holding(view, signer_out);
     }
     store_view_end(view);
     return err == ASSAY_OK ? code : cli_report_err("the team", err, NULL);
@@ -415,6 +415,29 @@ static enum cli_exit pretend(struct cli_signer *signer)
     randombytes_buf(bytes, ASSAY_SECRET_SIZE);
     memcpy(bytes + ASSAY_SECRET_SIZE - ASSAY_KEY_SIZE, signer->key.key.bytes,
            ASSAY_KEY_SIZE);
+    return CLI_DONE;
+}
+
+enum assay_err cli_signer_read_holding(struct store_view *view,
+                                       struct cli_signer *signer)
+{
+    struct store_holding holding = {};
+    const enum assay_err err = store_team_holds(view, &signer->team, &holding);
+
+    signer->does_team_hold = holding.all;
+    signer->holds_unfinished = holding.unfinished;
+    return err;
+}
+
+enum cli_exit cli_signer_publish_at_once(struct cli_signer *signer)
+{
+    if (signer->role != ASSAY_ROLE_EDITOR && signer->signoffs > 0) {
+        return cli_refusal_report(
+            &(struct store_outcome){.refusal = STORE_REFUSAL_MAY_NOT_PUBLISH},
+            NULL);
+    }
+    signer->does_team_hold = false;
+    signer->holds_unfinished = false;
     return CLI_DONE;
 }
 

@@ -18,7 +18,8 @@ struct cli_signer {
     enum assay_role role;
     bool is_root;
     uint32_t signoffs;           /* That its verdicts need. */
-    bool does_team_hold;         /* New checks wait until they are published. */
+    bool does_team_hold;         /* Even verdicts wait to be published. */
+    bool holds_unfinished;       /* New claims, sources and saved pages do. */
     struct store_secret *secret; /* NULL until it is unlocked. */
 };
 
@@ -46,6 +47,14 @@ enum cli_exit cli_signer_of_grant(struct cli_context *context,
  * name NULL: that of --as, else the only key there is. */
 enum cli_exit cli_signer_key(struct cli_context *context, const char *name,
                              struct cli_signer *signer_out);
+
+/* Notes which of its team's new records wait. */
+ASSAY_MUST_CHECK enum assay_err
+cli_signer_read_holding(struct store_view *view, struct cli_signer *signer);
+
+/* For --publish: what it signs is public at once, as in a desk that holds
+ * nothing. Refuses a member who may not publish. */
+enum cli_exit cli_signer_publish_at_once(struct cli_signer *signer);
 
 /* Unlocks the key of a signer that was chosen: passphrase from
  * $ASSAY_PASSPHRASE_FILE or the terminal. Nothing to do where it is. */

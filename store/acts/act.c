@@ -98,6 +98,7 @@ static void schedule(struct store_act *act)
 static void find_author(struct store_act *act, const struct assay_id *grant)
 {
     const struct assay_authority *by = NULL;
+    struct store_holding holding = {};
 
     act->err = store_view_authority(store_act_view(act), grant, &by);
     if (act->err != ASSAY_OK || by == NULL) {
@@ -105,8 +106,9 @@ static void find_author(struct store_act *act, const struct assay_id *grant)
         return;
     }
     act->by = *by;
-    act->err = store_team_holds(store_act_view(act), &act->by.team,
-                                &act->makes_drafts);
+    act->err = store_team_holds(store_act_view(act), &act->by.team, &holding);
+    act->makes_drafts = holding.all;
+    act->holds_unfinished = holding.unfinished;
 }
 
 void store_act_begin_reading(struct store_act *act, struct store_view *view,

@@ -14,8 +14,10 @@
  * finds a refusal this way before it asks for a passphrase, and a node hands
  * the plan to the browser, which checks it and signs it anew.
  *
- * Every record is marked on its way in: it is a draft if its team keeps drafts,
- * if it names a draft, or if its author may not publish what it would change.
+ * Every record is marked on its way in: it is a draft if its team holds such
+ * records, if it names a draft, or if its author may not publish what it would
+ * change. By default a team holds only unfinished work: its claims and sources
+ * wait, and a verdict, an edit or an objection publishes what it needs.
  *
  * An act keeps its first failure, and later calls do nothing. So call any
  * number of planners, and look at the result of store_act_end. That is
@@ -56,7 +58,6 @@ enum store_hint {
     STORE_HINT_NO_SIGNOFF = 256,     /* Only an editor's approval counts. */
     STORE_HINT_MORE_REVIEWS = 512,   /* Other editors' reviews go on. */
     STORE_HINT_DOWN_ALREADY = 1024,
-    STORE_HINT_SOURCE_STAYS = 2048,   /* A minor edit doesn't cite the draft. */
     STORE_HINT_CANCELLED = 4096,      /* The act has ended a schedule, */
     STORE_HINT_MOVED = 8192,          /* or made another in its place, */
     STORE_HINT_NOT_CANCELLED = 16384, /* or stopped one that it can't cancel. */
@@ -101,9 +102,9 @@ struct store_outcome {
 /* What one member does in one batch. */
 struct store_act {
     /* The caller may set these once the act has begun. */
-    bool publishes;    /* A verdict, wording or edit goes out at once, */
-    uint64_t at_s;     /* or at this Unix time. */
-    bool makes_drafts; /* At first, whether the team keeps drafts. */
+    bool publishes;    /* What is signed goes out at once. */
+    uint64_t at_s;     /* A verdict, wording or edit does at this Unix time. */
+    bool makes_drafts; /* At first, whether the team's verdicts wait, too. */
     struct store_choosing choosing;
 
     struct store_outcome outcome;
@@ -118,7 +119,8 @@ struct store_act {
     uint64_t now_s;
     uint64_t schedule_lsn; /* The records from here on wait for at_s. */
     struct assay_bytes edit_reason; /* For withdrawing an edited source. */
-    bool will_publish; /* The caller publishes later in this batch. */
+    bool holds_unfinished; /* New claims, sources and saved pages wait. */
+    bool will_publish;     /* The caller publishes later in this batch. */
     /* It reads a check for an import, which neither brings back a retracted
      * version nor leaves a draft behind. */
     bool reads_for_import;
@@ -249,8 +251,9 @@ void store_act_edit(struct store_act *act, const struct store_edit *edit);
 void store_act_approve(struct store_act *act, const struct assay_id *id,
                        struct assay_bytes note);
 
-/* Publishes a draft and what goes with it. A claim stands for its verdict. With
- * at_s, this takes the place of an earlier schedule of the check. */
+/* Publishes a draft and what goes with it: for a verdict, the sources that it
+ * cites. A claim stands for its verdict. With at_s, this takes the place of an
+ * earlier schedule of the check. */
 void store_act_publish(struct store_act *act, const struct assay_id *id);
 
 /* Lets out late records (docs/engineers/records.md, 15.5). */

@@ -105,7 +105,7 @@ static bool is_only_theirs(struct discarding *discarding,
     return is_named;
 }
 
-/* Its links stay, since they tell which new sources were of the edit. */
+/* Its links stay, since they tell which check its new sources are of. */
 static void add_wording(struct discarding *discarding,
                         const struct assay_id *id)
 {

@@ -14,7 +14,7 @@
  * and, if a colleague rejects it, its author's earlier drafts. It adds nothing
  * unless the record waits and readers have its check. What a colleague's draft
  * needs, or the member may not retract, is left out. New sources need no
- * retraction, since they stay with their edit (../publish/new_sources.h).
+ * retraction, since they stay with their edit (../publish/edited.h).
  */
 void store_act_list_edit(struct store_act *act, const struct assay_id *id,
                          struct assay_buffer *ids);

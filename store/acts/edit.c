@@ -2,6 +2,7 @@
 #include "edit.h"
 
 #include "../fact_check/wordings.h"
+#include "../publish/edited.h"
 #include "../publish/same_verdict.h"
 #include "judge.h"
 #include "merge.h"
@@ -167,15 +168,14 @@ static void keep_date(const struct store_editing *editing,
     }
 }
 
-static struct assay_id put_verdict(struct store_editing *editing,
-                                   const struct store_edit_decision *decision,
-                                   const struct assay_id *claim)
+static void write_verdict(struct store_editing *editing,
+                          const struct store_edit_decision *decision,
+                          const struct assay_id *claim, struct store_body *body)
 {
     const struct store_edited_verdict *published =
         &editing->verdicts[STORE_PUBLIC];
     struct assay_verdict verdict = editing->verdicts[STORE_NEWEST].fields;
     struct store_act *act = editing->act;
-    struct store_body body;
     char day[DAY_SIZE];
 
     store_act_name(act, &editing->draft, ASSAY_REL_ON, claim);
@@ -200,8 +200,7 @@ static struct assay_id put_verdict(struct store_editing *editing,
         keep_date(editing, &verdict, day);
     }
     store_act_settle_headline(act, &editing->draft, &verdict);
-    store_verdict_write(verdict, &body);
-    return store_act_put_body(act, &editing->draft, &body);
+    store_verdict_write(verdict, body);
 }
 
 static bool is_of_check(const struct store_editing *editing,
@@ -257,6 +256,23 @@ static void name_drafter(struct store_editing *editing,
     }
 }
 
+/* A source that readers never had is no part of the published check. If the
+ * verdict cites it, the edit gets that from the citations. */
+static bool is_of_edit(const struct store_editing *editing,
+                       const struct assay_id *version)
+{
+    const struct store_edited_verdict *verdicts = editing->verdicts;
+    struct store_act *act = editing->act;
+    struct store_target source;
+
+    return (verdicts[STORE_NEWEST].is_there &&
+            !assay_id_equal(&verdicts[STORE_NEWEST].id,
+                            &verdicts[STORE_PUBLIC].id)) ||
+           (store_act_find(act, version, 0, &source) &&
+            store_edited_published(store_act_view(act), &source.row.record) !=
+                nullptr);
+}
+
 static void decide(struct store_editing *editing,
                    struct store_edit_decision *decision)
 {
@@ -269,13 +285,12 @@ static void decide(struct store_editing *editing,
     decision->has_new_fields = merge_verdict(editing);
     store_editing_imply_cause(editing, decision);
     store_editing_check_named(editing, &edit->claim, edit->from_verdict);
-    store_editing_check_named_sources(editing,
-                                      decision->cause == STORE_EDIT_MINOR);
+    store_editing_check_named_sources(editing);
     for (size_t i = 0; i < edit->source_count; i++) {
         if (is_of_check(editing, &edit->sources[i].from) &&
             store_act_draft_source(editing->act, &edit->sources[i])) {
-            decision->has_new_sources = true;
             decision->last = editing->act->outcome.id;
+            decision->has_new_sources |= is_of_edit(editing, &decision->last);
         }
     }
     store_editing_cite(editing, decision->cause == STORE_EDIT_MINOR);
@@ -285,7 +300,7 @@ static void decide(struct store_editing *editing,
     }
 }
 
-/* Returns whether there is anything to publish. */
+/* Returns whether the check itself has changed. */
 static bool sign(struct store_editing *editing,
                  struct store_edit_decision *decision)
 {
@@ -310,27 +325,31 @@ static bool sign(struct store_editing *editing,
         decision->last = claim;
     }
     if (needs_verdict(editing, decision, &claim)) {
-        decision->last = put_verdict(editing, decision, &claim);
+        struct store_body body;
+
+        write_verdict(editing, decision, &claim, &body);
+        decision->last = store_act_put_body(act, &editing->draft, &body);
         store_editing_check_mark(act, &decision->last);
         return true;
     }
     return has_wording || decision->has_new_sources;
 }
 
-/* A team without drafts publishes as it writes, unless a sign-off is needed.
- * Only what it chose to keep stays: a claim that waits for its verdict, or what
- * it has scheduled. */
+/* A team whose verdicts don't wait publishes its edits, unless a sign-off is
+ * needed. A claim that waits for its verdict stays, and so does what the team
+ * has scheduled. */
 static bool publishes_anyway(const struct store_editing *editing)
 {
     const struct store_act *act = editing->act;
     const struct assay_verdict *wanted = editing->edit->verdict;
-    const bool has_verdict = editing->verdicts[STORE_NEWEST].is_there ||
-                             (wanted != NULL && wanted->rating != 0);
+    const bool had_verdict = editing->verdicts[STORE_NEWEST].is_there;
+    const bool rates = !had_verdict && wanted != NULL && wanted->rating != 0;
 
     return !act->makes_drafts && !editing->is_reserved &&
-           editing->claims[STORE_PUBLIC].is_there &&
+           (editing->claims[STORE_PUBLIC].is_there ||
+            (rates && store_act_finishes(act))) &&
            assay_holding_may_release(&act->by) &&
-           (act->by.signoffs == 0 || !has_verdict);
+           (act->by.signoffs == 0 || !(had_verdict || rates));
 }
 
 /* A change of the claim alone is no reason to publish a reserved verdict. */
@@ -382,9 +401,15 @@ static void carry_out(struct store_editing *editing)
     act->makes_drafts |= editing->is_reserved;
     decide(editing, &decision);
     check_reserved(editing, &decision);
-    (void)store_act_need(
-        act, sign(editing, &decision) || only_moves(editing, &decision),
-        STORE_REFUSAL_UNCHANGED, NULL);
+    if (!sign(editing, &decision)) {
+        /* The next version of a draft source goes out only on request. */
+        act->publishes = publishes;
+        (void)store_act_need(
+            act,
+            !assay_id_equal(&decision.last, &(struct assay_id){}) ||
+                only_moves(editing, &decision),
+            STORE_REFUSAL_UNCHANGED, NULL);
+    }
     store_act_publish_new(act, &decision.last);
     act->outcome.id = decision.last;
     act->makes_drafts = makes_drafts;
@@ -446,10 +471,11 @@ static void run(struct store_act *act, const struct store_edit *edit,
     if (keeps_verdict) {
         const struct store_edit_decision decision = {.cause =
                                                          STORE_EDIT_UNSTATED};
+        struct store_body body;
 
         store_editing_cite(editing, false);
-        act->outcome.id = put_verdict(editing, &decision, &edit->claim);
-        store_act_publish_new(act, &act->outcome.id);
+        write_verdict(editing, &decision, &edit->claim, &body);
+        store_act_put_verdict(act, &editing->draft, &body);
     } else if (act->err == ASSAY_OK) {
         carry_out(editing);
     }

@@ -145,8 +145,7 @@ void store_editing_check_named(const struct store_editing *editing,
                                const struct assay_id *verdict);
 
 /* The same for sources. It comes before their next versions are written. */
-void store_editing_check_named_sources(const struct store_editing *editing,
-                                       bool is_minor);
+void store_editing_check_named_sources(const struct store_editing *editing);
 
 /* Refuses another wording if the claim can't have one. */
 bool store_editing_may_reword(const struct store_editing *editing);

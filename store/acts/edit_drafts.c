@@ -4,7 +4,6 @@
  * edit. */
 #include "edit.h"
 
-#include "../publish/bundle.h"
 #include "../publish/edited.h"
 #include "sources.h"
 #include "system/array.h"
@@ -54,66 +53,6 @@ static void check_source(const struct store_editing *editing,
     }
 }
 
-/* The naming of a waiting edit is checked, and stands for that of its sources.
- */
-static bool is_of_waiting_edit(const struct store_editing *editing,
-                               const struct assay_record *source)
-{
-    const struct store_edited_verdict *newest =
-        &editing->verdicts[STORE_NEWEST];
-
-    return !assay_id_equal(&newest->id, &editing->verdicts[STORE_PUBLIC].id) &&
-           (store_draft_names(&newest->named, ASSAY_REL_CITES, &source->id) ||
-            assay_record_about(source, ASSAY_REL_EDIT_OF) != NULL);
-}
-
-static void check_added_source(const struct store_editing *editing,
-                               const struct assay_id *id, bool is_minor)
-{
-    struct store_act *act = editing->act;
-    struct store_target source;
-
-    if (names_source(editing->edit, id) ||
-        !store_act_find(act, id, 0, &source) ||
-        is_of_waiting_edit(editing, &source.row.record)) {
-        return;
-    }
-    const bool is_own = store_act_is_own_work(act, &source.item);
-
-    if (is_minor && store_edited_published(store_act_view(act),
-                                           &source.row.record) == NULL) {
-        act->outcome.hints |= is_own ? STORE_HINT_SOURCE_STAYS : 0;
-    } else {
-        (void)store_act_need(act, is_own, STORE_REFUSAL_COLLEAGUES_DRAFT, id);
-    }
-}
-
-/* A new source goes out with an update or a correction, cited or not. */
-static void check_added_sources(const struct store_editing *editing,
-                                bool is_minor)
-{
-    struct store_act *act = editing->act;
-    struct store_view *view = store_act_view(act);
-    struct store_lsn_set drafts = {0};
-    struct store_target claim;
-    struct store_row row;
-
-    if (store_act_find(act, &editing->claims[STORE_NEWEST].id, 0, &claim) &&
-        store_act_ok(act,
-                     store_lsn_set_init(&drafts, store_view_last_lsn(view)))) {
-        (void)store_act_ok(act,
-                           store_bundle_gather(view, &act->by.team,
-                                               &claim.row.record, &drafts));
-    }
-    for (size_t i = 0; i < drafts.count; i++) {
-        if (store_act_ok(act, store_view_by_lsn(view, drafts.list[i], &row)) &&
-            row.record.payload.kind == ASSAY_KIND_SOURCE) {
-            check_added_source(editing, &row.record.id, is_minor);
-        }
-    }
-    store_lsn_set_clear(&drafts);
-}
-
 bool store_editing_drops_note(const struct store_editing *editing)
 {
     const struct store_edited_verdict *published =
@@ -154,8 +93,7 @@ void store_editing_check_named(const struct store_editing *editing,
     }
 }
 
-void store_editing_check_named_sources(const struct store_editing *editing,
-                                       bool is_minor)
+void store_editing_check_named_sources(const struct store_editing *editing)
 {
     const struct store_draft *newest = &editing->verdicts[STORE_NEWEST].named;
     const struct store_edit *edit = editing->edit;
@@ -174,8 +112,5 @@ void store_editing_check_named_sources(const struct store_editing *editing,
     }
     for (size_t i = 0; i < edit->source_count; i++) {
         check_source(editing, &edit->sources[i].from);
-    }
-    if (editing->verdicts[STORE_PUBLIC].is_there) {
-        check_added_sources(editing, is_minor);
     }
 }

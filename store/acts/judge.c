@@ -308,9 +308,8 @@ void store_act_judge(struct store_act *act,
     }
     store_act_settle_headline(act, &draft, &verdict);
     store_verdict_write(verdict, &body);
-    act->outcome.id = store_act_put_body(act, &draft, &body);
+    store_act_put_verdict(act, &draft, &body);
     if (lacks_cause && !is_move(act, &act->outcome.id)) {
         act->outcome.hints |= STORE_HINT_NO_CAUSE;
     }
-    store_act_publish_new(act, &act->outcome.id);
 }

@@ -258,7 +258,8 @@ struct assay_id store_act_put(struct store_act *act, struct store_draft *draft)
 {
     const struct store_mark_author author = {
         .team = act->by.team,
-        .makes_drafts = act->makes_drafts || act->at_s != 0,
+        .makes_drafts =
+            act->makes_drafts || act->holds_unfinished || act->at_s != 0,
         .may_replace = act->by.signoffs > 0 || act->will_publish ||
                        store_act_is_publishing(act),
         .needs_editor = !assay_holding_may_release(&act->by)};

@@ -49,8 +49,9 @@ static void put_all(struct store_act *act,
     struct store_body body;
 
     details.has_site = false;
-    if (details.has_signoffs && details.signoffs == 0 && !details.has_hold) {
-        details.has_hold = details.holds = act->makes_drafts;
+    if (details.has_signoffs && details.signoffs == 0 && !details.has_hold &&
+        act->makes_drafts) {
+        details.has_hold = details.holds = true;
     }
     if (says_any(&details)) {
         put_profile(act, &details);
@@ -171,12 +172,12 @@ void store_act_change_profile(struct store_act *act,
 
 void store_act_keep_drafts(struct store_act *act)
 {
-    bool holds = true;
+    struct store_holding holding = {};
 
     if (act->makes_drafts &&
         store_act_ok(act, store_team_holds(store_act_view(act), &act->by.team,
-                                           &holds)) &&
-        !holds) {
+                                           &holding)) &&
+        !holding.all) {
         put_profile(act,
                     &(struct assay_profile){.has_hold = true, .holds = true});
     }

@@ -75,7 +75,7 @@ static struct assay_id write_publish(struct store_act *act,
 
 static struct assay_id release_keeping(struct store_act *act,
                                        const struct assay_id *id, bool is_asked,
-                                       const struct store_kept_hour *kept)
+                                       const struct store_schedule *kept)
 {
     /* A plan is tested again at its hour, when nothing is fresh. */
     struct store_release plan = {
@@ -323,6 +323,49 @@ void store_act_publish_new(struct store_act *act, const struct assay_id *id)
     }
 }
 
+void store_act_publish_entered(struct store_act *act)
+{
+    const struct assay_id id = act->outcome.id;
+
+    if (act->at_s == 0) {
+        store_act_publish_new(act, &id);
+    }
+}
+
+bool store_act_finishes(const struct store_act *act)
+{
+    return act->holds_unfinished && !act->makes_drafts;
+}
+
+static bool replaces_draft(struct store_act *act,
+                           const struct store_draft *verdict)
+{
+    struct store_stage stage;
+    struct store_row row;
+
+    for (size_t i = 0; i < verdict->about_count; i++) {
+        if (verdict->about[i].relation == ASSAY_REL_SUPERSEDES &&
+            store_act_found(act, store_stage_find(store_act_view(act),
+                                                  &verdict->about[i].id, &row,
+                                                  &stage)) &&
+            stage.waits && !stage.is_dropped) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void store_act_put_verdict(struct store_act *act, struct store_draft *draft,
+                           struct store_body *body)
+{
+    const bool publishes = act->publishes;
+
+    act->publishes |= store_act_finishes(act) && !replaces_draft(act, draft);
+    act->outcome.id = store_act_put_body(act, draft, body);
+    store_act_publish_new(act, &act->outcome.id);
+    act->publishes = publishes;
+}
+
 /* Whether the act has written a draft that needs nobody else to go out. */
 static bool may_schedule(struct store_act *act, struct store_target *draft_out)
 {
@@ -349,9 +392,7 @@ void store_act_settle_schedules(struct store_act *act)
         find_schedule(act, &act->outcome.id, &schedule) &&
         schedule.at_s > act->now_s && store_act_has_stopped(act, &schedule)) {
         act->at_s = schedule.at_s;
-        (void)release_keeping(
-            act, &act->outcome.id, true,
-            &(struct store_kept_hour){schedule, act->begin_lsn});
+        (void)release_keeping(act, &act->outcome.id, true, &schedule);
     }
     store_act_cancel_stale(act);
 }

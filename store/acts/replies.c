@@ -6,6 +6,7 @@
 #include "../chain/wordings.h"
 #include "../public/cover.h"
 #include "protocol/kind_row.h"
+#include "publish.h"
 
 /* The chain's longest page. Verdicts that count come first. */
 #define VERDICTS_MAX 4096
@@ -138,9 +139,11 @@ void store_act_challenge(struct store_act *act, const struct assay_id *id,
                          struct assay_bytes reason, struct store_ids cites)
 {
     struct store_draft challenge = store_draft_on(ASSAY_KIND_CHALLENGE, id);
+    const bool publishes = act->publishes;
     struct store_target target;
 
     if (store_act_find(act, id, 0, &target)) {
+        act->publishes = store_act_finishes(act) && !target.item.is_waiting;
         (void)store_act_need(
             act,
             assay_kind_replies_to(ASSAY_KIND_CHALLENGE,
@@ -149,6 +152,8 @@ void store_act_challenge(struct store_act *act, const struct assay_id *id,
     }
     store_act_cite(act, &challenge, cites);
     act->outcome.id = store_act_put_note(act, &challenge, reason);
+    store_act_publish_entered(act);
+    act->publishes = publishes;
 }
 
 void store_act_carry(struct store_act *act, const struct assay_id *id,

@@ -6,6 +6,7 @@
 #include "merge.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/trace.h"
+#include "publish.h"
 
 /* Earlier drafts that a version names, since a verdict may cite any of them. */
 #define DRAFTS_MAX 32
@@ -294,5 +295,6 @@ void store_act_source(struct store_act *act, const struct assay_id *claim,
 
     if (store_act_has(act, claim, ASSAY_KIND_CLAIM)) {
         put_source(act, &draft, source);
+        store_act_publish_entered(act);
     }
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wordings.h"
 
+#include "../chain/withheld.h"
 #include "../fact_check/whole.h"
 #include "../public/cover.h"
 #include "../publish/edited.h"
@@ -184,6 +185,7 @@ struct assay_id store_act_put_wording(struct store_act *act,
                                       const struct store_rewording *rewording)
 {
     const bool makes_drafts = act->makes_drafts;
+    const bool holds_unfinished = act->holds_unfinished;
     struct store_draft draft = {.kind = ASSAY_KIND_CLAIM};
     struct assay_id published;
     const bool has_public = store_act_found(
@@ -193,12 +195,14 @@ struct assay_id store_act_put_wording(struct store_act *act,
         !has_public || !assay_id_equal(&published, &rewording->old);
 
     act->makes_drafts |= is_draft || link_would_wait(act, &published);
+    act->holds_unfinished = false;
     if (has_public && rewording->is_minor) {
         store_act_name(act, &draft, ASSAY_REL_MINOR_EDIT_OF, &published);
     }
     const struct assay_id id = put_claim(act, &draft, rewording->claim);
 
     act->makes_drafts = makes_drafts;
+    act->holds_unfinished = holds_unfinished;
     if (is_draft) {
         put_link(act, &id, ASSAY_REL_REPLACES, &rewording->old,
                  ASSAY_BYTES_NONE);
@@ -216,11 +220,17 @@ struct assay_id store_act_put_wording(struct store_act *act,
     return id;
 }
 
-void store_act_claim(struct store_act *act, const struct assay_claim *claim)
+static void enter(struct store_act *act, const struct assay_claim *claim)
 {
     struct store_draft draft = {.kind = ASSAY_KIND_CLAIM};
 
     act->outcome.id = put_claim(act, &draft, claim);
+}
+
+void store_act_claim(struct store_act *act, const struct assay_claim *claim)
+{
+    enter(act, claim);
+    store_act_publish_entered(act);
 }
 
 void store_act_reword_alone(struct store_act *act, const struct assay_id *claim,
@@ -228,11 +238,15 @@ void store_act_reword_alone(struct store_act *act, const struct assay_id *claim,
                             struct assay_bytes note)
 {
     const bool is_minor = check_rewording(act, claim, wording) && note.len == 0;
+    const bool publishes = act->publishes;
 
+    act->publishes |= store_act_finishes(act) &&
+                      store_is_published(store_act_view(act), claim);
     act->outcome.id = store_act_put_wording(
         act, &(struct store_rewording){*claim, wording, note, is_minor, NULL});
     store_act_publish_new(act, &act->outcome.id);
     act->outcome.subject = *claim;
+    act->publishes = publishes;
 }
 
 void store_act_reword(struct store_act *act, const struct assay_id *claim,
@@ -256,7 +270,7 @@ void store_act_carry_on(struct store_act *act, const struct assay_id *theirs,
         store_act_need(act, !store_act_is_own(act, &old.item),
                        STORE_REFUSAL_OWN_DESK, theirs)) {
         act->makes_drafts = true;
-        store_act_claim(act, claim);
+        enter(act, claim);
         act->makes_drafts = makes_drafts;
         put_link(act, &act->outcome.id, ASSAY_REL_REPLACES, theirs,
                  ASSAY_BYTES_NONE);
@@ -323,7 +337,7 @@ void store_act_split(struct store_act *act, const struct assay_id *whole,
     act->makes_drafts |=
         stage.waits ||
         store_cover_of(store_act_view(act), &act->by.team, whole).is_taken_down;
-    store_act_claim(act, &part);
+    enter(act, &part);
     act->makes_drafts = makes_drafts;
     put_link(act, &act->outcome.id, ASSAY_REL_PART_OF, whole, ASSAY_BYTES_NONE);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "bundle.h"
 
+#include "../chain/chain.h"
 #include "../chain/withheld.h"
 #include "../chain/wordings.h"
 #include "../desk/stage.h"
@@ -13,11 +14,15 @@
 /* Only the claim of the record that was named brings these. */
 #define OF_CLAIM                                                               \
     (STORE_BOND(SOURCES) | STORE_BOND(LINKS) | STORE_BOND(WORDINGS))
+#define OF_ANY (~(OF_CLAIM | STORE_BOND(SUBJECT)))
 
 struct gathering {
     const struct assay_id *team;
     const struct assay_record *subject;
-    const struct store_kept_hour *kept; /* Or NULL. */
+    const struct store_schedule *kept; /* Or NULL. */
+    /* Whose sources go out uncited; or NULL. */
+    const struct assay_authority *author;
+    bool has_source; /* The last step has met one that goes out. */
 };
 
 static bool find(struct store_walk *walk, const struct assay_id *id,
@@ -47,82 +52,80 @@ static void take(struct store_walk *walk, struct store_row *row)
     }
 }
 
-static bool was_planned(struct store_walk *walk, const struct assay_id *id)
+/* Whether the schedule had a draft, or an earlier version of it. */
+static bool was_planned(struct store_walk *walk,
+                        const struct assay_record *draft)
 {
     const struct gathering *gathering = walk->context;
+    bool is_found =
+        store_schedule_releases(walk->view, gathering->kept, &draft->id);
 
-    return store_schedule_releases(walk->view, &gathering->kept->schedule, id);
+    for (size_t i = 0; !is_found && i < draft->payload.about_count; i++) {
+        const struct assay_about *about = &draft->payload.about[i];
+
+        is_found =
+            about->relation == ASSAY_REL_EDIT_OF &&
+            store_schedule_releases(walk->view, gathering->kept, &about->id);
+    }
+    return is_found;
 }
 
-/* Whether the schedule had a link to or from a claim. */
+static bool is_authors(struct store_walk *walk, const struct store_row *source)
+{
+    const struct gathering *gathering = walk->context;
+    struct store_stage stage;
+
+    return gathering->author != nullptr &&
+           store_walk_ok(walk, store_stage_of(walk->view, source, &stage)) &&
+           is_ours(walk, &stage) &&
+           assay_validity_same_person(stage.author, gathering->author) &&
+           !store_edited_drops_source(walk->view, &source->record) &&
+           (gathering->kept == nullptr || was_planned(walk, &source->record));
+}
+
+static bool is_chosen(struct store_walk *walk, const struct assay_record *claim,
+                      struct store_row *source)
+{
+    struct gathering *gathering = walk->context;
+    const struct assay_record *subject = gathering->subject;
+
+    (void)claim;
+    if (is_authors(walk, source) ||
+        store_edited_goes_with(walk->view, &source->record, subject)) {
+        take(walk, source);
+    }
+    const bool goes = store_lsn_set_has(walk->found, source->lsn);
+
+    gathering->has_source |= goes;
+    return goes;
+}
+
+/* Whether the schedule had a link to or from a claim. A new wording has copies
+ * of its links. */
 static bool had_link(struct store_walk *walk, const struct assay_id *claim)
 {
     struct store_row link;
     uint64_t lsn = 0;
 
     while (store_walk_next(walk, claim, ASSAY_KIND_LINK, &lsn, &link)) {
-        if (was_planned(walk, &link.record.id)) {
+        if (was_planned(walk, &link.record)) {
             return true;
         }
     }
     return false;
 }
 
-/* Whether a record that the edit has written is new, or the next version of one
- * that was planned or published. A new wording may get copies of links.
- */
-static bool follows_plan(struct store_walk *walk,
-                         const struct assay_record *record)
-{
-    const bool is_link = record->payload.kind == ASSAY_KIND_LINK;
-
-    for (size_t i = 0; i < record->payload.about_count; i++) {
-        const struct assay_about *about = &record->payload.about[i];
-
-        if (is_link && (about->relation == ASSAY_REL_REPLACES ||
-                        (!assay_holding_is_relation(about->relation) &&
-                         had_link(walk, &about->id)))) {
-            return true;
-        }
-        if (about->relation == ASSAY_REL_EDIT_OF &&
-            (was_planned(walk, &about->id) ||
-             store_is_published(walk->view, &about->id))) {
-            return true;
-        }
-    }
-    return !is_link && assay_record_about(record, ASSAY_REL_EDIT_OF) == nullptr;
-}
-
-/* Nobody has chosen a kept hour for what was added after the schedule. */
-static bool is_chosen(struct store_walk *walk, const struct store_row *row)
-{
-    const struct gathering *gathering = walk->context;
-    const struct assay_id *id = &row->record.id;
-
-    return gathering->kept == nullptr || was_planned(walk, id) ||
-           assay_record_names(gathering->subject, ASSAY_REL_CITES, id) ||
-           (row->lsn > gathering->kept->edit_lsn &&
-            follows_plan(walk, &row->record));
-}
-
-static bool is_not_left_over(struct store_walk *walk,
-                             const struct assay_record *claim,
-                             struct store_row *source)
-{
-    const struct gathering *gathering = walk->context;
-
-    (void)claim;
-    return is_chosen(walk, source) &&
-           !store_edited_is_left_over(walk->view, &source->record,
-                                      gathering->subject);
-}
-
-/* Whether all that a link names is public, but for the claim. */
+/* Whether all that a link names is public, but for the claim. Nobody has chosen
+ * a kept hour for a link to another claim that was added since. */
 static bool leads_outside(struct store_walk *walk,
                           const struct assay_record *claim,
                           struct store_row *link)
 {
+    const struct gathering *gathering = walk->context;
     const struct assay_payload *payload = &link->record.payload;
+    struct assay_id other;
+    const uint64_t relation =
+        assay_joining_relation(&link->record, &claim->id, &other);
 
     for (size_t i = 0; i < payload->about_count; i++) {
         const struct assay_about *about = &payload->about[i];
@@ -134,7 +137,9 @@ static bool leads_outside(struct store_walk *walk,
             return false;
         }
     }
-    return is_chosen(walk, link);
+    return gathering->kept == nullptr || relation == ASSAY_REL_REPLACES ||
+           was_planned(walk, &link->record) ||
+           (relation != 0 && had_link(walk, &other));
 }
 
 static bool is_going_out(struct store_walk *walk, const struct assay_id *id,
@@ -146,16 +151,60 @@ static bool is_going_out(struct store_walk *walk, const struct assay_id *id,
            (!stage.waits || store_lsn_set_has(walk->found, row_out->lsn));
 }
 
+/* Takes what a source is traced to, unless that is on a check which stays. */
+static void take_basis(struct store_walk *walk, const struct assay_id *id)
+{
+    struct store_wordings wordings;
+    struct store_row basis;
+    struct store_row claim;
+
+    if (!store_walk_ok(walk, store_view_by_id(walk->view, id, &basis)) ||
+        basis.record.payload.kind != ASSAY_KIND_SOURCE) {
+        return;
+    }
+    const struct assay_id *on = assay_record_about(&basis.record, ASSAY_REL_ON);
+
+    if (is_going_out(walk, on, &claim) ||
+        (on != nullptr &&
+         store_walk_ok(walk, store_wordings_find(walk->view, on, STORE_FOR_DESK,
+                                                 &wordings)) &&
+         is_going_out(walk, &wordings.current, &claim))) {
+        take(walk, &basis);
+    }
+}
+
+/* Whether a verdict or objection goes out, and the desk's draft traces one of
+ * its sources further. */
+static bool leads_on(struct store_walk *walk, const struct assay_record *from,
+                     const struct store_row *trace)
+{
+    const struct gathering *gathering = walk->context;
+    const uint64_t kind = gathering->subject->payload.kind;
+    struct store_stage stage;
+
+    return (kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_CHALLENGE) &&
+           assay_record_is_on(&trace->record, &from->id) &&
+           store_walk_ok(walk, store_stage_of(walk->view, trace, &stage)) &&
+           stage.waits && !stage.is_dropped && is_ours(walk, &stage);
+}
+
 /* A trace goes with the last of its two sources, but not with another check. */
 static bool is_due_trace(struct store_walk *walk,
                          const struct assay_record *from,
                          struct store_row *trace)
 {
+    const struct assay_id *to = assay_trace_basis(&trace->record);
     struct store_row source;
     struct store_row basis;
 
-    if (from->payload.kind != ASSAY_KIND_SOURCE || !is_chosen(walk, trace) ||
-        !is_going_out(walk, assay_trace_basis(&trace->record), &basis) ||
+    if (from->payload.kind != ASSAY_KIND_SOURCE || to == nullptr) {
+        return false;
+    }
+    if (leads_on(walk, from, trace)) {
+        take_basis(walk, to);
+        return is_going_out(walk, to, &basis);
+    }
+    if (!is_going_out(walk, to, &basis) ||
         !is_going_out(walk, assay_record_about(&trace->record, ASSAY_REL_ON),
                       &source)) {
         return false;
@@ -199,13 +248,13 @@ static bool find_claim(struct store_walk *walk, const struct assay_id *claim,
            (!stage.waits || is_ours(walk, &stage));
 }
 
-/* The current wording takes along the sources on the earlier ones. Readers find
+/* Sources that go out may be on earlier wordings. Readers find
  * these by the links, without the words of a draft that was replaced. An order
  * to hide such a draft needs the links, too. */
 static void find_earlier(struct store_walk *walk,
                          const struct assay_record *claim)
 {
-    const size_t count = walk->found->count;
+    struct gathering *gathering = walk->context;
     struct store_wordings wordings;
     struct store_row row;
     bool has_hidden = false;
@@ -216,6 +265,8 @@ static void find_earlier(struct store_walk *walk,
         !assay_id_equal(&wordings.current, &claim->id)) {
         return;
     }
+    store_walk_on(walk, OF_ANY);
+    gathering->has_source = false;
     for (size_t i = 1; i < wordings.all.count; i++) {
         if (find_claim(walk, &wordings.all.claims[i].id, &row)) {
             store_walk_step(walk, &row.record, STORE_BOND(SOURCES));
@@ -224,8 +275,26 @@ static void find_earlier(struct store_walk *walk,
                 store_cover_of(walk->view, NULL, &row.record.id).is_hidden;
         }
     }
-    if (walk->found->count > count || has_hidden) {
+    if (gathering->has_source || has_hidden) {
         add_rewordings(walk, &wordings.all);
+    }
+}
+
+/* A published source may have a new trace. A minor edit leaves that alone. */
+static void follow_cited(struct store_walk *walk,
+                         const struct assay_record *verdict)
+{
+    const struct assay_payload *payload = &verdict->payload;
+    struct store_row source;
+
+    if (assay_record_about(verdict, ASSAY_REL_MINOR_EDIT_OF) != nullptr) {
+        return;
+    }
+    for (size_t i = 0; i < payload->about_count; i++) {
+        if (payload->about[i].relation == ASSAY_REL_CITES &&
+            is_going_out(walk, &payload->about[i].id, &source)) {
+            store_walk_step(walk, &source.record, STORE_BOND(CARRIES));
+        }
     }
 }
 
@@ -239,13 +308,56 @@ static void find_rated(struct store_walk *walk, const struct assay_record *from)
         store_walk_ok(walk, store_view_by_id(walk->view, on, &claim)) &&
         claim.record.payload.kind == ASSAY_KIND_CLAIM) {
         take(walk, &claim);
+        follow_cited(walk, from);
         store_walk_step(walk, &claim.record, OF_CLAIM);
     }
 }
 
+static bool has_published_verdict(struct store_walk *walk,
+                                  const struct assay_id *claim)
+{
+    const struct gathering *gathering = walk->context;
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_walk_next(walk, claim, ASSAY_KIND_VERDICT, &lsn, &row)) {
+        if (store_walk_ok(walk,
+                          store_item_fill(walk->view, &row, false, &item)) &&
+            !item.is_waiting && item.validity.state == ASSAY_STANDS &&
+            assay_id_equal(&item.validity.authority->team, gathering->team)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a record is a new claim, or the team's first verdict on a check. */
+static bool is_first(struct store_walk *walk, const struct assay_record *record)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_wordings wordings;
+
+    if (record->payload.kind == ASSAY_KIND_CLAIM) {
+        return store_wordings_public(walk->view, &record->id,
+                                     &(struct assay_id){}) == ASSAY_E_NOT_FOUND;
+    }
+    if (record->payload.kind != ASSAY_KIND_VERDICT || on == nullptr ||
+        !store_walk_ok(walk, store_wordings_find(walk->view, on, STORE_FOR_DESK,
+                                                 &wordings))) {
+        return false;
+    }
+    for (size_t i = 0; i < wordings.all.count; i++) {
+        if (has_published_verdict(walk, &wordings.all.claims[i].id)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static const struct store_walk_rules rules = {
     .take = take,
-    .only_if = {[STORE_BOND_SOURCES] = is_not_left_over,
+    .only_if = {[STORE_BOND_SOURCES] = is_chosen,
                 [STORE_BOND_LINKS] = leads_outside,
                 [STORE_BOND_CARRIES] = is_due_trace},
     .find = {[STORE_BOND_SUBJECT] = find_rated,
@@ -262,19 +374,26 @@ enum assay_err store_bundle_gather(struct store_view *view,
 enum assay_err store_bundle_gather_kept(struct store_view *view,
                                         const struct assay_id *team,
                                         const struct assay_record *subject,
-                                        const struct store_kept_hour *kept,
+                                        const struct store_schedule *kept,
                                         struct store_lsn_set *bundle)
 {
-    struct gathering gathering = {team, subject, kept};
+    struct gathering gathering = {
+        .team = team, .subject = subject, .kept = kept};
     struct store_walk walk = {.view = view,
                               .purpose = STORE_TO_PUBLISH,
                               .rules = &rules,
                               .context = &gathering,
                               .found = bundle};
     const bool is_claim = subject->payload.kind == ASSAY_KIND_CLAIM;
+    struct store_stage stage;
+    struct store_row row;
 
+    if (assay_record_about(subject, ASSAY_REL_CITES) == nullptr &&
+        is_first(&walk, subject) && find(&walk, &subject->id, &row, &stage)) {
+        gathering.author = stage.author;
+    }
     store_walk_take_id(&walk, &subject->id);
     store_walk_step(&walk, subject, is_claim ? OF_CLAIM : STORE_BOND(SUBJECT));
-    store_walk_on(&walk, ~(OF_CLAIM | STORE_BOND(SUBJECT)));
+    store_walk_on(&walk, OF_ANY);
     return walk.err;
 }

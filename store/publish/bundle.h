@@ -14,9 +14,13 @@
  * waits and is not dropped:
  *
  *   any record  itself, what it cites and quotes, and the parts of those pages
- *   a claim     also its links to published claims, and the sources on it
- *               and on its earlier wordings
- *   a verdict   also its approvals, and all that goes with its claim
+ *   a claim     also its links to published claims
+ *   a verdict   also its approvals, what its sources are traced to, and its
+ *               claim with the links
+ *
+ * The first verdict of a check that cites nothing takes the sources that its
+ * author has added, and so does a new claim without a verdict. An edit takes
+ * its versions of published sources. All other sources stay.
  *
  * Never another verdict or another claim. The view's errors; ASSAY_E_NOMEM.
  */
@@ -26,19 +30,13 @@ enum assay_err store_bundle_gather(struct store_view *view,
                                    const struct assay_record *subject,
                                    struct store_lsn_set *bundle);
 
-/* The schedule whose hour an edit keeps. */
-struct store_kept_hour {
-    struct store_schedule schedule;
-    uint64_t edit_lsn; /* The edit has written the records after it. */
-};
-
-/* The same, but without the sources, links and traces that were added after
- * that schedule, unless the subject cites them. kept may be NULL. */
+/* The same for an edit that keeps the hour of a schedule, which may be NULL. It
+ * takes no link and no uncited source that was added since. */
 ASSAY_MUST_CHECK
 enum assay_err store_bundle_gather_kept(struct store_view *view,
                                         const struct assay_id *team,
                                         const struct assay_record *subject,
-                                        const struct store_kept_hour *kept,
+                                        const struct store_schedule *kept,
                                         struct store_lsn_set *bundle);
 
 #endif

@@ -7,7 +7,6 @@
 #include "../log.h"
 #include "../public/cover.h"
 #include "../refs.h"
-#include "new_sources.h"
 #include "protocol/record/earlier.h"
 #include "protocol/rules/minor_edit.h"
 
@@ -153,52 +152,62 @@ const struct assay_id *store_edited_published(struct store_view *view,
     return NULL;
 }
 
-/* Whether a source's version was signed in one step with a verdict, or with a
- * draft that it replaces. */
-static bool came_with(struct store_view *view,
-                      const struct assay_record *source,
-                      const struct assay_record *verdict)
-{
-    struct store_row own;
-
-    return verdict != NULL &&
-           assay_record_about(source, ASSAY_REL_EDIT_OF) != NULL &&
-           find_own_verdict(view, &source->id, &own) &&
-           (assay_id_equal(&own.record.id, &verdict->id) ||
-            assay_names_earlier(verdict, &own.record.id));
-}
-
-/* Whether a minor edit was signed, and perhaps read, before a source was. */
-static bool came_after(struct store_view *view,
-                       const struct assay_record *source,
-                       const struct assay_record *verdict)
-{
-    struct store_row of_source;
-    struct store_row of_verdict;
-
-    return assay_record_about(verdict, ASSAY_REL_MINOR_EDIT_OF) != NULL &&
-           store_view_by_id(view, &source->id, &of_source) == ASSAY_OK &&
-           store_view_by_id(view, &verdict->id, &of_verdict) == ASSAY_OK &&
-           of_source.lsn > of_verdict.lsn;
-}
-
-bool store_edited_is_left_over(struct store_view *view,
-                               const struct assay_record *source,
+static bool replaces_published(struct store_view *view,
                                const struct assay_record *verdict)
 {
-    const struct assay_id *published = store_edited_published(view, source);
+    const struct assay_id *id;
+    size_t at = 0;
 
-    if (published == NULL) {
-        return store_new_source_stays(view, &source->id, verdict) &&
-               !came_with(view, source, verdict);
+    while ((id = assay_next_earlier(verdict, &at)) != NULL) {
+        if (store_is_published(view, id)) {
+            return true;
+        }
     }
-    const bool is_passed_over =
-        verdict != NULL &&
-        (assay_record_names(verdict, ASSAY_REL_CITES, published) ||
-         came_after(view, source, verdict));
+    return false;
+}
 
-    return !store_is_published(view, &source->id) &&
-           (is_passed_over || store_edited_is_discarded(view, &source->id));
+bool store_edited_drops_source(struct store_view *view,
+                               const struct assay_record *source)
+{
+    struct store_item verdict;
+    struct store_row row;
+    uint64_t cursor = 0;
+    bool is_dropped = false;
+
+    if (!store_is_draft(view, &source->id)) {
+        return false;
+    }
+    if (store_edited_published(view, source) != NULL) {
+        return store_edited_is_discarded(view, &source->id);
+    }
+    while (store_refs_next(view, &source->id, ASSAY_KIND_VERDICT, &cursor,
+                           &row) == ASSAY_OK) {
+        if (store_item_fill(view, &row, false, &verdict) == ASSAY_OK &&
+            verdict.is_waiting && replaces_published(view, &row.record)) {
+            if (!store_item_is_withdrawn(&verdict)) {
+                return false;
+            }
+            is_dropped = true;
+        }
+    }
+    return is_dropped;
+}
+
+bool store_edited_goes_with(struct store_view *view,
+                            const struct assay_record *source,
+                            const struct assay_record *subject)
+{
+    const struct assay_id *published = store_edited_published(view, source);
+    struct store_row own;
+
+    if (published == NULL || store_edited_is_discarded(view, &source->id) ||
+        assay_record_names(subject, ASSAY_REL_CITES, published)) {
+        return false;
+    }
+    return subject->payload.kind == ASSAY_KIND_CLAIM ||
+           (find_own_verdict(view, &source->id, &own) &&
+            (assay_id_equal(&own.record.id, &subject->id) ||
+             assay_names_earlier(subject, &own.record.id)));
 }
 
 enum assay_err store_edited_check(struct store_view *view,

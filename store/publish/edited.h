@@ -29,12 +29,16 @@ const struct assay_id *
 store_edited_published(struct store_view *view,
                        const struct assay_record *source);
 
-/* Whether a draft source goes out only if a member names it: its edit was
- * discarded, or it is no part of the verdict that goes out, which may be NULL.
- */
-bool store_edited_is_left_over(struct store_view *view,
-                               const struct assay_record *source,
-                               const struct assay_record *verdict);
+/* Whether a source waits, and the edits that have signed or cited it were all
+ * discarded. */
+bool store_edited_drops_source(struct store_view *view,
+                               const struct assay_record *source);
+
+/* Whether a source is the next version of a published one, and goes out uncited
+ * with a claim, or with the verdict of the edit that has signed it. */
+bool store_edited_goes_with(struct store_view *view,
+                            const struct assay_record *source,
+                            const struct assay_record *subject);
 
 /* Notes an obstacle in a team's plan. is_minor says whether the publication
  * calls itself a minor edit. */

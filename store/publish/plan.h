@@ -14,7 +14,7 @@
 /* Begin with zeros, and clear records in any case. */
 struct store_release {
     uint64_t fresh_lsn; /* The caller has written the records after it; or 0. */
-    const struct store_kept_hour *kept; /* See bundle.h; or NULL. */
+    const struct store_schedule *kept; /* See bundle.h; or NULL. */
 
     enum store_refusal reason; /* The first obstacle, */
     struct assay_id culprit;   /* and the record that has it. */

@@ -82,7 +82,8 @@ enum assay_err store_team_profile(struct store_view *view,
 }
 
 enum assay_err store_team_holds(struct store_view *view,
-                                const struct assay_id *team, bool *holds_out)
+                                const struct assay_id *team,
+                                struct store_holding *holding_out)
 {
     const struct store_log_query query = {.team = team};
     struct assay_profile profile;
@@ -102,6 +103,7 @@ enum assay_err store_team_holds(struct store_view *view,
     if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
         return err;
     }
-    *holds_out = holds;
+    *holding_out = (struct store_holding){
+        .unfinished = holds || !profile.has_hold, .all = holds};
     return ASSAY_OK;
 }

@@ -28,10 +28,19 @@ enum assay_err store_team_roots(struct store_view *view,
                                 const struct assay_id *team,
                                 struct assay_id **roots_out, size_t *count_out);
 
-/* Whether a team's new checks wait: as its profile says, or else if it asks for
- * sign-offs. The view's errors. */
+/* Which of a team's new records begin as drafts. */
+struct store_holding {
+    /* Claims, sources and saved pages, unless its profile says otherwise. */
+    bool unfinished;
+    /* Verdicts and edits, too: if its profile says so, or else if it asks for
+     * sign-offs. */
+    bool all;
+};
+
+/* The view's errors. */
 ASSAY_MUST_CHECK
 enum assay_err store_team_holds(struct store_view *view,
-                                const struct assay_id *team, bool *holds_out);
+                                const struct assay_id *team,
+                                struct store_holding *holding_out);
 
 #endif

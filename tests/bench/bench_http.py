@@ -68,7 +68,7 @@ class Bench:
         pages = [f"{number}.html" for number in range(10)]
         for team in teams:
             self.assay("key", "new", "--name", team, "--no-passphrase")
-            self.assay("team", "found", "--name", team, "--as", team,
+            self.assay("team", "found", "--hold=no", "--name", team, "--as", team,
                        "--no-passphrase")
         for page in pages:
             (self.folder / page).write_text("".join(

@@ -64,7 +64,7 @@ async function run(name, ...said) {
 const ledger = newLedger("desk");
 const { folder } = ledger;
 ledger.run("key", "new", "--name", "ann");
-const team = ledger.run("--as", "ann", "team", "found", "--name", "Harbor");
+const team = ledger.run("--as", "ann", "team", "found", "--hold=no", "--name", "Harbor");
 fs.writeFileSync(at("a.mp4"), film("bench", SIZE));
 fs.truncateSync(at("a.mp4"), SIZE);
 const manifest = { format: "assay-manifest/1", captures: [{ file: "a.mp4" }] };

@@ -130,7 +130,7 @@ class Night:
                  f"https://a.example/{desk}/{row}\nhttps://b.example/{desk}/{row}",
                  f"topic{chance.randrange(12)}", "en"] for row in range(count))
         self.run("key", "new", "--name", desk, "--no-passphrase")
-        self.run("--as", desk, "team", "found", "--name", desk, "--no-passphrase")
+        self.run("--as", desk, "team", "found", "--hold=no", "--name", desk, "--no-passphrase")
         return seconds_of(self.run, "--as", desk, "import", sheet, "--own")
 
     def fill(self, count):

@@ -127,7 +127,7 @@ def main(folder, build, *paths):
 
     assay("init")
     assay("key", "new", "--name", "desk", "--no-passphrase")
-    assay("team", "found", "--name", "Desk", "--no-passphrase")
+    assay("team", "found", "--hold=no", "--name", "Desk", "--no-passphrase")
     if paths:
         measure_pages(assay, folder, paths)
     else:

@@ -30,7 +30,7 @@ def measure(folder, program, photos):
     times = []
     assay("init")
     assay("key", "new", "--name", "key", "--no-passphrase")
-    assay("team", "found", "--name", "Desk", "--no-passphrase")
+    assay("team", "found", "--hold=no", "--name", "Desk", "--no-passphrase")
     ids = [assay("capture", photo, "--whole") for photo in photos]
     find(photos[0])
     print(f"first search: {times.pop() / len(photos):.0f} ms a saved photo")

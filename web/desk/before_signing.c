@@ -228,16 +228,18 @@ enum assay_err web_desk_end(struct web_desk_call *call)
 {
     json_t *heads = web_desk_list(call, call->out, "heads");
     struct store_log log;
-    bool holds = true;
+    struct store_holding holding = {};
     enum assay_err err = find_log(call, &log);
 
     if (err == ASSAY_OK) {
-        err = store_team_holds(call->view, &log.team, &holds);
+        err = store_team_holds(call->view, &log.team, &holding);
     }
     for (size_t i = 0; err == ASSAY_OK && i < log.head_count; i++) {
         fmt_doc_add(&call->doc, heads, web_entry_of(call, &log.heads[i].id));
     }
-    fmt_doc_put_bool(&call->doc, call->out, "holds", holds);
+    fmt_doc_put_bool(&call->doc, call->out, "holds", holding.all);
+    fmt_doc_put_bool(&call->doc, call->out, "holds_unfinished",
+                     holding.unfinished);
     if (err == ASSAY_OK) {
         err = store_removal_may_exist(call->unmasked, &call->me.team);
         fmt_doc_put_bool(&call->doc, call->out, "has_removals",

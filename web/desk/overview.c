@@ -272,13 +272,13 @@ static enum assay_err put_team(struct web_desk_call *call)
     struct assay_validity *validity = NULL;
     struct store_hosting hosting;
     json_t *document = NULL;
-    bool holds = true;
+    struct store_holding holding = {};
     enum assay_err err =
         web_team_json(&call->doc, call->view, team, "own", &document);
 
     if (err == ASSAY_OK) {
         fmt_doc_put(&call->doc, call->out, "team", document);
-        err = store_team_holds(call->view, team, &holds);
+        err = store_team_holds(call->view, team, &holding);
     }
     if (err == ASSAY_OK) {
         err = store_view_validity(call->view, &validity);
@@ -294,7 +294,9 @@ static enum assay_err put_team(struct web_desk_call *call)
                          hosting.state == STORE_HOSTING_CLOSED);
     fmt_doc_put_bool(&call->doc, call->out, "can_browse",
                      web_desk_can_browse(call));
-    fmt_doc_put_bool(&call->doc, call->out, "holds", holds);
+    fmt_doc_put_bool(&call->doc, call->out, "holds", holding.all);
+    fmt_doc_put_bool(&call->doc, call->out, "holds_unfinished",
+                     holding.unfinished);
     fmt_doc_put_text(&call->doc, call->out, "name", name);
     web_entries_add_notes(call, team, web_desk_list(call, call->out, "notes"));
     return err;

@@ -118,11 +118,11 @@ static enum assay_err check_reach(struct web_desk_call *call,
                                   const struct assay_record *record)
 {
     const struct assay_payload *payload = &record->payload;
-    struct store_new_record new_record = {payload->kind, payload->about,
-                                          payload->about_count, true};
+    struct store_holding holding = {};
     enum store_reach reach = STORE_REACH_NONE;
-    enum assay_err err =
-        store_team_holds(call->view, &by->team, &new_record.does_team_hold);
+    enum assay_err err = store_team_holds(call->view, &by->team, &holding);
+    const struct store_new_record new_record = {
+        payload->kind, payload->about, payload->about_count, holding.all};
 
     if (err == ASSAY_OK) {
         err = store_reach_of(call->view, &new_record, &reach);

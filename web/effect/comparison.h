@@ -27,7 +27,6 @@ struct web_comparison {
     bool has_erased;
     bool has_withdrawn;
     bool has_publish_record;
-    bool has_released;
     bool has_taken_down;
 };
 

@@ -8,7 +8,6 @@
 #include "store/public/cover.h"
 #include "store/public/late_list.h"
 #include "store/publish/edited.h"
-#include "store/publish/new_sources.h"
 #include "store/refs.h"
 #include "store/view_rules.h"
 #include "system/array.h"
@@ -272,7 +271,6 @@ static enum assay_err compare_record(struct web_comparison *comparison,
     comparison->has_erased |= strcmp(change, "erased") == 0;
     comparison->has_withdrawn |=
         !is_schedule && strcmp(change, "withdrawn") == 0;
-    comparison->has_released |= strcmp(change, "published") == 0;
     if (comparison->request->blackout != NULL &&
         blackout_copies(comparison->request->blackout, &before.id)) {
         change = "blacked-out";
@@ -314,7 +312,7 @@ static bool is_left(const struct web_comparison *comparison,
     }
     /* A publication withdraws only the earlier version of a source. */
     return comparison->has_publish_record
-               ? comparison->has_released && item->is_waiting
+               ? item->is_waiting
                : comparison->has_withdrawn && kind != ASSAY_KIND_ENDORSE;
 }
 
@@ -326,8 +324,9 @@ static bool is_discarded_now(const struct web_comparison *comparison,
     return item->row->record.payload.kind == ASSAY_KIND_SOURCE &&
            !item->is_retracted &&
            store_edited_published(view, &item->row->record) == NULL &&
-           store_new_source_is_discarded(view, &item->id) &&
-           !store_new_source_is_discarded(comparison->before.view, &item->id);
+           store_edited_drops_source(view, &item->row->record) &&
+           !store_edited_drops_source(comparison->before.view,
+                                      &item->row->record);
 }
 
 static enum assay_err list_left(struct web_comparison *comparison,
@@ -537,7 +536,9 @@ enum assay_err web_effect_stays(struct web_comparison *comparison,
 
         return err == ASSAY_OK ? list_remainders(comparison, blackout) : err;
     }
-    const bool removes = comparison->has_erased || comparison->has_withdrawn;
+    const bool removes =
+        comparison->has_erased ||
+        (comparison->has_withdrawn && !comparison->has_publish_record);
     struct store_view *view = comparison->after.view;
     /* The rest of its check is not meant to go with a late record. */
     if (removes && is_late(comparison)) {

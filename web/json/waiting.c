@@ -13,7 +13,6 @@
 #include "store/log.h"
 #include "store/publish/bundle.h"
 #include "store/publish/edited.h"
-#include "store/publish/new_sources.h"
 #include "store/refs.h"
 #include "store/rows.h"
 #include "store/view_rules.h"
@@ -184,7 +183,7 @@ static bool is_discarded_source(struct store_view *view,
 {
     return record->payload.kind == ASSAY_KIND_SOURCE &&
            store_edited_published(view, record) == NULL &&
-           store_new_source_is_discarded(view, &record->id);
+           store_edited_drops_source(view, record);
 }
 
 /* Whether a saved page, or the page that it is a part of, is quoted only by
@@ -243,6 +242,23 @@ static bool is_alive(struct store_view *view, const struct store_row *row)
             row->record.payload.kind != ASSAY_KIND_ENDORSE);
 }
 
+/* A source can't go out before its claim, whose entry stands for it. If that is
+ * scheduled, nobody looks at it again. */
+static bool waits_for_claim(struct store_view *view,
+                            const struct assay_record *source,
+                            const struct assay_authority *author)
+{
+    const struct assay_id *on = assay_record_about(source, ASSAY_REL_ON);
+    struct store_schedule schedule;
+    struct store_stage stage;
+    struct store_row claim;
+
+    return source->payload.kind == ASSAY_KIND_SOURCE && on != NULL &&
+           store_stage_find(view, on, &claim, &stage) == ASSAY_OK &&
+           stage.waits && claim.record.body.data != NULL &&
+           store_schedule_find(view, on, author, &schedule) != ASSAY_OK;
+}
+
 static enum assay_err add(const struct walk *walk, struct store_row *row,
                           struct store_lsn_set *shown)
 {
@@ -267,6 +283,7 @@ static enum assay_err add(const struct walk *walk, struct store_row *row,
                                                &row->record, &err);
 
     if (err == ASSAY_OK &&
+        !waits_for_claim(walk->view, &row->record, stage.author) &&
         (!is_stale || entry.schedule.state != STORE_SCHEDULE_OVER)) {
         walk->visit(walk->context, &entry);
     }

@@ -70,7 +70,7 @@ class Bench:
 
     def team(self, ledger, name):
         self.assay("key", "new", "--name", name, ledger=ledger)
-        return self.assay("--as", name, "team", "found", "--name", name,
+        return self.assay("--as", name, "team", "found", "--hold=no", "--name", name,
                           ledger=ledger)
 
     def start(self, ledger, *args):

@@ -82,7 +82,7 @@ await step("publishing warns of what was blacked out in the message", async () =
 await step("a checker's answer waits for the editor", async () => {
   const { ledger } = harbor;
   ledger.run("key", "new", "--name", "hill");
-  ledger.run("team", "found", "--name", "Hill Desk");
+  ledger.run("team", "found", "--hold=no", "--name", "Hill Desk");
   const { id } = ledger.json("chain", claim).verdicts[0].record;
   ledger.run("challenge", id, "--reason", "It howled.");
   await ben.open(`claim=${claim}`);

@@ -65,7 +65,7 @@ await step("a picture finds a claim that is like its text", async () => {
 await step("what differs is marked, and weak hits are folded away", async () => {
   const run = (...words) => harbor.ledger.run(...words).trim();
   run("key", "new", "--name", "ida", "--no-passphrase");
-  run("team", "found", "--name", "Inland Desk", "--no-passphrase");
+  run("team", "found", "--hold=no", "--name", "Inland Desk", "--no-passphrase");
   const [original, translation] = ["Kriminalität stieg in Eastport um 20 Prozent.",
     "Crime in Eastport rose by 20 percent.", "The ferry to Eastport burns cooking oil all winter."]
     .map((text) => run("claim", "add", "--text", text));

@@ -336,7 +336,7 @@ await step("a rule that blocks the only editor is changed from the check's page"
 await step("a partner's check is used, with its sources and credit", async () => {
   const { run } = newLedger("valley");
   run("key", "new", "--name=val", "--no-passphrase");
-  harbor.ledger.run("trust", "add", run("team", "found", "--name=Valley Facts", "--as=val", "--no-passphrase"));
+  harbor.ledger.run("trust", "add", run("team", "found", "--hold=no", "--name=Valley Facts", "--as=val", "--no-passphrase"));
   claim = run("claim", "add", "--text=Buses are free.");
   const source = run("source", "add", claim, "--stance=refutes", "--url=https://bus.example/fares");
   const theirs = run("verdict", "add", claim, "--rating=false", "--rationale=They cost two euros", "--cite", source);

@@ -18,7 +18,7 @@ const NOTE = "We first wrote five weeks.";
 function found(name) {
   const ledger = newLedger(name.replace(" ", "-"));
   ledger.run("key", "new", "--name=editor", "--no-passphrase");
-  ledger.team = ledger.run("team", "found", "--name", name, "--as=editor", "--no-passphrase");
+  ledger.team = ledger.run("team", "found", "--hold=no", "--name", name, "--as=editor", "--no-passphrase");
   return ledger;
 }
 

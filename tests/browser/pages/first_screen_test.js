@@ -14,7 +14,7 @@ const SAID = "Call 202-555-0142 for a free flood grant";
 function found(name) {
   const ledger = newLedger(name.replace(" ", "-"));
   ledger.run("key", "new", "--name=editor", "--no-passphrase");
-  const team = ledger.run("team", "found", "--name", name, "--as=editor", "--no-passphrase");
+  const team = ledger.run("team", "found", "--hold=no", "--name", name, "--as=editor", "--no-passphrase");
   return { run: ledger.run, ledger, team };
 }
 

@@ -129,6 +129,7 @@ export async function addPost({ ledger, as, ids }) {
     ...["--capture", stdout.match(/capture1\w+/)[0]],
   );
   const key = ledger.run("key", "new", "--name=member", "--no-passphrase");
+  as("Valley")("team", "profile", "--hold=yes");
   as("Valley")(
     ...["team", "member", key.match(/key1\w+/)[0], "--name=Private Name"],
     ...["--role=checker", "--signoffs=1"],
@@ -143,7 +144,7 @@ export async function addPost({ ledger, as, ids }) {
 export function addHostile({ ledger, as, ids }) {
   ledger.run("key", "new", "--name=odd", "--no-passphrase");
   const team = as("odd")(
-    ...["team", "found", "--no-passphrase", "--name", MARKUP],
+    ...["team", "found", "--hold=no", "--no-passphrase", "--name", MARKUP],
     "--contact=javascript:window.hit=1",
   );
   const place = { capture: "oddPage", quote: MARKUP };
@@ -186,7 +187,7 @@ export function makeNewsroom() {
   for (const name of DESKS) {
     ledger.run("key", "new", "--name", name, "--no-passphrase");
     ids[name] = as(name)(
-      ...["team", "found", "--name", desk(name), "--no-passphrase"],
+      ...["team", "found", "--hold=no", "--name", desk(name), "--no-passphrase"],
       `--contact=checks@${name.toLowerCase()}.example`,
     );
   }

@@ -19,7 +19,7 @@ const PHONE = { width: 390, height: 800 };
 const ledger = newLedger("tree");
 const [harbor, inland] = ["Harbor", "Inland"].map((name) => {
   ledger.run("key", "new", "--name", name, "--no-passphrase");
-  ledger.run("team", "found", "--name", `${name} Desk (sample)`, "--as", name, "--no-passphrase");
+  ledger.run("team", "found", "--hold=no", "--name", `${name} Desk (sample)`, "--as", name, "--no-passphrase");
   return (...words) => ledger.run(...words, "--as", name);
 });
 const sample = Object.fromEntries(

@@ -18,7 +18,7 @@ const LONG_NOTE = `${"We had read the table of the year before. ".repeat(12)}We 
 function found(name) {
   const ledger = newLedger(name.replace(" ", "-"));
   ledger.run("key", "new", "--name=editor", "--no-passphrase");
-  ledger.team = ledger.run("team", "found", "--name", name, "--as=editor", "--no-passphrase");
+  ledger.team = ledger.run("team", "found", "--hold=no", "--name", name, "--as=editor", "--no-passphrase");
   return ledger;
 }
 

@@ -58,6 +58,7 @@ function addBridge(newsroom, far) {
   const [harbor, inland, coast, valley] =
     ["Harbor", "Inland", "Coast", "Valley"].map(as);
   const place = (quote) => ["--capture", ids.report, "--quote", quote];
+  harbor("team", "profile", "--hold=yes");
   addMember(newsroom, "Harbor", "Ann", "--role=checker", "--signoffs=1");
   addMember(newsroom, "Harbor", "Bob", "--role=editor");
   harbor("team", "profile", "--word=false=Humbug", "--hold=no");

@@ -38,6 +38,7 @@ export function addFerry({ ledger, as, ids }) {
   );
   const [key] =
     ledger.run("key", "new", "--name=kim", "--no-passphrase").match(/key1\w+/);
+  as("Harbor")("team", "profile", "--hold=yes");
   ids.member = as("Harbor")(
     "team", "member", key, "--name=Kim Secret", "--role=checker", "--signoffs=1",
   );

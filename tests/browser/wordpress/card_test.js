@@ -18,7 +18,7 @@ const HEIGHT_MIN = 200;
 const starting = Promise.all([startWordPress(), launch()]);
 const ledger = newLedger("harbor");
 ledger.run("key", "new", "--name=ann", "--no-passphrase");
-ledger.run("team", "found", "--name=Harbor", "--as=ann", "--no-passphrase");
+ledger.run("team", "found", "--hold=no", "--name=Harbor", "--as=ann", "--no-passphrase");
 const claim = ledger.run("claim", "add", "--text", CLAIM);
 const judge = (...words) =>
   ledger.run("verdict", "add", claim, "--rationale=We timed it.", ...words);

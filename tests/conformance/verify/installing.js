@@ -33,7 +33,7 @@ function install(address) {
 fs.writeFileSync("page.html", "<p>It <b>rains</b>.");
 assay("init");
 assay("key", "new", "--name=desk", "--no-passphrase");
-assay("team", "found", "--name=Desk", "--no-passphrase");
+assay("team", "found", "--hold=no", "--name=Desk", "--no-passphrase");
 const page = assay("capture", "page.html", "--whole");
 const claim = assay("claim", "add", "--text=Rain", "--quote=It rains.", "--capture", page);
 assay("verdict", "add", claim, "--rating=true", "--rationale=Wet.");

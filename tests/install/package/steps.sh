@@ -59,7 +59,7 @@ done
 say "keep a ledger"
 at init
 at key new --name ann --no-passphrase
-team=$(at team found --name "Harbor Desk" --as ann --no-passphrase)
+team=$(at team found --hold no --name "Harbor Desk" --as ann --no-passphrase)
 echo "95% of US companies see no return on AI." >/page
 page=$(at capture /page --whole --title "A page")
 claim=$(at claim add --text "Most companies see no return on AI." \

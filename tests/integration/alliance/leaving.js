@@ -107,7 +107,7 @@ await check("the command signs for a desk that is a member through its ledger", 
   const ledger = newLedger("marsh");
   ledger.run("alliance", "join", harbor.link, "--allow-private");
   ledger.run("key", "new", "--name", "eve", "--no-passphrase");
-  ledger.run("team", "found", "--name", "Marsh", "--no-passphrase");
+  ledger.run("team", "found", "--hold=no", "--name", "Marsh", "--no-passphrase");
   const node = await startNode(ledger);
   ledger.run("desk", "add");
   await harbor.ann.admitDesks(harbor.root, [{ ...(await harbor.ann.followLink(node.url)), address: null }]);

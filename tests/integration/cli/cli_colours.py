@@ -45,7 +45,7 @@ def main():
 
         assay("init")
         assay("key", "new", "--name", "ann", "--no-passphrase")
-        assay("team", "found", "--name", "Desk")
+        assay("team", "found", "--hold=no", "--name", "Desk")
         claim = assay("claim", "add", "--text", "The sea is dry.", "--url",
                       "https://a.example/")
         assay("verdict", "add", claim, "--rating", "false", "--rationale",

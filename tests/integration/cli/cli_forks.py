@@ -153,7 +153,7 @@ def main():
         second = os.path.join(scratch, "second")
         assay(first, "init")
         assay(first, "key", "new", "--name", "ann", "--no-passphrase")
-        assay(first, "team", "found", "--name", "Desk", "--as", "ann")
+        assay(first, "team", "found", "--hold=no", "--name", "Desk", "--as", "ann")
         shutil.copytree(first, second)
         a_fork_is_shown_and_healed(scratch, first, second)
         two_names_make_one(scratch, first, second)

@@ -52,9 +52,9 @@ def make_records(desk):
     harmless(desk, "key", "new", "--name", "ann")
     harmless(desk, "key", "new", "--name", "ben")
     harmless(desk, "key", "new", "--name", "eve")
-    ids["team"] = added(desk, "team", "found", "--name", NAME, "--contact",
+    ids["team"] = added(desk, "team", "found", "--hold=no", "--name", NAME, "--contact",
                         EVIL, "--as", "ann")
-    ids["other"] = added(desk, "team", "found", "--name", EVIL, "--as", "eve")
+    ids["other"] = added(desk, "team", "found", "--hold=no", "--name", EVIL, "--as", "eve")
     mine = ["--team", ids["team"]]
     harmless(desk, "team", "profile", "--word", "false=" + EVIL, *mine)
     ids["member"] = added(desk, "team", "member", "ben", "--name", EVIL,

@@ -13,7 +13,7 @@ def load_the_sample(folder):
     ledger = new_ledger(folder, "sample")
     for desk in ("Harbor", "Inland"):
         ledger.run("key", "new", "--name", desk, stdin="")
-        ledger.run("team", "found", "--name",
+        ledger.run("team", "found", "--hold=no", "--name",
                    f"{desk} Desk (sample)", "--as", desk)
     loaded = ledger.run("load", SOURCE / "samples/rare-earths-thread/manifest.json")
     return ledger, dict(map(str.split, loaded.splitlines()))

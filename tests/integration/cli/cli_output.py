@@ -18,7 +18,7 @@ class EndorsedCheck(Ledger):
         self.run("init")
         for key in ("ann", "ben"):
             self.run("key", "new", "--name", key)
-        self.team = self.run("team", "found", "--name", "Harbor Desk",
+        self.team = self.run("team", "found", "--hold=no", "--name", "Harbor Desk",
                              "--as", "ann")
         self.run("team", "member", "ben", "--name", "Ben", "--role",
                  "editor", "--as", "ann", "--public-name")

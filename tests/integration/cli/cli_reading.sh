@@ -58,7 +58,7 @@ for c in text:
 
 expect 0 '' init
 expect 0 '' key new --name ann
-expect 0 '' team found --name Desk --as ann
+expect 0 '' team found --hold no --name Desk --as ann
 team=$(cat out)
 expect 0 '' claim add --text 'The sea is dry.' --url https://a.example/ \
     --topic sea --speaker Bo --as ann

@@ -53,8 +53,8 @@ records()
 expect 0 '' init
 expect 0 '' key new --name ann
 expect 0 '' key new --name bob
-expect 0 '' team found --name Desk --as ann
-expect 0 '' team found --name Other --as bob
+expect 0 '' team found --hold no --name Desk --as ann
+expect 0 '' team found --hold no --name Other --as bob
 
 # Captures: bytes by their hash, once.
 printf 'The mine ran. The plant ran. In 2015 the owner went bankrupt.\n' >page
@@ -319,8 +319,8 @@ expect 1 'already withdrawn' retract "$added_source" --reason r --erase --as ann
 expect 2 'needs a value' retract "$added_source" --reason --as=ann
 
 # The sample thread, whole.
-expect 0 '' team found --name "Harbor Desk (sample)" --as ann
-expect 0 '' team found --name "Inland Desk (sample)" --as bob
+expect 0 '' team found --hold no --name "Harbor Desk (sample)" --as ann
+expect 0 '' team found --hold no --name "Inland Desk (sample)" --as bob
 before=$(records)
 expect 0 '' load "$ASSAY_SOURCE_DIR/samples/rare-earths-thread/manifest.json"
 [ "$(grep -c ' claim1' out)" -eq 12 ] || fail "not nine claims and three parts"

@@ -156,7 +156,7 @@ def main():
         os.chdir(folder)
         assay("init")
         assay("key", "new", "--name", "ann", "--no-passphrase")
-        assay("team", "found", "--name", "Desk", "--as", "ann", "--no-passphrase")
+        assay("team", "found", "--hold=no", "--name", "Desk", "--as", "ann", "--no-passphrase")
         options_are_converted()
         quotes_and_paths_keep_their_spaces()
         standard_input_is_decoded()

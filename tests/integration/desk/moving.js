@@ -152,7 +152,7 @@ await check("a guest moves with all that it has, through kills", async () => {
 await check("partners, alliance and peers follow a desk", async () => {
   const far = newLedger("far");
   far.run("key", "new", "--name", "k", "--no-passphrase");
-  const farTeam = far.run("team", "found", "--name", "Far", "--no-passphrase");
+  const farTeam = far.run("team", "found", "--hold=no", "--name", "Far", "--no-passphrase");
   // More records than one piece of the inventory holds.
   const claims = Array.from({ length: 1600 }, (_, i) =>
     ({ text: `Far claim ${i}`, team: "Far" }));

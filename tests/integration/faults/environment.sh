@@ -42,7 +42,7 @@ new_ledger()
 {
     expect 0 '' --ledger "$1" init
     expect 0 '' --ledger "$1" key new --name ann
-    expect 0 '' --ledger "$1" team found --name Desk --as ann
+    expect 0 '' --ledger "$1" team found --hold no --name Desk --as ann
 }
 
 records_of()

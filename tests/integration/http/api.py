@@ -178,7 +178,7 @@ def the_sample_thread_is_served(folder, start):
     room = new_ledger(folder, "room")
     for key in "inland", "harbor":
         room.run("key", "new", "--name", key)
-        team = room.run("team", "found", "--as", key,
+        team = room.run("team", "found", "--hold=no", "--as", key,
                         f"--name={key.title()} Desk (sample)")
     ids = dict(line.split() for line in room.run("load", str(
         SOURCE / "samples/rare-earths-thread/manifest.json")).splitlines())

@@ -91,7 +91,7 @@ def claims_are_listed(folder, start):
 def hostile_text_stays_text(folder, start):
     room = new_ledger(folder, "room")
     room.run("key", "new", "--name=key")
-    team = room.run("team", "found", "--name", HOSTILE)
+    team = room.run("team", "found", "--hold=no", "--name", HOSTILE)
     ids = room.load(claims=[
         claim(key, HOSTILE, speaker=HOSTILE, topics=['"/><b>'], verdicts=[
             {"rating": "false", "label": "<i>&", "rationale": rationale}])

@@ -54,7 +54,7 @@ def desk(folder):
     for name in ("Harbor Desk (sample)", "Inland Desk (sample)"):
         key = name.split()[0].lower()
         ledger.run("key", "new", "--name", key, stdin="")
-        teams.append(ledger.run("team", "found", "--name", name, "--as", key))
+        teams.append(ledger.run("team", "found", "--hold=no", "--name", name, "--as", key))
     ledger.run("load", SAMPLE)
     return ledger, teams
 

@@ -16,6 +16,8 @@ assay_script_test(NAME publishing_texts
   COMMAND "${ASSAY_PYTHON3}" -B texts.py)
 assay_script_test(NAME publishing_whole_edits
   COMMAND "${ASSAY_PYTHON3}" -B whole_edits.py)
+assay_script_test(NAME publishing_unfinished
+  COMMAND "${ASSAY_PYTHON3}" -B unfinished.py)
 assay_script_test(NAME publishing_effects
   COMMAND "${ASSAY_PYTHON3}" -B effects.py)
 assay_script_test(NAME publishing_parts

@@ -6,7 +6,7 @@ import json
 
 from driver import check, main, new_desk, same
 from integration.publishing.corrections import URL, entered, page, rows, says, text_of
-from integration.publishing.drafts import staffed_desk, write_claim, write_verdict
+from integration.publishing.drafts import staffed_desk, waiting_in, write_claim, write_verdict
 
 HEADLINE = "The town paid nothing"
 
@@ -26,26 +26,26 @@ def a_minor_edit_takes_only_the_sources_that_it_cites(folder, _):
     own, theirs, cited = (add_source(desk, key, claim, note) for key, note in (
         ("ben", "Own"), ("harbor", "Theirs"), ("ben", "Cited")))
     edit = desk.by("ben", "edit", claim, "--text=It is Slow.", "--cite", cited, "--minor")
-    says(desk, "stays a draft")
     later = add_source(desk, "cyd", claim, "Later")
     desk.by("cyd", "endorse", edit)
+    says(desk, own[:14])
     same(public(desk, own=own, theirs=theirs, cited=cited, later=later), {"cited"})
     check(own[:14] in desk.run("list", "waiting"), "the source is lost")
     desk.by("cyd", "publish", own)
-    same(public(desk, own=own, theirs=theirs, spare=spare), {"own", "spare"})
+    same(public(desk, own=own, theirs=theirs, spare=spare), {"own"})
 
 
-def a_correction_takes_the_sources_that_its_people_know(folder, _):
+def a_correction_takes_no_uncited_source(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     earlier = add_source(desk, "harbor", claim, "Earlier")
     verdict = write_verdict(desk, claim, "true", "Yes.", "--correction=We erred.")
     later = {key: add_source(desk, key, claim, key) for key in ("ben", "cyd", "harbor")}
     desk.by("cyd", "endorse", verdict)
-    same(public(desk, earlier=earlier, **later), {"earlier", "ben", "cyd"})
+    same(public(desk, earlier=earlier, **later), set())
 
 
-def a_first_verdict_takes_all_sources_also_after_a_discarded_one(folder, _):
+def a_first_verdict_takes_its_authors_sources_also_after_a_discarded_one(folder, _):
     desk = staffed_desk(folder)
     claim = write_claim(desk, "It is slow.")
     first = add_source(desk, "ben", claim, "First")
@@ -54,30 +54,30 @@ def a_first_verdict_takes_all_sources_also_after_a_discarded_one(folder, _):
     verdict = write_verdict(desk, claim, "false", "No.")
     later = add_source(desk, "harbor", claim, "Later")
     desk.by("cyd", "endorse", verdict)
-    same(public(desk, first=first, later=later), {"first", "later"})
+    same(public(desk, first=first, later=later), {"first"})
 
 
 def new_sources_are_discarded_with_their_edit(folder, _):
     desk = staffed_desk(folder)
-    claim, *_ = entered(desk, "It is slow.")
-    cited, spare = (add_source(desk, "ben", claim, note) for note in ("Cited", "Other"))
+    claim, _, spare, _ = entered(desk, "It is slow.")
+    cited = add_source(desk, "ben", claim, "Cited")
     edit = desk.by("ben", "edit", claim, "--text=It was slow.", "--cite", cited, "--update=So.")
     wording = desk.json("show", edit)["about"][0]["id"]
     desk.by("ben", "retract", edit, "--reason=No.")
     desk.by("ben", "retract", wording, "--reason=No.", code=1)
-    desk.run("list", "waiting", code=1)
+    same(list(waiting_in(desk)), [spare])
     desk.by("cyd", "endorse", desk.by("ben", "edit", claim, "--headline=Hi", "--update=More."))
     desk.by("cyd", "endorse", write_verdict(desk, claim, "true", "Yes.", "--cite-all"))
     desk.attempt("publish", claim, by="cyd")
-    same(public(desk, cited=cited, spare=spare), set())
+    same(public(desk, cited=cited, spare=spare), {"spare"})
 
 
 def a_source_stays_with_the_draft_that_comes_back(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     source = add_source(desk, "ben", claim, "Numbat")
-    first = desk.by("ben", "edit", claim, "--headline=Hi", "--update=So.")
-    desk.by("ben", "retract", desk.by("ben", "edit", claim, "--cite", source), "--reason=No.")
+    first = desk.by("ben", "edit", claim, "--cite", source, "--update=So.")
+    desk.by("ben", "retract", desk.by("ben", "edit", claim, "--headline=Hi"), "--reason=No.")
     desk.by("cyd", "endorse", first)
     same(public(desk, source=source), {"source"})
 
@@ -120,25 +120,25 @@ def a_verdict_that_is_written_anew_leaves_the_sources_of_a_draft(folder, _):
     check(sources["cited"][:14] in desk.run("list", "waiting"), "the source is lost")
 
 
-def an_edit_of_a_draft_takes_its_sources(folder, _):
+def an_edit_of_a_draft_takes_what_that_cites(folder, _):
     desk = staffed_desk(folder)
     claim, draft, sources = with_waiting_correction(desk)
     desk.by("harbor", "edit", claim, "--from", draft, "--headline=Hi",
             "--correction=We erred.", "--publish")
-    same(public(desk, **sources), {"cited", "spare"})
+    same(public(desk, **sources), {"cited"})
 
 
 def a_retraction_names_the_sources_that_it_discards(folder, _):
     desk = staffed_desk(folder)
     _, draft, sources = with_waiting_correction(desk)
     effect = desk.json("retract", draft, "--reason=No.", "--dry-run", by="ben")
-    same(sorted(entry["id"] for entry in effect["stays"] if entry["reason"] == "discarded"),
-         sorted(sources.values()))
+    same([entry["id"] for entry in effect["stays"] if entry["reason"] == "discarded"],
+         [sources["cited"]])
     desk.by("ben", "retract", draft, "--reason=No.")
-    for words in "discarded with the edit", "assay publish SOURCE", sources["spare"][:14]:
+    for words in "discarded with the edit", "assay publish SOURCE", sources["cited"][:14]:
         says(desk, words)
-    desk.by("cyd", "publish", sources["spare"])
-    same(public(desk, **sources), {"spare"})
+    desk.by("cyd", "publish", sources["cited"])
+    same(public(desk, **sources), {"cited"})
 
 
 def with_headline(folder):
@@ -286,14 +286,14 @@ def readers_learn_who_drafted_a_check_that_an_editor_has_mended(folder, _):
 if __name__ == "__main__":
     main([
         a_minor_edit_takes_only_the_sources_that_it_cites,
-        a_correction_takes_the_sources_that_its_people_know,
-        a_first_verdict_takes_all_sources_also_after_a_discarded_one,
+        a_correction_takes_no_uncited_source,
+        a_first_verdict_takes_its_authors_sources_also_after_a_discarded_one,
         new_sources_are_discarded_with_their_edit,
         a_source_stays_with_the_draft_that_comes_back,
         an_edit_leaves_the_sources_of_one_from_another_laptop,
         a_rewording_leaves_the_sources_of_a_waiting_correction,
         a_verdict_that_is_written_anew_leaves_the_sources_of_a_draft,
-        an_edit_of_a_draft_takes_its_sources,
+        an_edit_of_a_draft_takes_what_that_cites,
         a_retraction_names_the_sources_that_it_discards,
         a_script_decides_about_the_old_headline,
         a_draft_does_not_hide_the_old_headline,

@@ -8,7 +8,8 @@ from stories.newsroom.world import Person
 
 def found_team(world, machine, role, name, *options):
     key = machine.new_key(name)
-    team = machine.by(name, "team", "found", "--name", name.title(), *options)
+    team = machine.by(name, "team", "found", "--name", name.title(),
+                      *(options or ("--hold", "no")))
     world.teams[name] = team
     world.people[role] = Person(name, key, team)
     shutil.copy(machine.path / "keys" / f"{name}.key", world.folder / "keys")

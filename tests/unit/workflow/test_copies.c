@@ -95,8 +95,8 @@ static struct desk_id add_team(struct desk *desk, const char *name)
 
     DESK_RUN(other, "key", "new", "--name", name, "--no-passphrase");
     other->as = name;
-    const struct desk_id team =
-        DESK_RUN(other, "team", "found", "--name", name, "--no-passphrase");
+    const struct desk_id team = DESK_RUN(other, "team", "found", "--hold", "no",
+                                         "--name", name, "--no-passphrase");
 
     DESK_RUN(other, "export", "--all", "-o", file(desk, name));
     DESK_RUN(desk, "import", file(desk, name));

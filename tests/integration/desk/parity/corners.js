@@ -28,7 +28,32 @@ const SPLIT = [
   ["split", "ann", { id: 0, text: "The bus is free." }],
 ];
 
+// In a desk with the default, row 1 is cited and traced to row 2. Row 3 is neither.
+const UNFINISHED = [
+  ["claim", "hal", { text }],
+  ["source", "hal", { id: 0, ...stats }],
+  ["source", "ida", { id: 0, ...stats, title: "Origin" }],
+  ["source", "hal", { id: 0, ...stats, note: "Unconfirmed." }],
+  ["link", "hal", { id: 1, relation: "rests-on", other: 2 }],
+];
+
 export const CORNERS = {
+  "a verdict takes out what it cites, and an objection does, too": [
+    ...UNFINISHED,
+    ["verdict", "hal", { id: 0, ...rated, cites: [1] }],
+    ["publish", "hal", { id: 2 }, "ALREADY_PUBLIC"],
+    ["edit", "hal", { id: 0, from: 5, source: 3, note: "Still unconfirmed." }],
+    ["edit", "hal", { id: 0, from: 5, rationale: "No, it is not.", ...corrected }],
+    ["publish", "hal", { id: 0 }, "ALREADY_PUBLIC"],
+    ["challenge", "ida", { id: 8, note: "See this.", cites: [7] }],
+    ["publish", "hal", { id: 7 }, "ALREADY_PUBLIC"],
+  ],
+  "a first verdict that cites nothing keeps its hour, and leaves a colleague's source": [
+    ...UNFINISHED.slice(0, 4),
+    ["verdict", "hal", { id: 0, ...rated, at: LATER }],
+    ["verdict", "hal", { id: 0, ...rated, rationale: "No!", supersedes: [4] }],
+    ["publish", "hal", { id: 5 }, "SCHEDULED"],
+  ],
   "a correction goes with all versions, by the id before its minor edit": [
     ...CORRECTED, ["withdraw", "ann", { id: 2, ...gone }],
   ],

@@ -64,7 +64,7 @@ export const CORRECTIONS = {
   ],
   "nothing is proposed for a part with drafts": [
     ...split("ann"),
-    ["source", "ann", { id: 2, stance: "refutes", url: "https://stats.example/a" }],
+    ["reword", "ann", { id: 2, text: "The ferry is free!", speaker: "Mayor Lee" }],
     ["edit", "ann", { ...renamed, publish: true }, "UNDECIDED"],
     ["edit", "ann", { ...renamed, publish: true, answer: "with-parts" }],
   ],

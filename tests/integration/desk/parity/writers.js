@@ -24,11 +24,12 @@ const DRIVER = process.env.PARITY_LIBRARY ??
   join(source, "build/debug/tests/integration/desk/parity_library");
 const PKCS8_ED25519 = Buffer.from("302e020100300506032b657004220420", "hex");
 
-// Harbor keeps drafts, and Valley publishes as it writes. A member has a name, a
-// role and the sign-offs that their verdicts need.
+// Harbor keeps drafts, Valley publishes as it writes, and Hill has the default. A
+// member has a name, a role and the sign-offs that their verdicts need.
 const DESKS = {
   Harbor: { hold: "yes", members: ["ann editor 0", "eve editor 1", "ben checker 1", "cy checker 0"] },
   Valley: { hold: "no", members: ["val editor 0", "wes checker 1"] },
+  Hill: { members: ["hal editor 0", "ida checker 0"] },
 };
 
 export const recordsOf = (pairs, encoding) => pairs.map((pair) =>
@@ -58,7 +59,7 @@ export function firstLedger() {
   const ledger = newLedger("first");
   const members = Object.entries(DESKS).flatMap(([desk, { hold, members: lines }]) => {
     ledger.run("key", "new", "--name", desk);
-    const team = ledger.run("team", "found", "--name", desk, "--hold", hold, "--as", desk);
+    const team = ledger.run("team", "found", "--name", desk, ...hold ? ["--hold", hold] : [], "--as", desk);
     ledger.run("team", "profile", "--word", `false=${desk} says no`, "--as", desk);
     ledger.run("host", "open", team);
     return lines.map((line) => {
@@ -163,7 +164,7 @@ export class Writers {
   /** The node's answers since the last write, which would be the same again. */
   answers = new Map();
 
-  /** With `trusts`, the two desks count each other's verdicts and links. */
+  /** With `trusts`, the desks count each other's verdicts and links. */
   async start(first, history, trusts) {
     const names = ["node", "library", "script", "terminal"];
     this.ledgers = names.map((name) => new Ledger(name));

@@ -86,6 +86,7 @@ export async function verdict(member, typed) {
   }, {
     verdict: { fields, cites, basis, supersedes, inherits },
     publishes: publish || at !== undefined,
+    finishes: true,
     showsPage: true,
   });
 }
@@ -151,13 +152,13 @@ export const trace = async (member, id, other, note) => say(
  * @type {(member: Member, id: string, reason: string, cites?: string[]) =>
  *   Promise<string>}
  */
-export const challenge = async (member, id, reason, cites) => say(
-  member,
-  { act: "challenge", id, cites: listOf(cites) },
-  reply(
-    KIND.challenge, id, words("reason", reason), naming(RELATION.cites, cites),
-  ),
-);
+export async function challenge(member, id, reason, cites) {
+  const text = words("reason", reason);
+  const record = reply(KIND.challenge, id, text, naming(RELATION.cites, cites));
+  const request = { act: "challenge", id, text, cites: listOf(cites) };
+
+  return idOf(member, request, { record, finishes: true });
+}
 
 /** @type {(member: Member, id: string, reason: string) => Promise<string>} */
 export const review = async (member, id, reason) => say(

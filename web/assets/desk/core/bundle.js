@@ -13,7 +13,7 @@ import { endsOf } from "./wordings.js";
 /** @import { Member } from "./member.js" */
 /** @import { Plan } from "./planned.js" */
 
-const { on, capture, cites, belongsTo, postOf } = RELATION;
+const { on, capture, cites, belongsTo, postOf, restsOn, editOf } = RELATION;
 
 /** @type {(member: Member, record: SignedRecord) => void} */
 export function checkSeen({ seen }, record) {
@@ -38,8 +38,10 @@ function goesWith(part, whole, wordings) {
       return part.id === claim;
     case KIND.source:
       return (
-        (isCheck && named(part, on).some(isWording)) ||
-        named(whole, cites).includes(part.id)
+        (isCheck && named(part, on).some(isWording) &&
+          (named(whole, cites).length === 0 ||
+            named(part, editOf).length > 0)) ||
+        [cites, restsOn].some((by) => named(whole, by).includes(part.id))
       );
     case KIND.link:
       return (
@@ -48,11 +50,9 @@ function goesWith(part, whole, wordings) {
           endsOf(part).filter(isWording).length === 2)
       );
     case KIND.carry:
-      return (
-        whole.kind === KIND.source &&
-        named(part, RELATION.restsOn).length > 0 &&
-        part.about.some(({ id }) => id === whole.id)
-      );
+      return named(part, restsOn).length > 0 && part.about.some(({ id }) =>
+        (whole.kind === KIND.source ? [whole.id] : named(whole, cites))
+          .includes(id));
     case KIND.endorse:
       return named(part, on).includes(whole.id);
     case KIND.capture:
@@ -77,6 +77,7 @@ async function subjectsOf(plan, parts) {
   const verdicts = parts.filter((part) =>
     part.kind === KIND.verdict && claims.has(named(part, on)[0]));
 
+  if (plan.wish.record) return [...plan.records];
   return [subject, ...plan.records, ...(plan.wish.verdict ? [] : verdicts)];
 }
 
@@ -117,6 +118,7 @@ export async function checkReleases(plan) {
   const parts = await plan.released();
 
   if (parts.length === 0) return;
+  expect(parts.every(({ id }) => !plan.has(id) || plan.waits(id)));
   await checkWhole(plan, parts);
   const reached = await subjectsOf(plan, parts);
   const isOfCheck = parts.some(({ kind }) =>
@@ -125,11 +127,14 @@ export async function checkReleases(plan) {
     ...isOfCheck ? await plan.wordings() : [],
     ...plan.records.filter((it) => it.kind === KIND.claim).map((it) => it.id),
   ]);
+  const rated = parts.filter(({ kind }) => kind === KIND.verdict)
+    .flatMap((verdict) => named(verdict, on));
 
-  // The list grows while it is read.
+  // The list grows while it is read. A rated claim brings no sources itself.
   for (const whole of reached) {
     reached.push(...parts.filter((part) =>
       !reached.some(({ id }) => id === part.id) &&
+      !(part.kind === KIND.source && rated.includes(whole.id)) &&
       goesWith(part, whole, wordings)));
   }
   for (const part of parts.filter(({ id }) => !plan.has(id))) {

@@ -13,7 +13,7 @@ import { shortLinks } from "./address.js";
 import { heldFor, naming } from "./drafts.js";
 import { DeskError, expect, ignoring, need } from "./error.js";
 import { recordOf } from "./evidence.js";
-import { holds } from "./holding.js";
+import { holdsUnfinished } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
 import { originField, signedDate, withoutSender } from "./post-origin.js";
@@ -94,7 +94,7 @@ function readPage(line) {
  */
 const signPage = (member, wish, parts, role = {}) =>
   write(member, ["capture", wish, ...Object.values(role)], async (batch) => {
-    const isHeld = role.isOriginal || role.waits || holds(batch);
+    const isHeld = role.isOriginal || role.waits || holdsUnfinished(batch);
     for (const body of parts) {
       const about = [
         ...naming(RELATION.belongsTo, batch.records[0]?.id),

@@ -170,7 +170,8 @@ export const editAgain = (member, typed) =>
       {
         verdict: { fields: {}, isEdit: true, cause },
         ...{ ...wish, applies, text },
-        publishes: publish || at !== undefined || !holds(batch),
+        publishes: publish || at !== undefined,
+        finishes: true,
       },
     );
   });

@@ -137,8 +137,9 @@ export async function reword(member, id, typed) {
   const text = input.text("note", typed.note);
   const how = { text, waits: typed.waits };
   const request = { act: "reword", id, claim: encoded(fields), ...how };
+  const wish = { claim: { fields }, finishes: !typed.waits, ...how };
 
-  return (await act(member, request, { claim: { fields }, ...how })).id;
+  return (await act(member, request, wish)).id;
 }
 
 /** @type {(m: Member, theirs: string, c: drafts.Claim) => Promise<string>} */
@@ -229,6 +230,7 @@ export const edit = (member, typed) =>
         ({ id: typed.sources?.[i].id, source: encoded(it.fields) })),
     }, {
       ...{ claim, verdict, sources, text, showsPage: true },
-      publishes: publish || at !== undefined || !holds(batch),
+      publishes: publish || at !== undefined,
+      finishes: true,
     });
   });

@@ -7,7 +7,7 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { LIST_MAX } from "../../verify/shapes.js";
 import { expect } from "./error.js";
-import { holds, waits } from "./holding.js";
+import { holds, holdsUnfinished, waits } from "./holding.js";
 import { hex } from "./input.js";
 import { MARKS, isDraft } from "./planned.js";
 import { ownParts } from "./wordings.js";
@@ -69,8 +69,10 @@ async function mustWait(batch, plan, record) {
   if (kind === KIND.publish) return false;
   if (plan.wish.waits || namesDraft(plan, record)) return true;
   if (PARTS.includes(kind)) {
-    return holds(batch) || plan.wish.at !== undefined ||
-      isPartOfMore(plan, record);
+    const { record: entered, parts, at } = plan.wish;
+
+    return (entered ?? parts ? holdsUnfinished : holds)(batch) ||
+      at !== undefined || isPartOfMore(plan, record);
   }
   return !plan.member.me.may_publish && kind !== KIND.retract &&
     (holds(batch) || joinsRated(plan, record));

@@ -19,6 +19,7 @@ import { checkMarks } from "./guard-marks.js";
 import { splitByCheck } from "./guard-speaker.js";
 import { checkKept, checkTakedown } from "./guard-takedown.js";
 import { checkReach, checkWithdrawn } from "./guard-withdrawal.js";
+import { holds } from "./holding.js";
 import { hex } from "./input.js";
 import { Plan, hasOnly, isEqual } from "./planned.js";
 import { endsOf } from "./wordings.js";
@@ -38,6 +39,7 @@ import { endsOf } from "./wordings.js";
  * @property {string} [text] A note or a reason.
  * @property {boolean} [approves]
  * @property {boolean} [publishes]
+ * @property {boolean} [finishes] It publishes, unless the desk holds verdicts.
  * @property {number} [at] The hour of the publication.
  * @property {boolean} [waits] Every record is a draft.
  * @property {string[]} [admits]
@@ -209,7 +211,8 @@ const CHECKS = {
 };
 
 /** @type {(plan: Plan, wanted: Draft) => void} */
-function checkExact({ records }, { kind, body, about }) {
+function checkExact(plan, { kind, body, about }) {
+  const records = plan.records.filter((it) => it.kind !== KIND.publish);
   const [record] = records;
   const relations = [...new Set(about.map(([relation]) => relation))];
 
@@ -280,7 +283,7 @@ async function checkRecords(batch, plan) {
 
     expect(named(record, on).length <= 1);
     expect(mayBeCopy || countTwins(plan, record) === 1);
-    if (wish.record) checkExact(plan, wish.record);
+    if (wish.record && check !== checkPublish) checkExact(plan, wish.record);
     else if (check) await check(plan, record);
     else expect(false);
     await checkMarks(batch, plan, record);
@@ -299,7 +302,8 @@ async function checkRecords(batch, plan) {
  * @param {{id: string, scheduled_on?: string, at?: number}} outcome
  */
 export async function checkPlan(batch, all, asked, outcome) {
-  const whole = new Plan(batch.member, all, asked);
+  const publishes = asked.publishes || (asked.finishes && !holds(batch));
+  const whole = new Plan(batch.member, all, { ...asked, publishes });
   const records = await checkCancellations(batch, whole);
   const wish = await withKeptHour(whole, outcome.at);
   const plans = await splitByCheck(new Plan(batch.member, records, wish));

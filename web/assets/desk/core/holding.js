@@ -19,10 +19,14 @@ export const waits = (entry) =>
   entry.state.is_waiting && !isAuthorityKind(entry.kind_number);
 
 /**
- * Whether new checks wait. A member who was told so never signs in public.
+ * Whether even verdicts wait. A member who was told so never signs in public.
  * @param {Batch} batch
  */
 export const holds = (batch) => batch.holds || batch.member.holds === true;
+
+/** @param {Batch} batch The same for claims, sources and saved pages. */
+export const holdsUnfinished = (batch) =>
+  batch.holdsUnfinished || batch.member.holdsUnfinished === true;
 
 /**
  * Whether withdrawing a record surely takes down what is published. The node

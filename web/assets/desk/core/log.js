@@ -60,26 +60,30 @@ const ownRecords = (entries, { grant, key }) =>
   });
 
 /**
- * The heads of a log, the largest seq first, and whether its team holds drafts.
- * @type {(call: Call, owner: Owner) =>
- *   Promise<{heads: Head[], holds: boolean}>}
+ * The heads of a log, the largest seq first, and what its team holds back.
+ * @typedef {{heads: Head[], holds: boolean, holdsUnfinished: boolean}} End
  */
+
+/** @type {(call: Call, owner: Owner) => Promise<End>} */
 export async function endOf(call, owner) {
   const end = await call("end", { id: owner.grant });
   const heads = ownRecords(end.heads, owner).sort((a, b) => b.seq - a.seq);
-  return { heads, holds: end.holds !== false };
+  const holds = end.holds !== false;
+
+  return { heads, holds, holdsUnfinished: holds || end.holds_unfinished };
 }
 
 /** Records that are signed one after the other, and sent together. */
 export class Batch {
   /**
    * @param {Member} member
-   * @param {{heads: Head[], holds: boolean}} end
+   * @param {End} end
    */
-  constructor(member, { heads, holds }) {
+  constructor(member, { heads, holds, holdsUnfinished }) {
     this.member = member;
     this.heads = heads;
     this.holds = holds;
+    this.holdsUnfinished = holdsUnfinished;
     // A revocation tells the records of one write by their common time.
     this.time = now();
     /** @type {Sealed[]} */

@@ -26,7 +26,8 @@ import { keyOf } from "./seal.js";
  * @property {Set<string>} seen The ids and the words for ratings that a chain
  *   has shown, and the ids that this client wrote.
  * @property {import("./hours.js").Hours} hours
- * @property {boolean} [holds] Whether the last overview said that drafts wait.
+ * @property {boolean} [holds] What the last overview said that the desk holds
+ * @property {boolean} [holdsUnfinished] back (holding.js).
  * @property {Answer[]} [answers] To the choices of its acts.
  * @property {Rehearsal} [rehearsal] Then a write is only tried.
  * @property {Trial} [agreed] Then a write has this effect, or fails.

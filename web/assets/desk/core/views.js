@@ -76,6 +76,7 @@ export async function overview(member, { wholeImports } = {}) {
   waiting.forEach(openSentBack);
   reports.forEach(({ claim }) => claim && checkEntry(claim));
   member.holds = all.holds !== false;
+  member.holdsUnfinished = member.holds || all.holds_unfinished;
   return {
     ...all,
     me: { ...me, name: all.name },

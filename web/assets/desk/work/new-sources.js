@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Which edit of a published check a new source belongs to (records.md, 12.12).
+// What becomes of the sources that readers never had (records.md, 12.12).
 import { RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { recordOf } from "../core/evidence.js";
 import { hex } from "../core/input.js";
-import { callsItselfMinor } from "./form-values.js";
 
 /** @import { Json } from "../page/dom.js" */
+/** @import { Check } from "./check.js" */
 
 /** @param {Json} item */
 const waits = ({ record }) => record.state.is_waiting;
@@ -24,27 +24,37 @@ export const isNewSource = (source, all) =>
   waits(source) && !namesPublished(source, RELATION.editOf, all);
 
 /**
- * The unpublished edits that cite a source, and its author's next update or
- * correction.
- * @type {(source: Json, ours: Json[]) => Json[]}
- */
-function editsWith({ record }, ours) {
-  const edits = ours
-    .filter((it) => waits(it) && namesPublished(it, RELATION.supersedes, ours))
-    .sort((a, b) => a.record.lsn - b.record.lsn);
-  const next = edits.find((it) => it.record.lsn > record.lsn &&
-    it.record.key === record.key && !callsItselfMinor(it));
-
-  return edits.filter((it) => it === next || it.cites.includes(record.id));
-}
-
-/**
- * Whether all edits with a source are discarded, or would be with one more.
+ * Whether all edits that cite a source are discarded, or would be with one more.
  * @type {(source: Json, ours: Json[], last?: string) => boolean}
  */
 export function isDiscarded(source, ours, last) {
-  const edits = editsWith(source, ours);
+  const edits = ours.filter((it) => it.cites.includes(source.record.id) &&
+    waits(it) && namesPublished(it, RELATION.supersedes, ours));
 
   return edits.length > 0 &&
     edits.every(({ record }) => record.state.retraction || record.id === last);
+}
+
+/**
+ * The desk's sources that readers have once a verdict or a claim is published.
+ * @type {(check: Check, subject: Json) => Json[]}
+ */
+export function sourcesWith(check, { record, cites }) {
+  const isFirst = cites
+    ? cites.length === 0 && check.ours.every(waits)
+    : !check.chain.last_published;
+  const ids = new Set(cites);
+  const { sources, allSources } = check;
+
+  for (const it of sources) {
+    if (isFirst && it.record.key === record.key) ids.add(it.record.id);
+  }
+  // The set grows while it is read.
+  for (const id of cites ? ids : []) {
+    const { traces = [] } = allSources.find((it) => it.record.id === id) ?? {};
+
+    traces.forEach((/** @type {Json} */ trace) => ids.add(trace.source));
+  }
+  return sources.filter((it) =>
+    ids.has(it.record.id) || !isNewSource(it, allSources));
 }

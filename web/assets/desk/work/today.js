@@ -196,7 +196,7 @@ export async function todayScreen(session) {
       nodeNotice({ desk, overview }),
       overview.is_closed && h("p", "notice", t("error.closed")),
       moveNotice({ desk, overview }),
-      !overview.holds && h("p", "notice", t("today.public")),
+      !overview.holds_unfinished && h("p", "notice", t("today.public")),
     ]),
     part(work),
     part((overview) => rail({ desk, overview })),

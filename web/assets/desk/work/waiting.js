@@ -18,7 +18,7 @@ import { bothVersions } from "./both-versions.js";
 import { citedBy, replacedBy, wordingOf } from "./check.js";
 import { begunSources, sharedDraft } from "./draft.js";
 import { callsItselfMinor } from "./form-values.js";
-import { isDiscarded, isNewSource } from "./new-sources.js";
+import { isDiscarded, isNewSource, sourcesWith } from "./new-sources.js";
 import { credits } from "./verdicts.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
@@ -82,14 +82,11 @@ export function waitingVerdictView({ desk }, check, verdict) {
   const before = (isMinor && check.published[0]) || lastVersion(check, verdict);
   const borrowed = citedBy(check, verdict).filter((s) => !check.isOurs(s));
   const claim = wordingOf(check, verdict) ?? check.chain.claim;
-  // Only a minor edit leaves out the new sources that it doesn't cite.
-  const own = check.sources.filter((it) => !isMinor ||
-    !isNewSource(it, check.allSources) || verdict.cites.includes(it.record.id));
   return verdictView(
     verdict,
     [...credits(check, verdict), when(verdict.record.time)],
     claimPictures(desk, claim),
-    withCopies(desk, [...own, ...borrowed]),
+    withCopies(desk, [...sourcesWith(check, verdict), ...borrowed]),
     check.carried.length > 0 && h("p", "notice", t("carry-on.waiting")),
     alsoGoesOut(check, verdict),
     isMinor && h("p", "notice", t("judge.cause.minor.waits")),
@@ -109,7 +106,8 @@ function content(session, check, entry) {
     return verdictView(plan.values, [], shown(check.sources));
   }
   if (entry.is_rewording) {
-    const sources = check.sources.filter((s) => s.record.state.is_waiting);
+    const sources = sourcesWith(check, check.chain.claim)
+      .filter((s) => s.record.state.is_waiting);
     return [
       h("h3", "", t("reword.new")),
       bothVersions(check, undefined, check.chain.claim),
@@ -123,7 +121,7 @@ function content(session, check, entry) {
     return [
       h("p", "", t("claim.in-parts")),
       claimPictures(session.desk, check.chain.claim),
-      shown(check.sources),
+      shown(sourcesWith(check, check.chain.claim)),
       links,
     ];
   }
