@@ -2,6 +2,7 @@
 #include "judge.h"
 
 #include "../chain/basis.h"
+#include "../desk/stage.h"
 #include "../fact_check/verdicts.h"
 #include "../fact_check/wordings.h"
 #include "../teams/profile.h"
@@ -279,6 +280,35 @@ void store_verdict_write(struct assay_verdict verdict, struct store_body *body)
     drop_if_empty(&verdict.published);
     drop_if_empty(&verdict.headline);
     assay_verdict_write(&verdict, body->salt, store_body_begin(body));
+}
+
+static bool replaces_draft(struct store_act *act,
+                           const struct store_draft *verdict)
+{
+    struct store_stage stage;
+    struct store_row row;
+
+    for (size_t i = 0; i < verdict->about_count; i++) {
+        if (verdict->about[i].relation == ASSAY_REL_SUPERSEDES &&
+            store_act_found(act, store_stage_find(store_act_view(act),
+                                                  &verdict->about[i].id, &row,
+                                                  &stage)) &&
+            stage.waits && !stage.is_dropped) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void store_act_put_verdict(struct store_act *act, struct store_draft *draft,
+                           struct store_body *body)
+{
+    const bool publishes = act->publishes;
+
+    act->publishes |= store_act_finishes(act) && !replaces_draft(act, draft);
+    act->outcome.id = store_act_put_body(act, draft, body);
+    store_act_publish_new(act, &act->outcome.id);
+    act->publishes = publishes;
 }
 
 void store_act_judge(struct store_act *act,

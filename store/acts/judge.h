@@ -25,4 +25,9 @@ struct assay_bytes store_act_label(struct store_act *act,
 /* Makes a verdict's body. Empty texts are left out. */
 void store_verdict_write(struct assay_verdict verdict, struct store_body *body);
 
+/* Signs a verdict, and publishes it if the act asks for that or finishes. One
+ * that replaces a draft waits like that draft, which may have an hour. */
+void store_act_put_verdict(struct store_act *act, struct store_draft *draft,
+                           struct store_body *body);
+
 #endif

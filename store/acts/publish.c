@@ -337,35 +337,6 @@ bool store_act_finishes(const struct store_act *act)
     return act->holds_unfinished && !act->makes_drafts;
 }
 
-static bool replaces_draft(struct store_act *act,
-                           const struct store_draft *verdict)
-{
-    struct store_stage stage;
-    struct store_row row;
-
-    for (size_t i = 0; i < verdict->about_count; i++) {
-        if (verdict->about[i].relation == ASSAY_REL_SUPERSEDES &&
-            store_act_found(act, store_stage_find(store_act_view(act),
-                                                  &verdict->about[i].id, &row,
-                                                  &stage)) &&
-            stage.waits && !stage.is_dropped) {
-            return true;
-        }
-    }
-    return false;
-}
-
-void store_act_put_verdict(struct store_act *act, struct store_draft *draft,
-                           struct store_body *body)
-{
-    const bool publishes = act->publishes;
-
-    act->publishes |= store_act_finishes(act) && !replaces_draft(act, draft);
-    act->outcome.id = store_act_put_body(act, draft, body);
-    store_act_publish_new(act, &act->outcome.id);
-    act->publishes = publishes;
-}
-
 /* Whether the act has written a draft that needs nobody else to go out. */
 static bool may_schedule(struct store_act *act, struct store_target *draft_out)
 {

@@ -25,11 +25,6 @@ void store_act_publish_entered(struct store_act *act);
  * needs. */
 bool store_act_finishes(const struct store_act *act);
 
-/* Signs a verdict, and publishes it if the act asks for that or finishes. One
- * that replaces a draft waits like that draft, which may have an hour. */
-void store_act_put_verdict(struct store_act *act, struct store_draft *draft,
-                           struct store_body *body);
-
 /* Lets out all late records of the check that a record belongs to. */
 void store_act_let_out_check(struct store_act *act,
                              const struct assay_id *part);

@@ -27,6 +27,8 @@ struct web_comparison {
     bool has_erased;
     bool has_withdrawn;
     bool has_publish_record;
+    struct assay_id publisher; /* The grant of that record. */
+    bool has_released;
     bool has_taken_down;
 };
 

@@ -5,7 +5,6 @@
 #include "protocol/hash.h"
 #include "store/desk/gate.h"
 #include "store/fact_check/whole.h"
-#include "store/fact_check/wordings.h"
 #include "workflow/blackout/warnings.h"
 
 #include <stdlib.h>
@@ -109,27 +108,6 @@ static enum assay_err add_split(struct web_comparison *comparison,
     return assay_allow_not_found(err);
 }
 
-/* An edit's wording is only in the batch. An earlier one leads to its check. */
-static struct assay_id held_before(const struct web_comparison *comparison,
-                                   const struct assay_id *subject)
-{
-    struct store_view *before = comparison->before.view;
-    struct store_wordings wordings;
-    struct store_row row;
-
-    if (store_view_by_id(before, subject, &row) == ASSAY_E_NOT_FOUND &&
-        store_wordings_find(comparison->after.view, subject, STORE_FOR_DESK,
-                            &wordings) == ASSAY_OK) {
-        for (size_t i = 0; i < wordings.all.count; i++) {
-            if (store_view_by_id(before, &wordings.all.claims[i].id, &row) ==
-                ASSAY_OK) {
-                return row.record.id;
-            }
-        }
-    }
-    return *subject;
-}
-
 static enum assay_err gather(struct web_comparison *comparison,
                              struct store_parts *parts)
 {
@@ -144,9 +122,7 @@ static enum assay_err gather(struct web_comparison *comparison,
         err = store_lsn_set_init(&comparison->removed, last_lsn);
     }
     if (err == ASSAY_OK && subject != NULL) {
-        const struct assay_id held = held_before(comparison, subject);
-
-        err = add_own(comparison, &held, parts);
+        err = add_own(comparison, subject, parts);
     }
     if (err == ASSAY_OK && subject != NULL &&
         last_lsn == store_view_last_lsn(comparison->before.view)) {

@@ -143,7 +143,10 @@ static enum assay_err add_new(struct web_comparison *comparison)
                ASSAY_OK) {
         const uint64_t kind = row.record.payload.kind;
 
-        comparison->has_publish_record |= kind == ASSAY_KIND_PUBLISH;
+        if (kind == ASSAY_KIND_PUBLISH) {
+            comparison->has_publish_record = true;
+            comparison->publisher = row.record.payload.auth;
+        }
         err = kind == ASSAY_KIND_REVOKE || kind == ASSAY_KIND_ROTATE
                   ? add_ended_logs(comparison, &row.record)
                   : touch(comparison, &row);
@@ -271,6 +274,7 @@ static enum assay_err compare_record(struct web_comparison *comparison,
     comparison->has_erased |= strcmp(change, "erased") == 0;
     comparison->has_withdrawn |=
         !is_schedule && strcmp(change, "withdrawn") == 0;
+    comparison->has_released |= strcmp(change, "published") == 0;
     if (comparison->request->blackout != NULL &&
         blackout_copies(comparison->request->blackout, &before.id)) {
         change = "blacked-out";
@@ -310,9 +314,11 @@ static bool is_left(const struct web_comparison *comparison,
     if (item->is_retracted || !stands(item)) {
         return false;
     }
-    /* A publication withdraws only the earlier version of a source. */
+    /* A publication withdraws only the earlier version of a source, and
+     * list_sources has those that stay. */
     return comparison->has_publish_record
-               ? item->is_waiting
+               ? comparison->has_released && item->is_waiting &&
+                     kind != ASSAY_KIND_SOURCE
                : comparison->has_withdrawn && kind != ASSAY_KIND_ENDORSE;
 }
 
@@ -473,9 +479,22 @@ static enum assay_err list_files(struct web_comparison *comparison)
     return err;
 }
 
-static enum assay_err list_discarded_on(struct web_comparison *comparison,
-                                        const struct assay_id *claim)
+static bool stays_draft(const struct web_comparison *comparison,
+                        const struct store_item *source)
 {
+    struct store_view *view = comparison->after.view;
+    struct store_log log;
+
+    return source->is_waiting && store_item_is_live(source) &&
+           store_log_find(view, &comparison->publisher, &log) == ASSAY_OK &&
+           assay_id_equal(&source->validity.authority->team, &log.team) &&
+           !store_edited_drops_source(view, &source->row->record);
+}
+
+static enum assay_err list_sources_on(struct web_comparison *comparison,
+                                      const struct assay_id *claim)
+{
+    const bool publishes = comparison->has_publish_record;
     struct store_view *view = comparison->after.view;
     struct store_item item;
     struct store_row row;
@@ -486,31 +505,39 @@ static enum assay_err list_discarded_on(struct web_comparison *comparison,
            (err = store_refs_next(view, claim, ASSAY_KIND_SOURCE, &cursor,
                                   &row)) == ASSAY_OK) {
         err = store_item_fill(view, &row, false, &item);
-        if (err == ASSAY_OK && is_discarded_now(comparison, &item)) {
-            web_effect_list(comparison, "stays", "discarded", view, &item);
+        if (err == ASSAY_OK &&
+            (publishes ? stays_draft(comparison, &item)
+                       : is_discarded_now(comparison, &item))) {
+            web_effect_list(comparison, "stays",
+                            publishes ? "draft" : "discarded", view, &item);
         }
     }
     return assay_allow_not_found(err);
 }
 
-/* The new sources that wait no longer, since their edit is withdrawn. */
-static enum assay_err list_discarded(struct web_comparison *comparison)
+/* The draft sources that a publication leaves in the desk, or that wait no
+ * longer since their edit is withdrawn. */
+static enum assay_err list_sources(struct web_comparison *comparison)
 {
     const struct assay_id *subject = comparison->request->subject;
-    struct store_view *view = comparison->before.view;
+    struct store_view *view = comparison->after.view;
     struct store_wordings wordings;
     struct store_row row;
 
-    if (subject == NULL || store_view_by_id(view, subject, &row) != ASSAY_OK ||
-        row.record.payload.kind != ASSAY_KIND_VERDICT) {
+    if (subject == NULL || store_view_by_id(view, subject, &row) != ASSAY_OK) {
         return ASSAY_OK;
     }
+    const struct assay_id *claim =
+        row.record.payload.kind == ASSAY_KIND_CLAIM
+            ? subject
+            : assay_record_about(&row.record, ASSAY_REL_ON);
     enum assay_err err =
-        store_wordings_find(view, assay_record_about(&row.record, ASSAY_REL_ON),
-                            STORE_FOR_DESK, &wordings);
+        claim == NULL
+            ? ASSAY_E_NOT_FOUND
+            : store_wordings_find(view, claim, STORE_FOR_DESK, &wordings);
 
     for (size_t i = 0; err == ASSAY_OK && i < wordings.all.count; i++) {
-        err = list_discarded_on(comparison, &wordings.all.claims[i].id);
+        err = list_sources_on(comparison, &wordings.all.claims[i].id);
     }
     return assay_allow_not_found(err);
 }
@@ -551,8 +578,8 @@ enum assay_err web_effect_stays(struct web_comparison *comparison,
         err = list_left(comparison, view, &parts->shared,
                         removes ? "shared" : "draft");
     }
-    if (err == ASSAY_OK && removes) {
-        err = list_discarded(comparison);
+    if (err == ASSAY_OK && (removes || comparison->has_publish_record)) {
+        err = list_sources(comparison);
     }
     if (err == ASSAY_OK && comparison->has_taken_down) {
         err = list_files(comparison);

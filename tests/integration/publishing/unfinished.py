@@ -126,9 +126,9 @@ def edits_publish_and_leave_draft_sources(folder, _):
     lead = add_source(desk, claim, "Numbat")
     rate(desk, claim, "--correction=We erred.", why="Quoll")
     check(lead[:14] in desk.said and "stay in the desk" in desk.said, desk.said)
-    desk.by("desk", "edit", claim, "--text=The dam is leaking.", "--rationale=Bilby", "--update=More.")
+    edit = desk.by("desk", "edit", claim, "--text=The dam is leaking.", "--rationale=Bilby", "--update=More.")
     check(lead[:14] in desk.said, desk.said)
-    claim = desk.json("chain", claim)["current"]
+    claim = desk.json("show", edit)["about"][0]["id"]
     lead = desk.by("desk", "edit", lead, "--note=Wombat")
     page = desk.by("desk", "capture", site.url("/page"), "--allow-private")
     claim = desk.by("desk", "claim", "correct", claim, "--text=A Dingo leaks.", "--capture", page)
@@ -160,7 +160,10 @@ def work_on_a_partners_claim_waits_for_a_verdict_or_an_objection(folder, _):
     cited, spare = (add_source(desk, claim, note) for note in ("Cited", "Spare"))
     objection = desk.by("desk", "challenge", theirs, "--reason=See this.", "--cite", cited)
     same(public(desk, objection=objection, cited=cited, spare=spare), {"objection", "cited"})
-    same(public(desk, verdict=rate(desk, claim), spare=spare), {"verdict", "spare"})
+    bens = add_source(desk, claim, "Ben's", by="ben")
+    verdict = rate(desk, claim)
+    check(bens[:14] in desk.said, desk.said)
+    same(public(desk, verdict=verdict, spare=spare, bens=bens), {"verdict", "spare"})
 
 
 def a_verdict_takes_what_it_cites_and_what_that_is_traced_to(folder, _):
