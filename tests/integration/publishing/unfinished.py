@@ -129,7 +129,7 @@ def edits_publish_and_leave_draft_sources(folder, _):
     edit = desk.by("desk", "edit", claim, "--text=The dam is leaking.", "--rationale=Bilby", "--update=More.")
     check(lead[:14] in desk.said, desk.said)
     claim = desk.json("show", edit)["about"][0]["id"]
-    lead = desk.by("desk", "edit", lead, "--note=Wombat")
+    lead = desk.by("desk", "edit", claim, "--source", lead, "--note=Wombat")
     page = desk.by("desk", "capture", site.url("/page"), "--allow-private")
     claim = desk.by("desk", "claim", "correct", claim, "--text=A Dingo leaks.", "--capture", page)
     desk.by("desk", "verdict", "add", claim)

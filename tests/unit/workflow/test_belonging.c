@@ -237,7 +237,11 @@ static struct pair write_other(struct writing *w, enum store_bond bond,
                              claim};
     case STORE_BOND_WORDINGS:
         (void)put_link(w, claim, ASSAY_REL_REPLACES, other);
-        return (struct pair){claim, put_on(w, ASSAY_KIND_SOURCE, other)};
+        /* A rewording publishes no source, but its first verdict does. */
+        pair.from =
+            w->makes_drafts ? put_on(w, ASSAY_KIND_VERDICT, claim) : claim;
+        pair.to = put_on(w, ASSAY_KIND_SOURCE, other);
+        return pair;
     case STORE_BOND_EARLIER_EDITS:
         return reversed(versions(w, claim, ASSAY_REL_MINOR_EDIT_OF));
     case STORE_BOND_LATER_EDITS:

@@ -9,7 +9,7 @@ import { fieldsOf } from "./drafts.js";
 import { changedVerdict, entryOfKind } from "./editing.js";
 import { expect } from "./error.js";
 import { recordOf } from "./evidence.js";
-import { holds, waits } from "./holding.js";
+import { waits } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
 import { hourOf, signPlan } from "./plan.js";

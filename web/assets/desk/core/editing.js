@@ -10,7 +10,7 @@ import { LIST_MAX, asList } from "../../verify/shapes.js";
 import * as drafts from "./drafts.js";
 import { need } from "./error.js";
 import { recordOf } from "./evidence.js";
-import { holds, waits } from "./holding.js";
+import { waits } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
 import { act, encoded, hourOf, signPlan } from "./plan.js";

@@ -24,7 +24,7 @@ export const isNewSource = (source, all) =>
   waits(source) && !namesPublished(source, RELATION.editOf, all);
 
 /**
- * Whether all edits that cite a source are discarded, or would be with one more.
+ * Whether all edits that cite a source are discarded, also with one more.
  * @type {(source: Json, ours: Json[], last?: string) => boolean}
  */
 export function isDiscarded(source, ours, last) {
