@@ -254,10 +254,13 @@ export async function copyMaker(desk, choices, onChange) {
     if (!offered.includes(choices.share ?? "")) {
       choices.share = editor.shares[0];
     }
-    const inputs = [shares, whole].flatMap((part) =>
-      [...part.querySelectorAll("input")]);
-    for (const input of inputs) input.checked = input.value === choices.share;
-    tools.hidden = choices.share === "file";
+    tools.hidden = whole.querySelector("input").checked =
+      choices.share === "file";
+    // A form needs one of them, also while it is hidden.
+    const chosen = tools.hidden ? editor.shares[0] : choices.share;
+    for (const radio of shares.querySelectorAll("input")) {
+      radio.checked = radio.value === chosen;
+    }
     shares.hidden = tools.hidden || editor.shares.length === 1;
     texts[0].hidden = tools.hidden && editor.kind === "picture";
   }
