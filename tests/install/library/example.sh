@@ -98,7 +98,7 @@ expect 'late||||' "$late"
 # The ledger has a stranger's claim, which the room does not show.
 ledger=stranger
 assay init --name Valley --no-passphrase
-claim=$(assay claim add --text 'The dam leaks.')
+claim=$(assay claim add --text 'The dam leaks.' --publish)
 assay export --all -o stranger.assay
 ledger=desk
 assay import stranger.assay

@@ -51,7 +51,7 @@ def furnish(home):
     by prefix."""
     inland = new_ledger(home, "inland")
     inland.run("key", "new", "--name", "ida", stdin="")
-    vouched = inland.run("team", "found", "--name", "Inland Desk")
+    vouched = inland.run("team", "found", "--hold=no", "--name", "Inland Desk")
     ledger = Ledger(home, ".local/share/assay")
 
     def assay(line, **more):
@@ -61,7 +61,7 @@ def furnish(home):
     assay("init")
     for key in ("ann", "ben", "editor"):
         assay(f"key new --name {key} --no-passphrase")
-    team = assay('team found --name "Harbor Desk" --as ann')
+    team = assay('team found --name "Harbor Desk" --hold no --as ann')
     for key, role in (("ben", "checker"), ("editor", "editor")):
         assay(f"team member {key} --name {key} --role {role} --as ann")
     assay("import inland.assay")
@@ -116,8 +116,8 @@ BEFORE = {
     "desk list": "assay desk add",
     "desk remove": "assay desk add",
     "name remove": "assay team member ann --name 'Ben Ito' --role editor",
-    "publish": "assay team profile --hold yes && assay source add {claim1} "
-               "--stance context --url https://c.example/",
+    "publish": "assay team profile --hold yes && assay verdict add {claim1} "
+               "--rating true --rationale So. --beside",
     "matches": "assay key new --name ivo --no-passphrase && assay team found "
                "--name Hill --as ivo && assay claim add --text Late. --as ivo",
     "restore": "mv copy ledger.mdb",
@@ -149,7 +149,7 @@ def serve_inland(folder, start):
     """The node of another desk, and its link."""
     ledger = new_ledger(folder, "asking")
     ledger.run("key", "new", "--name", "ida", stdin="")
-    ledger.run("team", "found", "--name", "Inland Desk")
+    ledger.run("team", "found", "--hold=no", "--name", "Inland Desk")
     node = start(ledger, *HTTP)
     node.ready()
     ledger.run("desk", "add")
@@ -307,7 +307,7 @@ def every_object_is_as_documented(folder, start):
           "touch .local/share/assay/captures/odd")
     json("check", code=1)
     shell(folder, "assay key new --name ivo --no-passphrase && "
-          "assay team found --name Hill --as ivo")
+          "assay team found --name Hill --hold no --as ivo")
     shell(folder, "assay claim add --text Early. --as ivo")
     json("matches")
     basis = shell(folder, f"assay verdict add {ids['claim1']} --rating true "

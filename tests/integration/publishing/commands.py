@@ -82,7 +82,7 @@ def a_team_without_signoffs_chooses(folder, _start):
     ledger.run("key", "new", "--name", "ann")
     add = "claim", "add", "--url", "https://a.example/", "--text"
     check("public and stay so" in
-          ledger.attempt("team", "found", "--name", "Solo").stderr, "no warning")
+          ledger.attempt("team", "found", "--name", "Solo", "--hold=no").stderr, "no warning")
     check("stay so" not in ledger.attempt(*add, "at-once").stderr, "twice")
     refuses_key(ledger, "yes or no", "ann", "team", "profile", "--hold", "maybe")
     ledger.run("team", "profile", "--hold", "yes")

@@ -99,11 +99,11 @@ def the_note_of_a_replaced_correction_stays_inside(folder, _):
     desk.by("cyd", "endorse", one.verdict)
     claim = desk.by("ben", "claim", "correct", one.claim, "--text", "Tim did.",
                     "--note", "It was Tim.")
-    desk.by("ben", "source", "add", claim, "--stance", "context",
-            "--url", "https://school.example/")
+    source = desk.by("ben", "source", "add", claim, "--stance", "context",
+                     "--url", "https://school.example/")
     claim = desk.by("ben", "claim", "correct", claim, "--text", "A pupil did.",
                     "--note", "It was a pupil.")
-    desk.by("cyd", "publish", claim)
+    desk.by("cyd", "endorse", write_verdict(desk, claim, "false", "No.", "--cite", source))
     exported = pathlib.Path(folder, "all.records")
     desk.run("export", "--all", "-o", str(exported))
     data = exported.read_bytes()
@@ -220,6 +220,7 @@ def entered(desk, text):
                             "--url", URL + note) for note in ("Wombat", "Spare"))
     verdict = write_verdict(desk, claim, "false", "Quokka did it.", "--cite", cited)
     desk.by("cyd", "endorse", verdict)
+    desk.by("cyd", "publish", spare)
     return claim, cited, spare, verdict
 
 
@@ -297,8 +298,6 @@ def a_source_that_was_added_for_a_discarded_edit_has_to_be_named(folder, _):
     claim, *_ = entered(desk, "It is slow.")
     added = desk.by("ben", "source", "add", claim, "--stance=refutes", "--note=Numbat", "--url", URL)
     update = "edit", claim, "--headline=No", "--update=More.", "--publish"
-    desk.by("harbor", *update, code=3)
-    says(desk, "colleague")
     desk.by("ben", "retract", desk.by("ben", "edit", claim, "--cite", added, "--update=So."), "--reason=No.")
     desk.by("harbor", *update)
     check("Numbat" not in page(desk, f"claim/{claim}/index.html"), "the discarded source is out")
@@ -359,13 +358,13 @@ def each_removal_reaches_the_earlier_version_of_a_source(folder, _):
         check("Wombat" not in page(desk, chain), words)
 
 
-def a_waiting_edit_names_no_later_source_of_a_colleague(folder, _):
+def a_waiting_edit_takes_no_later_source_of_a_colleague(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     desk.by("ben", "edit", claim, "--headline=No", "--update=More.")
     desk.by("cyd", "source", "add", claim, "--stance=refutes", "--note=Numbat", "--url", URL)
-    desk.by("ben", "edit", claim, "--headline=No!", code=3)
-    says(desk, "--cite source1")
+    desk.by("harbor", "endorse", desk.by("ben", "edit", claim, "--headline=No!"))
+    check("Numbat" not in page(desk, f"claim/{claim}/index.html"), "the source is out")
 
 
 def a_mended_correction_keeps_its_note(folder, _):
@@ -560,7 +559,7 @@ if __name__ == "__main__":
         an_undo_leaves_the_order_for_an_earlier_version,
         an_undo_lifts_only_the_erasures_that_were_ordered_together,
         each_removal_reaches_the_earlier_version_of_a_source,
-        a_waiting_edit_names_no_later_source_of_a_colleague,
+        a_waiting_edit_takes_no_later_source_of_a_colleague,
         a_mended_correction_keeps_its_note,
         ids_from_before_an_edit_mislead_nobody,
         a_mended_cell_undoes_no_correction,

@@ -75,8 +75,7 @@ def a_part_with_drafts_needs_a_decision(folder, _):
     edit = "--rationale=It is zzunseen.", "--update=There is more."
     for name, (before, after) in enumerate((
             (["edit"], edit), (["edit"], [*edit, LATER]),
-            (["claim", "correct"], ["--text=It is zzunseen."]),
-            (["source", "add"], ["--stance=context", "--url=https://a.example/"]))):
+            (["claim", "correct"], ["--text=It is zzunseen."]))):
         desk, whole, first, second = holding(folder, f"desk{name}")
         editor = f"--as=desk{name}"
         desk.add_member("cy", "checker", "--signoffs", "1")
@@ -91,6 +90,11 @@ def a_part_with_drafts_needs_a_decision(folder, _):
             copy.run(*command, *options)
             same(speakers(copy, whole, first, second), ["Elm", "Olm", "Elm"])
             check(copy.state(draft)["is_waiting"] and not copy.state(draft)["retraction"], name)
+
+    desk, whole, first, second = holding(folder, "sourced")
+    source = desk.run("source", "add", first, "--stance=context", "--url=https://a.example/")
+    desk.run(*correction(whole), "--publish")
+    same([speakers(desk, whole, first, second), desk.state(source)["is_waiting"]], [["Elm"] * 3, True])
 
 
 def a_schedule_needs_a_decision(folder, _):

@@ -32,7 +32,7 @@ def a_minor_edit_takes_only_the_sources_that_it_cites(folder, _):
     same(public(desk, own=own, theirs=theirs, cited=cited, later=later), {"cited"})
     check(own[:14] in desk.run("list", "waiting"), "the source is lost")
     desk.by("cyd", "publish", own)
-    same(public(desk, own=own, theirs=theirs, spare=spare), {"own"})
+    same(public(desk, own=own, theirs=theirs, spare=spare), {"own", "spare"})
 
 
 def a_correction_takes_no_uncited_source(folder, _):
@@ -59,8 +59,8 @@ def a_first_verdict_takes_its_authors_sources_also_after_a_discarded_one(folder,
 
 def new_sources_are_discarded_with_their_edit(folder, _):
     desk = staffed_desk(folder)
-    claim, _, spare, _ = entered(desk, "It is slow.")
-    cited = add_source(desk, "ben", claim, "Cited")
+    claim, *_ = entered(desk, "It is slow.")
+    cited, spare = (add_source(desk, "ben", claim, note) for note in ("Cited", "Other"))
     edit = desk.by("ben", "edit", claim, "--text=It was slow.", "--cite", cited, "--update=So.")
     wording = desk.json("show", edit)["about"][0]["id"]
     desk.by("ben", "retract", edit, "--reason=No.")
