@@ -21,6 +21,9 @@ static const struct cli_option global_options[] = {
      false},
     {"json", NULL, "print JSON instead of text, if the command can", false,
      false},
+    {"publish-blacked-out", NULL,
+     "as an editor, publish what the desk has blacked out before", false,
+     false},
     {"help", NULL, "show how to use the command", false, false},
     {0},
 };
@@ -33,6 +36,9 @@ const struct cli_option *cli_options_global(void)
 bool cli_options_is_offered(const struct cli_command *command,
                             const struct cli_option *option)
 {
+    if (strcmp(option->name, "publish-blacked-out") == 0) {
+        return command != NULL && strcmp(command->name, "publish") == 0;
+    }
     return strcmp(option->name, "team") != 0 ||
            (command != NULL && command->team == CLI_TEAM_HEEDED);
 }

@@ -222,19 +222,6 @@ static enum cli_exit find_effect(struct cli_context *context,
     return effect->is_dry_run ? CLI_TRIED : CLI_DONE;
 }
 
-static enum cli_exit warn(struct cli_context *context, struct store_view *view,
-                          uint64_t after_lsn)
-{
-    bool has_blacked_out = false;
-    const enum cli_exit code = cli_context_err(
-        context, cli_private_details_warn(context->ledger, view, after_lsn,
-                                          &has_blacked_out));
-
-    return code == CLI_DONE && has_blacked_out && context->effect.ask != NULL
-               ? context->effect.ask()
-               : code;
-}
-
 enum cli_exit cli_context_effect(struct cli_context *context,
                                  struct store_batch *batch)
 {
@@ -267,7 +254,8 @@ enum cli_exit cli_context_effect(struct cli_context *context,
     if (context->effect.is_wanted) {
         return find_effect(context, batch);
     }
-    const enum cli_exit code = warn(context, view, after_lsn);
+    const enum cli_exit code = cli_context_err(
+        context, cli_private_details_warn(context->ledger, view, after_lsn));
 
     return code == CLI_DONE && context->effect.names_drafts &&
                    context->publishing.released_count > 0

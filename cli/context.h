@@ -36,15 +36,10 @@ struct cli_publishing {
     struct assay_id team; /* of this team. */
 };
 
-typedef enum cli_exit (*cli_ask_fn)(void);
-
 /* What a command's write changes for readers and partners. */
 struct cli_effect {
     bool is_wanted;
     bool names_drafts; /* If not, but it publishes, it names those that stay. */
-    /* For a command that shows no effect: asks before blacked-out words go
-     * out again. May be NULL. */
-    cli_ask_fn ask;
     bool
         is_dry_run; /* No key is unlocked, no text asked for, nothing stored. */
     bool has_subject;
@@ -69,6 +64,7 @@ struct cli_context {
     const char *as_option;     /* --as, or NULL: the key that signs. */
     const char *team_option;   /* --team, or NULL. */
     bool json;                 /* --json */
+    bool publishes_barred;     /* --publish-blacked-out */
     bool signs_as_editor;      /* A key that has two roles uses the editor's. */
     struct store_ledger *ledger; /* Opened by cli_context_open; main closes. */
     uint64_t now_s;              /* Unix time when the command began. */

@@ -58,6 +58,7 @@ static void take_options(struct cli_context *context,
     value = cli_args_value(args, "team");
     context->team_option = value != NULL ? value : context->team_option;
     context->json = context->json || cli_args_has(args, "json");
+    context->publishes_barred |= cli_args_has(args, "publish-blacked-out");
 }
 
 /* Where the command's name stands: behind global options and their values. */

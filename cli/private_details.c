@@ -30,11 +30,6 @@ static void tell(const json_t *warning)
         cli_note("Warning: %s is the article of a check that is taken down. "
                  "See: assay room list",
                  words);
-    } else if (assay_ascii_is(sort, "alike")) {
-        cli_note("Warning: a %s keeps \"%s\", which is something like \"%s\". "
-                 "If it names the same person, black it out, too.",
-                 kind, json_string_value(json_object_get(warning, "form")),
-                 words);
     } else if (assay_ascii_is(sort, "not-found")) {
         cli_note("Warning: \"%s\" is nowhere in this check. Is it spelt right?",
                  words);
@@ -42,11 +37,6 @@ static void tell(const json_t *warning)
         cli_note(
             "Warning: a colleague's draft verdict becomes yours. It then needs "
             "as many sign-offs as your own work, which may be none.");
-    } else {
-        cli_note("Warning: the %s has \"%s\", which was blacked out elsewhere "
-                 "in this check, or in another of your checks, perhaps in "
-                 "another form. See: assay help blackout",
-                 kind, words);
     }
 }
 
@@ -57,30 +47,15 @@ void cli_private_details_tell(const json_t *warnings)
     }
 }
 
-void cli_private_details_tell_forms(const json_t *warnings)
-{
-    for (size_t i = 0; i < json_array_size(warnings); i++) {
-        if (json_object_get(json_array_get(warnings, i), "form") != NULL) {
-            tell(json_array_get(warnings, i));
-        }
-    }
-}
-
 enum assay_err cli_private_details_warn(struct store_ledger *ledger,
                                         struct store_view *view,
-                                        uint64_t after_lsn,
-                                        bool *has_blacked_out_out)
+                                        uint64_t after_lsn)
 {
     json_t *warnings = json_array();
     const enum assay_err err =
-        blackout_warnings(ledger, view, after_lsn, false, warnings);
+        blackout_warnings(ledger, view, after_lsn, warnings);
 
     cli_private_details_tell(warnings);
-    *has_blacked_out_out = false;
-    for (size_t i = 0; i < json_array_size(warnings); i++) {
-        *has_blacked_out_out |= assay_ascii_is(
-            fmt_doc_text(json_array_get(warnings, i), "sort"), "blacked-out");
-    }
     json_decref(warnings);
     return err;
 }

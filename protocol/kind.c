@@ -175,6 +175,7 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_SUCCEEDS, "succeeds"},
     {ASSAY_REL_SIGNS_AGAIN, "signs-again"},
     {ASSAY_REL_ERASES_REASON, "erases-reason"},
+    {ASSAY_REL_ERASES_TWINS, "erases-twins"},
 };
 
 #define ROW_COUNT (sizeof(rows) / sizeof(rows[0]))

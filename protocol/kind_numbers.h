@@ -77,7 +77,8 @@ enum assay_relation {
     ASSAY_REL_CANCELS = 40,        /* A planned publish record that it stops. */
     ASSAY_REL_SUCCEEDS = 41,       /* The grant whose terms it replaces. */
     ASSAY_REL_SIGNS_AGAIN = 42,    /* A fallen record whose work is back. */
-    ASSAY_REL_ERASES_REASON = 43   /* An earlier retraction, whose body goes. */
+    ASSAY_REL_ERASES_REASON = 43,  /* An earlier retraction, whose body goes. */
+    ASSAY_REL_ERASES_TWINS = 44 /* A file, of which the team keeps no other. */
 };
 
 /* One thing that a record speaks about. */

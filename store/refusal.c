@@ -148,6 +148,9 @@ static const struct {
     [STORE_REFUSAL_BLACKED_OUT] =
         {"edits-removed", "This draft may bring back words that were blacked "
                           "out. Make its changes by hand."},
+    [STORE_REFUSAL_BARRED_WORDS] =
+        {"barred", "This has words or a picture that the desk has blacked out. "
+                   "Only an editor can publish them again."},
     [STORE_REFUSAL_NO_MEMBER] = {"already", "This key is not a member."},
     [STORE_REFUSAL_IS_ROOT] = {"invalid", "This is the team's root key."},
     [STORE_REFUSAL_NEEDS_LAST] = {"invalid", "Name the last good record."},

@@ -112,7 +112,9 @@ enum store_refusal {
     STORE_REFUSAL_PART_WAITS,
 
     /* The running node can't pass a schedule on (acts/servers.h). */
-    STORE_REFUSAL_SERVER_AWAY
+    STORE_REFUSAL_SERVER_AWAY,
+
+    STORE_REFUSAL_BARRED_WORDS
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

@@ -1,16 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sign_blackout.h"
 
-#include "../private_details.h"
 #include "../render/effect_text.h"
 #include "../render/json.h"
 #include "../report.h"
+#include "../write/choices.h"
+#include "../write/confirm.h"
 #include "batch_signer.h"
 #include "formats/quote/phrases.h"
+#include "store/captures/captures.h"
 #include "store/desk/schedule.h"
 #include "store/transfer/unsigned_write.h"
 #include "system/array.h"
+#include "web/desk/choices.h"
 #include "workflow/import/erasure_marks.h"
+
+#include <sodium.h>
 
 static const struct {
     const char *name;
@@ -23,6 +28,10 @@ static const struct {
     [BLACKOUT_FILE_IS_NO_PART] =
         {"no-part", "--file names a saved file that is not part of this check. "
                     "To list them: assay chain CLAIM"},
+    [BLACKOUT_COVER_DOES_NOT_FIT] =
+        {"no-cover", "--cover needs one picture of the check as its --file, "
+                     "and must differ from it. It takes no --words."},
+    [BLACKOUT_UNDECIDED] = {"undecided", nullptr},
     [BLACKOUT_NEEDS_EDITOR] =
         {"needs-editor", "the words are in published work or in a colleague's, "
                          "in this check or in one that shares a file with it. "
@@ -69,6 +78,7 @@ static void begin(struct cli_batch_signer *writer, struct blackout *blackout)
     }
     blackout->ledger = writer->context->ledger;
     blackout->by = *by;
+    blackout->choosing = cli_choices_begin(writer->context);
     blackout->sign = sign;
     blackout->context = writer;
     enum assay_err err = blackout_plan(blackout, view);
@@ -86,7 +96,24 @@ static void begin(struct cli_batch_signer *writer, struct blackout *blackout)
     (void)cli_batch_ok(writer, err);
 }
 
-static enum cli_exit read_request(const json_t *request,
+/* The browser has uploaded that picture. */
+static bool read_cover(struct store_ledger *ledger, const json_t *given,
+                       struct assay_capture *cover)
+{
+    const struct assay_bytes hex = fmt_doc_text(given, "sha256");
+
+    cover->media_type = fmt_doc_text(given, "media_type");
+    cover->size = (uint64_t)json_integer_value(json_object_get(given, "size"));
+    return given == nullptr ||
+           (cover->media_type.len > 0 && hex.len == 2 * sizeof(cover->sha256) &&
+            sodium_hex2bin(cover->sha256, sizeof(cover->sha256),
+                           (const char *)hex.data, hex.len, nullptr, nullptr,
+                           nullptr) == 0 &&
+            store_captures_has(ledger, cover->sha256));
+}
+
+static enum cli_exit read_request(struct cli_context *context,
+                                  const json_t *request,
                                   struct blackout *blackout)
 {
     const json_t *words = json_object_get(request, "words");
@@ -106,6 +133,12 @@ static enum cli_exit read_request(const json_t *request,
         cli_report("the request needs the whole ids of a claim and its files.");
         return CLI_USAGE;
     }
+    if (!read_cover(context->ledger, json_object_get(request, "cover"),
+                    &blackout->cover) ||
+        web_choices_read(request, &context->effect.answers) != ASSAY_OK) {
+        cli_report("the request's cover or answers can't be used.");
+        return CLI_USAGE;
+    }
     for (size_t i = 0; code == CLI_DONE && i < json_array_size(words); i++) {
         code = cli_blackout_add_words(
             blackout, json_string_value(json_array_get(words, i)));
@@ -122,6 +155,8 @@ static enum cli_exit print_answer(const struct cli_context *context,
     fmt_doc_put_word(&doc, answer, "refusal", refusals[blackout->refusal].name);
     fmt_doc_put_id(&doc, answer, "claim", ASSAY_ID_CLAIM, blackout->claim.hash);
     fmt_doc_put(&doc, answer, "effect", json_incref(context->effect.found));
+    fmt_doc_put(&doc, answer, "choices",
+                web_choices_json(&doc, &context->effect.choices));
     return cli_doc_print(&doc, answer);
 }
 
@@ -151,6 +186,10 @@ enum cli_exit cli_blackout_sign(struct cli_context *context,
     blackout->keeps_files = !context->effect.is_dry_run;
     context->effect.blackout = blackout;
     begin(&writer, blackout);
+    if (writer.code == CLI_DONE && blackout->refusal == BLACKOUT_UNDECIDED) {
+        writer.code =
+            cli_choices_check(context, store_batch_view(writer.batch));
+    }
     if (writer.code == CLI_DONE && blackout->refusal != BLACKOUT_ALLOWED) {
         const bool finds_nothing = blackout->refusal == BLACKOUT_FINDS_NOTHING;
 
@@ -159,8 +198,6 @@ enum cli_exit cli_blackout_sign(struct cli_context *context,
             (void)cli_context_effect(context, writer.batch);
             cli_effect_text(stderr, store_batch_view(writer.batch),
                             context->effect.found, CLI_EFFECT_STAYS);
-            cli_private_details_tell_forms(
-                json_object_get(context->effect.found, "warnings"));
         }
         writer.code = finds_nothing ? CLI_NO : CLI_REFUSED;
     }
@@ -184,7 +221,7 @@ enum cli_exit cli_blackout_prepare(struct cli_context *context,
     context->effect.is_wanted = true;
     context->effect.lang = json_string_value(json_object_get(request, "lang"));
     context->effect.blackout = &blackout;
-    writer.code = read_request(request, &blackout);
+    writer.code = read_request(context, request, &blackout);
     if (writer.code == CLI_DONE) {
         begin(&writer, &blackout);
     }
@@ -201,8 +238,8 @@ enum cli_exit cli_blackout_prepare(struct cli_context *context,
     if (code == CLI_TRIED) {
         code = print_answer(context, &blackout);
     }
-    json_decref(context->effect.found);
-    context->effect = (struct cli_effect){.is_dry_run = true};
+    cli_confirm_clear(context);
+    context->effect.is_dry_run = true;
     blackout_clear(&blackout);
     return code;
 }

@@ -1,13 +1,73 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../archives/files.h"
 #include "../archives/sign_blackout.h"
 #include "../erasing.h"
 #include "../help.h"
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "../write/confirm.h"
+#include "../write/choices.h"
+#include "formats/image/picture.h"
+#include "protocol/key.h"
+#include "store/view_rules.h"
 #include "system/array.h"
+#include "system/files.h"
 #include "system/library.h"
 #include "system/sandbox.h"
+
+#include <errno.h>
+#include <fcntl.h>
+
+#define COVER_MIB 64
+
+struct request {
+    struct cli_context *context;
+    struct cli_signer signer;
+    struct blackout blackout;
+    struct assay_buffer cover;
+};
+
+/* The picture is drawn anew, so that it has no metadata and no hidden layer. */
+static enum cli_exit read_cover(struct request *request, const char *path)
+{
+    const struct fmt_picture_options large = {.side_max = FMT_PICTURE_SIDE_MAX};
+    struct assay_capture *cover = &request->blackout.cover;
+    struct assay_buffer file = {};
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+
+    if (fd < 0) {
+        cli_report("%s: %s", path, strerror(errno));
+        return CLI_ENVIRONMENT;
+    }
+    const enum cli_exit code = cli_files_read(fd, path, COVER_MIB, &file);
+    const enum assay_err err =
+        code == CLI_DONE ? fmt_picture_redraw(assay_buffer_bytes(&file), &large,
+                                              &request->cover)
+                         : ASSAY_OK;
+
+    system_files_close(fd);
+    assay_buffer_clear(&file);
+    cover->media_type = assay_bytes_of("image/jpeg");
+    cover->size = request->cover.len;
+    assay_hash(assay_buffer_bytes(&request->cover), cover->sha256);
+    request->blackout.cover_bytes = assay_buffer_bytes(&request->cover);
+    return err == ASSAY_OK ? code : cli_report_err(path, err, nullptr);
+}
+
+static void plan_choices(void *context, struct store_batch *batch)
+{
+    struct request *request = context;
+    struct store_view *view = store_batch_view(batch);
+    struct blackout *blackout = &request->blackout;
+    const struct assay_authority *by = nullptr;
+
+    if (store_view_authority(view, &request->signer.grant, &by) == ASSAY_OK &&
+        by != nullptr) {
+        blackout->ledger = request->context->ledger;
+        blackout->by = *by;
+        blackout->choosing = cli_choices_begin(request->context);
+        blackout->err = blackout_plan(blackout, view);
+    }
+}
 
 static enum cli_exit read_options(struct cli_context *context,
                                   const struct cli_args *args,
@@ -48,27 +108,33 @@ static void warn_without_sandbox(void)
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct cli_signer signer = {.secret = NULL};
-    struct blackout blackout = {.err = ASSAY_OK};
+    struct request request = {.context = context};
+    const char *cover = cli_args_value(args, "cover");
 
     if (!cli_args_has(args, "words") && !cli_args_has(args, "file")) {
         cli_report("say what to black out, as in: --words \"Ann Lee\"");
         return CLI_USAGE;
     }
-    enum cli_exit code = cli_signer_choose(context, false, &signer);
+    enum cli_exit code = cli_signer_choose(context, false, &request.signer);
 
     if (code == CLI_DONE) {
-        code = read_options(context, args, &blackout);
+        code = read_options(context, args, &request.blackout);
+    }
+    if (code == CLI_DONE && cover != nullptr) {
+        code = read_cover(&request, cover);
     }
     if (code == CLI_DONE) {
-        code = cli_signer_unlock(context, &signer);
+        code = cli_choices_settle(context, args, plan_choices, &request);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_unlock(context, &request.signer);
     }
     if (code == CLI_DONE) {
         warn_without_sandbox();
-        code = cli_blackout_sign(context, &signer, &blackout);
+        code = cli_blackout_sign(context, &request.signer, &request.blackout);
     }
     if (code == CLI_DONE) {
-        cli_print_id(ASSAY_ID_CLAIM, blackout.claim.hash);
+        cli_print_id(ASSAY_ID_CLAIM, request.blackout.claim.hash);
         cli_erasing_warn(context);
         cli_note("Ledgers that still sync with yours erase the old texts. Your "
                  "team's own ledgers keep a hidden copy for seven days.");
@@ -77,8 +143,9 @@ static enum cli_exit run(struct cli_context *context,
             "but keep them. Assay can't reach backups, or copies outside "
             "Assay. If you serve static files, run assay site again.");
     }
-    blackout_clear(&blackout);
-    cli_signer_clear(&signer);
+    blackout_clear(&request.blackout);
+    cli_signer_clear(&request.signer);
+    assay_buffer_clear(&request.cover);
     return code;
 }
 
@@ -86,6 +153,12 @@ static const struct cli_option options[] = {
     {"words", "WORDS", "a name, a number or other words to remove", false,
      true},
     {"file", "CAPTURE", "also remove this picture or recording", false, true},
+    {"cover", "PICTURE", "put this edited picture in the place of the --file",
+     false, false},
+    {"keep-form", "FORM", "leave this other form of the words", false, true},
+    {"keep-forms", NULL, "leave all other forms of the words", false, false},
+    {"with-forms", NULL, "also remove all other forms of the words", false,
+     false},
     CLI_EFFECT_OPTIONS,
     {0}};
 
@@ -102,8 +175,10 @@ const struct cli_command cli_cmd_blackout = {
         "reasons and saved pages. Earlier verdicts and pictures that have them "
         "are erased. Capitals and punctuation don't matter, but only whole "
         "words are found. The check keeps its rating, its date and its "
-        "links. If a thread or file has the words, all your checks that share "
-        "it are blacked out, too.\n\nAn editor can do this at any time, and "
+        "links. The black-out also covers the parts of a split claim, and your "
+        "other checks that have a thread or file with the words.\n\nIf Assay "
+        "finds other forms of the words, such as #FindAnnLee, you have to "
+        "remove or keep each.\n\nAn editor can do this at any time, and "
         "other members in "
         "their own drafts. It can't be undone. The command lists where the "
         "words may remain, and prints the id of the current "

@@ -13,7 +13,7 @@
 #include "store/chain/withheld.h"
 #include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
-#include "workflow/blackout/warnings.h"
+#include "workflow/blackout/known.h"
 
 #include <string.h>
 

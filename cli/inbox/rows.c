@@ -56,7 +56,6 @@ static const char *detail_of(const struct listing *listing,
         [WEB_INBOX_UNDELIVERED] = "notices.failure"};
 
     if (item->kind == WEB_INBOX_STOPPED || item->kind == WEB_INBOX_WITHDRAWN ||
-        item->kind == WEB_INBOX_WITHHELD_FILE ||
         item->kind == WEB_INBOX_SENDER ||
         item->kind == WEB_INBOX_QUOTE_DIFFERS) {
         return message(listing, "inbox.why", web_inbox_kind_name(item->kind));

@@ -178,7 +178,6 @@ static const struct step steps[] = {
     {WEB_INBOX_SENDER, WHOLE_LEDGER, NULL, "to see the address", "chain {claim} --full", NULL},
     {WEB_INBOX_SENDER, SIGNS, NULL, "to remove it", "blackout {claim} --words TEXT", NULL},
     {WEB_INBOX_QUOTE_DIFFERS, WHOLE_LEDGER, NULL, "to compare the quote with its page", "chain {claim} --full", NULL},
-    {WEB_INBOX_WITHHELD_FILE, WHOLE_LEDGER, NULL, "to see which file it is", "show {subject}", NULL},
     {WEB_INBOX_LENT, SIGNS, NULL, "to rate it",
      "verdict add {claim} --rating RATING --rationale TEXT", NULL},
     {WEB_INBOX_LENT, SIGNS, "ours", "if your rating holds for it, too",

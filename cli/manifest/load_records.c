@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "../write/act.h"
+#include "../write/choices.h"
 #include "../write/sign_post.h"
 
 #include "protocol/kinds/capture.h"
@@ -272,7 +273,13 @@ enum cli_exit cli_load_records(struct cli_load *load)
     if (code != CLI_DONE) {
         return code;
     }
+    const uint64_t before_lsn = store_view_last_lsn(store_batch_view(batch));
+
     code = put_all(load, batch);
     cli_progress_end(&load->watch.progress);
+    if (code == CLI_DONE) {
+        code = cli_choices_guard(
+            load->context, &(struct store_act){.batch = batch}, before_lsn);
+    }
     return cli_context_batch_end(load->context, batch, code);
 }

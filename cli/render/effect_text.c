@@ -56,10 +56,8 @@ static const struct group losses[] = {
      NULL},
     {"withheld", "Readers would no longer see these pictures and recordings:",
      "Readers no longer see these pictures and recordings:",
-     "The files stay in the ledger. If the claim's own file is erased, and no "
-     "copy shows that it was a text, "
-     "its check shows no other, since that might be the same. To show "
-     "them again, use them in a new check."},
+     "Each might be the erased file: it is another desk's, or was edited from "
+     "the same original."},
     {0}};
 
 #define REMOVE_ONE "To remove one anyway, run the command with its id."
@@ -100,10 +98,6 @@ static const struct group reasons[] = {
      "These private originals have the words, and would stay in the desk:",
      "These private originals have the words, and stay in the desk:",
      "To delete one: assay retract CAPTURE --erase"},
-    {"same-file", "These other captures of the same file would keep the words:",
-     "These other captures of the same file keep the words:",
-     "If a check uses one, black out the words there, too. Otherwise: assay "
-     "retract CAPTURE --erase"},
     {"same-material",
      "These checks show the same chat, picture or file, and would stay as they "
      "are:",
@@ -265,8 +259,9 @@ static void write_other_checks(struct writer *writer)
     const json_t *checks = json_object_get(writer->effect, "other_checks");
 
     if (json_array_size(checks) > 0) {
-        say(writer, "The black-out also covers these checks, which share a "
-                    "thread or file that has the words:");
+        say(writer,
+            "The black-out also covers these checks, which belong to the same "
+            "split claim, or share a thread or file that has the words:");
     }
     for (size_t i = 0; i < json_array_size(checks) && i < SHOWN_MAX; i++) {
         write_record(writer, json_array_get(checks, i), "id");

@@ -11,6 +11,7 @@
 #include "store/acts/choose.h"
 #include "store/fact_check/wordings.h"
 #include "system/array.h"
+#include "workflow/blackout/guard.h"
 
 #include <string.h>
 
@@ -80,6 +81,20 @@ static const struct form {
                    "erase only the earlier wording.",
          .keep_all = "keep-check",
          .take_all = "all"},
+    [STORE_KEEP_FORM] =
+        {.heading = "The check also has these forms of the words:",
+         .question = "Black them out, too",
+         .advice = "Decide about each with --words FORM or --keep-form FORM, "
+                   "or about all others with --with-forms or --keep-forms.",
+         .keep_one = "keep-form",
+         .keep_all = "keep-forms",
+         .take_all = "with-forms"},
+    [STORE_KEEP_BARRED] =
+        {.heading = "Your desk has blacked this out before, perhaps in another "
+                    "form:",
+         .advice = "Leave it out, or black it out in the draft with assay "
+                   "blackout. If it may be public, an editor adds "
+                   "--publish-blacked-out."},
 };
 
 struct list {
@@ -101,7 +116,8 @@ static bool is_given(const struct cli_args *args, const char *option)
 static void answer(struct cli_context *context, enum store_keep sort,
                    struct assay_id id, enum store_chosen chosen)
 {
-    const struct store_act_choice choice = {sort, id, chosen, true};
+    const struct store_act_choice choice = {
+        .sort = sort, .id = id, .chosen = chosen};
 
     SYSTEM_ARRAY_ADD(&context->effect.answers, choice);
 }
@@ -142,6 +158,19 @@ static enum cli_exit read_kept_node(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit read_one(struct cli_context *context, enum store_keep sort,
+                              const char *text)
+{
+    if (sort == STORE_KEEP_FORM) {
+        answer(context, sort,
+               store_choice_of_words(sort, assay_bytes_of(text)).id,
+               STORE_CHOSEN_KEEP);
+        return CLI_DONE;
+    }
+    return (store_keep_is_of_node(sort) ? read_kept_node
+                                        : read_kept)(context, sort, text);
+}
+
 static enum cli_exit read_options(struct cli_context *context,
                                   const struct cli_args *args,
                                   enum store_keep sort)
@@ -160,10 +189,11 @@ static enum cli_exit read_options(struct cli_context *context,
     for (size_t i = 0; keeps_one && code == CLI_DONE &&
                        i < cli_args_count(args, form->keep_one);
          i++) {
-        code = (store_keep_is_of_node(sort) ? read_kept_node : read_kept)(
-            context, sort, cli_args_value_at(args, form->keep_one, i));
+        code =
+            read_one(context, sort, cli_args_value_at(args, form->keep_one, i));
     }
-    if (keeps_one || keeps_all || takes_all) {
+    /* No form is blacked out only because a script didn't know of it. */
+    if ((keeps_one && sort != STORE_KEEP_FORM) || keeps_all || takes_all) {
         answer(context, sort, (struct assay_id){},
                keeps_all ? STORE_CHOSEN_KEEP : STORE_CHOSEN_TAKE);
     }
@@ -212,7 +242,11 @@ static void show(const struct cli_context *context, struct store_view *view,
         if (open.count > 1) {
             cli_putf(&term, CLI_PLAIN, "%zu. ", i + 1);
         }
-        if (store_keep_is_of_node(open.items[i].sort)) {
+        if (open.items[i].words[0] != '\0') {
+            cli_put_text(&term, CLI_BOLD, assay_bytes_of(open.items[i].words),
+                         CLI_LINE);
+            cli_end(&term);
+        } else if (store_keep_is_of_node(open.items[i].sort)) {
             cli_putf(&term, CLI_PLAIN, "%s",
                      cli_desk_node_of(context, &open.items[i].id).label);
             cli_end(&term);
@@ -366,7 +400,8 @@ struct store_choosing cli_choices_begin(struct cli_context *context)
 
 static bool was_met(struct list met, const struct store_act_choice *given)
 {
-    bool is_found = assay_id_equal(&given->id, &(struct assay_id){});
+    bool is_found = assay_id_equal(&given->id, &(struct assay_id){}) ||
+                    given->sort == STORE_KEEP_FORM;
 
     for (size_t i = 0; i < met.count; i++) {
         is_found |= assay_id_equal(&met.items[i].id, &given->id);
@@ -404,6 +439,28 @@ enum cli_exit cli_choices_check(struct cli_context *context,
     show(context, view, open);
     cli_report("nothing was saved. %s", forms[open.items[0].sort].advice);
     return CLI_REFUSED;
+}
+
+enum cli_exit cli_choices_guard(struct cli_context *context,
+                                struct store_act *act, uint64_t after_lsn)
+{
+    const struct store_act_choice all = {.sort = STORE_KEEP_BARRED,
+                                         .chosen = STORE_CHOSEN_TAKE};
+    const struct store_choosing before = act->choosing;
+    struct assay_buffer met = {};
+
+    act->choosing =
+        (struct store_choosing){&all, context->publishes_barred, &met};
+    blackout_guard(act, after_lsn);
+    act->choosing = before;
+    const bool is_refused = act->err == ASSAY_E_REFUSED && met.len > 0;
+
+    if (is_refused) {
+        show(context, store_act_view(act), list_of(&met));
+        cli_report("nothing was saved. %s", forms[STORE_KEEP_BARRED].advice);
+    }
+    assay_buffer_clear(&met);
+    return is_refused ? CLI_REFUSED : cli_context_err(context, act->err);
 }
 
 bool cli_choices_take_all(const struct cli_args *args)

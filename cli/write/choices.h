@@ -9,7 +9,7 @@
 #define ASSAY_CLI_WRITE_CHOICES_H
 
 #include "../context.h"
-#include "store/acts/choosing.h"
+#include "store/acts/acts.h"
 
 /* clang-format off */
 #define CLI_KEEP_OPTION \
@@ -56,6 +56,11 @@ struct store_choosing cli_choices_begin(struct cli_context *context);
  * decide it. Also refuses an option that names what is no choice. */
 enum cli_exit cli_choices_check(struct cli_context *context,
                                 struct store_view *view);
+
+/* Refuses a planned act if the records after an LSN publish what the desk has
+ * blacked out, unless an editor has given --publish-blacked-out. */
+enum cli_exit cli_choices_guard(struct cli_context *context,
+                                struct store_act *act, uint64_t after_lsn);
 
 /* Whether the options ask for all that belongs to a record. */
 bool cli_choices_take_all(const struct cli_args *args);

@@ -171,10 +171,6 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
     context->effect.is_wanted = has_effect(command, args);
     if (!context->effect.is_wanted) {
         context->effect.names_drafts = may_have_effect(command);
-        /* A quote may be public at once. */
-        if (has_option(command, "quote") && cli_confirm_asks(args)) {
-            context->effect.ask = cli_confirm_ask;
-        }
         code = command->run(context, args);
         if (code == CLI_DONE && context->effect.found != NULL &&
             !context->effect.is_wanted) {

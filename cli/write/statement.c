@@ -130,9 +130,12 @@ static enum cli_exit plan(struct cli_statement *statement,
             store_view_by_id(store_act_view(act), &act->outcome.id, &row);
     }
     const bool publishes = act->outcome.released_count > 0;
-    const enum cli_exit code =
+    enum cli_exit code =
         cli_act_check(statement->context, act, attempt->form->name);
 
+    if (code == CLI_DONE) {
+        code = cli_choices_guard(statement->context, act, act->begin_lsn);
+    }
     if (act->err != ASSAY_OK || code != CLI_DONE) {
         return code;
     }

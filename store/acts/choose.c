@@ -2,6 +2,8 @@
 #include "choose.h"
 
 #include "../public/cover.h"
+#include "protocol/hash.h"
+#include "protocol/utf8.h"
 #include "system/array.h"
 
 const char *store_keep_name(enum store_keep sort)
@@ -14,7 +16,9 @@ const char *store_keep_name(enum store_keep sort)
         [STORE_KEEP_NODE] = "node",
         [STORE_KEEP_OWN_NODE] = "own-node",
         [STORE_KEEP_UNREACHED] = "unreached",
-        [STORE_KEEP_CHECK] = "check"};
+        [STORE_KEEP_CHECK] = "check",
+        [STORE_KEEP_FORM] = "form",
+        [STORE_KEEP_BARRED] = "barred"};
 
     return names[sort];
 }
@@ -41,25 +45,50 @@ static void note(struct assay_buffer *met,
     }
 }
 
+static enum store_chosen settle(const struct store_choosing *choosing,
+                                struct store_act_choice choice)
+{
+    const size_t count = choosing->answer_count;
+    const struct store_act_choice *answer =
+        find(choosing->answers, count, choice.sort, &choice.id);
+
+    if (answer == nullptr) {
+        answer =
+            find(choosing->answers, count, choice.sort, &(struct assay_id){});
+    }
+    if (answer != nullptr) {
+        choice.chosen = answer->chosen;
+        choice.is_answered = true;
+    }
+    note(choosing->met, &choice);
+    return choice.chosen;
+}
+
 enum store_chosen store_choose(const struct store_choosing *choosing,
                                enum store_keep sort, const struct assay_id *id,
                                enum store_chosen proposal)
 {
-    const size_t count = choosing->answer_count;
-    const struct store_act_choice *answer =
-        find(choosing->answers, count, sort, id);
+    return settle(choosing, (struct store_act_choice){
+                                .sort = sort, .id = *id, .chosen = proposal});
+}
 
-    if (answer == nullptr) {
-        answer = find(choosing->answers, count, sort, &(struct assay_id){});
-    }
-    const struct store_act_choice choice = {
-        .sort = sort,
-        .id = *id,
-        .chosen = answer != nullptr ? answer->chosen : proposal,
-        .is_answered = answer != nullptr};
+struct store_act_choice store_choice_of_words(enum store_keep sort,
+                                              struct assay_bytes words)
+{
+    struct store_act_choice choice = {.sort = sort};
+    const struct assay_bytes shown =
+        assay_utf8_prefix(words, sizeof(choice.words) - 1);
 
-    note(choosing->met, &choice);
-    return choice.chosen;
+    assay_hash(words, choice.id.hash);
+    memcpy(choice.words, shown.data, shown.len);
+    return choice;
+}
+
+enum store_chosen store_choose_words(const struct store_choosing *choosing,
+                                     enum store_keep sort,
+                                     struct assay_bytes words)
+{
+    return settle(choosing, store_choice_of_words(sort, words));
 }
 
 enum store_chosen store_choose_unasked(const struct store_choosing *choosing,
@@ -120,8 +149,10 @@ static enum store_chosen choose_part(const struct store_choosing *choosing,
 {
     if (part->is_kept) {
         note(choosing->met,
-             &(struct store_act_choice){STORE_KEEP_PART, part->id,
-                                        STORE_CHOSEN_KEEP, true});
+             &(struct store_act_choice){.sort = STORE_KEEP_PART,
+                                        .id = part->id,
+                                        .chosen = STORE_CHOSEN_KEEP,
+                                        .is_answered = true});
     }
     if (!store_part_goes_along(part) ||
         (choice->is_due != nullptr && !choice->is_due(choice->context, item))) {

@@ -22,6 +22,15 @@ enum store_chosen store_choose(const struct store_choosing *choosing,
                                enum store_keep sort, const struct assay_id *id,
                                enum store_chosen proposal);
 
+/* A choice about some words, which is undecided. */
+struct store_act_choice store_choice_of_words(enum store_keep sort,
+                                              struct assay_bytes words);
+
+/* Notes that choice, and gives the member's answer. Nothing is proposed. */
+enum store_chosen store_choose_words(const struct store_choosing *choosing,
+                                     enum store_keep sort,
+                                     struct assay_bytes words);
+
 /* For what nobody is asked about: it goes, unless all of its sort are kept. */
 enum store_chosen store_choose_unasked(const struct store_choosing *choosing,
                                        enum store_keep sort);

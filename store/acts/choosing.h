@@ -29,6 +29,8 @@ enum store_keep {
     STORE_KEEP_OWN_NODE,  /* The same, if it is the ledger's own. */
     STORE_KEEP_UNREACHED, /* A node's work that is not here: the act waits. */
     STORE_KEEP_CHECK,     /* The rest of a check whose wording is erased. */
+    STORE_KEEP_FORM,      /* Another form of a name that is blacked out. */
+    STORE_KEEP_BARRED,    /* Blacked-out words stay inside: the act fails. */
     STORE_KEEP_COUNT
 };
 
@@ -44,6 +46,8 @@ struct store_act_choice {
     struct assay_id id;
     enum store_chosen chosen;
     bool is_answered; /* The planner sets it, unless it took its proposal. */
+    /* If the choice is about words, the id is their hash, and they begin so. */
+    char words[128];
 };
 
 struct assay_buffer;

@@ -6,8 +6,9 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/rules/trace.h"
 
-/* What a black-out leaves of the path of an address. */
-#define BARRED_PATH "/%E2%96%88"
+/* What a black-out leaves of an address, and what it left up to 0.6.0. */
+#define BARRED_PATH "/blacked-out"
+#define OLD_BARRED_PATH "/%E2%96%88"
 
 /* Reads a version's body into the arena if it is a black-out's copy. */
 static bool read_copy(struct store_act *act, struct store_again *again,
@@ -78,7 +79,8 @@ static void bar_place(struct store_act *act, struct store_again *again,
     const bool is_reached =
         has_words(act, again, draft->url) ||
         has_words(act, again, assay_trace_quote(draft)) ||
-        (copy != NULL && has(copy->url, BARRED_PATH)) ||
+        (copy != NULL &&
+         (has(copy->url, BARRED_PATH) || has(copy->url, OLD_BARRED_PATH))) ||
         (draft->has_capture &&
          store_act_found(act,
                          store_item_find(store_act_view(act), &draft->capture,

@@ -121,12 +121,11 @@ def the_waiting_import_can_be_published(folder, _start):
     write_site(desk, IMPORTED)
 
 
-def the_chats_next_check_is_warned_of_the_name(folder, _start):
+def the_chats_next_check_cannot_publish_the_name(folder, _start):
     desk = unpack(folder)
     claim = desk.run("claim", "add", "--text", "The school is closed.", "--capture",
                      desk.write("chat.txt", CHAT), "--quote", f"The school is closed, says {NAME}.")
-    warnings = desk.json("publish", claim, "--dry-run")["warnings"]
-    same({(each["sort"], each["words"]) for each in warnings}, {("blacked-out", NAME)})
+    desk.refuses(NAME, "publish", claim, code=3)
 
 
 def the_former_partners_proofs_hold_and_move_with_the_desk(folder, _start):
@@ -146,5 +145,5 @@ def the_former_partners_proofs_hold_and_move_with_the_desk(folder, _start):
 main([the_ledgers_say_what_they_said, the_room_and_a_reader_give_no_removed_words,
       only_the_rest_is_left_to_sign_again, struck_words_stay_struck_and_can_be_quoted_again,
       the_schedule_goes_out_at_its_new_hour, the_waiting_change_can_be_answered,
-      the_waiting_import_can_be_published, the_chats_next_check_is_warned_of_the_name,
+      the_waiting_import_can_be_published, the_chats_next_check_cannot_publish_the_name,
       the_former_partners_proofs_hold_and_move_with_the_desk])

@@ -53,11 +53,10 @@ enum assay_err web_choices_read(const json_t *request,
     return err == ASSAY_OK ? assay_buffer_err(answers) : err;
 }
 
-void web_choices_put(struct web_desk_call *call, const struct assay_buffer *met)
+json_t *web_choices_json(struct fmt_doc *doc, const struct assay_buffer *met)
 {
     const struct store_act_choice *choices = system_array_items(met);
-    json_t *list = web_desk_list(call, call->out, "choices");
-    struct fmt_doc *doc = &call->doc;
+    json_t *list = fmt_doc_list(doc);
 
     for (size_t i = 0; i < met->len / sizeof(*choices); i++) {
         json_t *choice = fmt_doc_object(doc);
@@ -71,7 +70,22 @@ void web_choices_put(struct web_desk_call *call, const struct assay_buffer *met)
                     choices[i].chosen == STORE_CHOSEN_NOTHING
                         ? json_null()
                         : json_boolean(choices[i].chosen == STORE_CHOSEN_KEEP));
-        fmt_doc_put(doc, choice, "entry", web_entry_of(call, &choices[i].id));
+        fmt_doc_put_word(doc, choice, "words",
+                         choices[i].words[0] != '\0' ? choices[i].words
+                                                     : nullptr);
         fmt_doc_add(doc, list, choice);
     }
+    return list;
+}
+
+void web_choices_put(struct web_desk_call *call, const struct assay_buffer *met)
+{
+    const struct store_act_choice *choices = system_array_items(met);
+    json_t *list = web_choices_json(&call->doc, met);
+
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        fmt_doc_put(&call->doc, json_array_get(list, i), "entry",
+                    web_entry_of(call, &choices[i].id));
+    }
+    fmt_doc_put(&call->doc, call->out, "choices", list);
 }

@@ -18,4 +18,7 @@ enum assay_err web_choices_read(const json_t *request,
 void web_choices_put(struct web_desk_call *call,
                      const struct assay_buffer *met);
 
+/* The same list without entries. */
+json_t *web_choices_json(struct fmt_doc *doc, const struct assay_buffer *met);
+
 #endif

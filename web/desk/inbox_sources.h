@@ -47,10 +47,6 @@ json_t *web_inbox_late_records(struct web_desk_call *call,
 enum assay_err web_inbox_add_unsettled(struct web_desk_call *call,
                                        struct web_inbox *inbox);
 
-/* Pictures and players that an erasure keeps from readers: inbox_withheld.c. */
-enum assay_err web_inbox_add_withheld(struct web_desk_call *call,
-                                      struct web_inbox *inbox);
-
 /* From the links that join claims: inbox_lent.c. */
 enum assay_err web_inbox_add_lent(struct web_desk_call *call,
                                   struct web_inbox *inbox);

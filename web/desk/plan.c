@@ -12,6 +12,7 @@
 #include "store/teams/peer_state.h"
 #include "store/view_rules.h"
 #include "system/array.h"
+#include "workflow/blackout/guard.h"
 
 /* One write has no room for more. */
 #define RECORDS_MAX 256
@@ -210,6 +211,7 @@ static enum assay_err plan(struct web_desk_call *call,
     act.choosing = choosing;
     run(call, &act);
     store_act_settle_schedules(&act);
+    blackout_guard(&act, before_lsn);
     if (act.err == ASSAY_OK) {
         act.err = put_records(call, "records", before_lsn);
         put_outcome(call, &act);

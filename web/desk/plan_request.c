@@ -7,7 +7,7 @@
 #include "store/acts/sign_again.h"
 #include "store/teams/grants.h"
 #include "system/arena.h"
-#include "workflow/blackout/warnings.h"
+#include "workflow/blackout/known.h"
 #include "workflow/import/erasure_marks.h"
 
 #include <string.h>

@@ -154,7 +154,6 @@ static enum assay_err compare(struct web_comparison *comparison)
         err = blackout_warnings(
             comparison->request->room->ledger, comparison->after.view,
             store_view_last_lsn(comparison->before.view),
-            comparison->request->blackout != NULL,
             json_object_get(comparison->effect, "warnings"));
     }
     if (err == ASSAY_OK) {

@@ -70,11 +70,10 @@ static enum assay_err list_withheld(struct web_comparison *comparison,
     struct pages pages = {{0}, {0}};
     struct store_row row;
     enum assay_err err =
-        web_shown_list(&comparison->before.visit, claim, false, &pages.before);
+        web_shown_list(&comparison->before.visit, claim, &pages.before);
 
     if (err == ASSAY_OK && pages.before.len > 0) {
-        err = web_shown_list(&comparison->after.visit, claim, false,
-                             &pages.after);
+        err = web_shown_list(&comparison->after.visit, claim, &pages.after);
     }
     const struct assay_id *ids = system_array_items(&pages.before);
 

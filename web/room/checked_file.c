@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * An erased capture has lost its hash and its type, so it counts as any file.
- * Only a black-out's copy can tell what it was. That copy may name the private
+ * Its desk may have signed that none of its own captures is that file. Else
+ * only a black-out's copy can tell what it was. That copy may name the private
  * original instead of the erased capture, so it is found through a claim: the
  * claim's copy names it in the capture's place. A hidden wording gets no copy,
  * so its file's copy is known by the time of the black-out.
@@ -134,6 +135,22 @@ static bool has_other_copy(struct store_visibility *visibility,
     return has_copy;
 }
 
+/* RECORDS 12.8: "It counts as none of the team's own captures". */
+static bool has_no_twin(struct store_view *view,
+                        const struct store_item *erased,
+                        const struct store_place *place)
+{
+    const struct assay_authority *of = place->capture->validity.authority;
+    struct store_row retraction;
+
+    return of != nullptr && erased->validity.authority != nullptr &&
+           assay_id_equal(&of->team, &erased->validity.authority->team) &&
+           store_view_by_id(view, &erased->retracted_by, &retraction) ==
+               ASSAY_OK &&
+           assay_record_names(&retraction.record, ASSAY_REL_ERASES_TWINS,
+                              &erased->id);
+}
+
 /* Only the desk that has erased a capture can say what its copy is. */
 static bool was_another_file(struct store_visibility *visibility,
                              const struct assay_id *erased,
@@ -150,6 +167,9 @@ static bool was_another_file(struct store_visibility *visibility,
         !item.is_blacked_out || has_same_origin(&capture.record, place) ||
         !store_visibility_find_team(visibility, &capture.record, &teams[0])) {
         return false;
+    }
+    if (has_no_twin(view, &item, place)) {
+        return true;
     }
     while (store_refs_next(view, erased, ASSAY_KIND_CLAIM, &lsn, &claim) ==
            ASSAY_OK) {

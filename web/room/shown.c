@@ -26,7 +26,6 @@ struct wanted {
 struct listing {
     struct web_visit *visit;
     const struct store_chain *whole;
-    bool wants_withheld;
     struct assay_buffer *captures;
 };
 
@@ -263,17 +262,9 @@ static void list_place(const struct listing *listing,
                        const struct store_item *item,
                        const struct store_place *place)
 {
-    struct web_visit *visit = listing->visit;
-    const struct store_chain *whole = listing->whole;
     struct web_shown shown;
-    const bool is_listed =
-        listing->wants_withheld
-            ? wish_of(visit, whole, item, place) != ASSAY_SHOW_NOTHING &&
-                  web_checked_file_of(visit->visibility, whole, place) ==
-                      WEB_CHECKED_PERHAPS
-            : web_shown_of(visit, whole, item, place, &shown);
 
-    if (is_listed &&
+    if (web_shown_of(listing->visit, listing->whole, item, place, &shown) &&
         !system_array_has_id(system_array_items(listing->captures),
                              listing->captures->len / ASSAY_ID_SIZE,
                              &place->capture->id)) {
@@ -282,7 +273,7 @@ static void list_place(const struct listing *listing,
 }
 
 enum assay_err web_shown_list(struct web_visit *visit,
-                              const struct assay_id *claim, bool wants_withheld,
+                              const struct assay_id *claim,
                               struct assay_buffer *captures)
 {
     const struct store_chain_options options = {.page_max = SOURCES_MAX};
@@ -297,7 +288,7 @@ enum assay_err web_shown_list(struct web_visit *visit,
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
     }
-    const struct listing listing = {visit, whole, wants_withheld, captures};
+    const struct listing listing = {visit, whole, captures};
 
     for (size_t i = 0; i < whole->place_count; i++) {
         list_place(&listing, &whole->item, &whole->places[i]);

@@ -42,12 +42,11 @@ bool web_shown_find_player(struct web_visit *visit,
                            const struct assay_id *capture,
                            struct web_shown *shown_out);
 
-/* Adds to an array the ids of the captures that a check's page shows; or of
- * those that it withholds only because each may be an erased file. A check
+/* Adds to an array the ids of the captures that a check's page shows. A check
  * without a page has none. The errors of web_visit_chain. */
 ASSAY_MUST_CHECK
 enum assay_err web_shown_list(struct web_visit *visit,
-                              const struct assay_id *claim, bool wants_withheld,
+                              const struct assay_id *claim,
                               struct assay_buffer *captures);
 
 /* The moment of its picture. */

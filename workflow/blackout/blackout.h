@@ -10,8 +10,12 @@
  * a draft is a draft, and rooms hide a copy with its original.
  *
  * A saved file or thread with the words can only go if no check needs it. So
- * the black-out covers all the desk's checks that share one. Their parts are in
- * one list, each part once, and are judged and written together.
+ * the black-out covers all the desk's checks that share one, or a twin of it
+ * (same_file.h), and the other checks of a split claim. Their parts are in one
+ * list, each part once, and are judged and written together.
+ *
+ * A plan may find twins, and other forms of the words that the member takes
+ * too. It then begins again with these.
  *
  * gather.c lists the parts, plan.c decides what becomes of each, and write.c
  * makes the records with the content of rewrite.c and files.c. The caller
@@ -22,6 +26,7 @@
 
 #include "protocol/buffer.h"
 #include "protocol/kinds/capture.h"
+#include "store/acts/choosing.h"
 #include "store/write/author.h"
 
 #include <jansson.h>
@@ -45,10 +50,12 @@ enum blackout_refusal {
     BLACKOUT_ALLOWED,
     BLACKOUT_FINDS_NOTHING,
     BLACKOUT_FILE_IS_NO_PART,
+    BLACKOUT_COVER_DOES_NOT_FIT,
     BLACKOUT_NEEDS_EDITOR,
     /* A published verdict has to be signed again, and this signer's would wait.
      */
-    BLACKOUT_NEEDS_ROOT
+    BLACKOUT_NEEDS_ROOT,
+    BLACKOUT_UNDECIDED /* Another form of the words. */
 };
 
 /* Stores a record in the batch. */
@@ -62,7 +69,12 @@ struct blackout {
     struct assay_authority by;
     struct assay_id claim;     /* Any wording; afterwards the current one. */
     struct assay_buffer files; /* Owned: ids of captures that go unread. */
-    bool keeps_files;          /* The copies of saved files are stored. */
+    /* If it has a media type, the picture that takes the place of the one file:
+     * its type, size and hash. There are no words then. */
+    struct assay_capture cover;
+    struct assay_bytes cover_bytes; /* Unless the ledger has them. */
+    struct store_choosing choosing;
+    bool keeps_files; /* The copies of saved files are stored. */
     blackout_sign_fn sign;
     void *context;
 
@@ -70,8 +82,11 @@ struct blackout {
     struct blackout_check *checks; /* The one that was named comes first. */
     size_t check_count;
     struct assay_buffer remainders;
-    struct assay_buffer phrases;     /* See formats/quote/phrases.h. */
-    struct assay_buffer short_links; /* Keys, from its pages' archives. */
+    struct assay_buffer phrases;      /* See formats/quote/phrases.h. */
+    struct assay_buffer short_links;  /* Keys, from its pages' archives. */
+    struct assay_buffer twins;        /* Ids of the desk's captures. */
+    struct assay_buffer forms;        /* Of struct blackout_form. */
+    struct assay_buffer erased_files; /* Their hashes, as phrases. */
     struct blackout_words *words;
     size_t words_count;
     struct blackout_part *parts;
@@ -84,8 +99,8 @@ struct blackout {
 /* Borrows the words. False if they are no phrase. */
 bool blackout_add_words(struct blackout *blackout, struct assay_bytes typed);
 
-/* Sets refusal, checks and remainders. Errors are the view's, and
- * ASSAY_E_NOMEM. */
+/* Sets refusal, checks and remainders, and may be run again. Errors are the
+ * view's, and ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err blackout_plan(struct blackout *blackout,
                              struct store_view *view);

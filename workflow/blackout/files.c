@@ -2,7 +2,8 @@
 /*
  * Saved files. The copy of a page or PDF is its plain text with bars. Nobody
  * can tell whether all words in a picture were found, so a picture, like a
- * video, gives way to a sentence that says so.
+ * video, gives way to a sentence that says so, unless the member has covered a
+ * part of it.
  */
 #include "parts.h"
 
@@ -92,8 +93,7 @@ static bool picture_has_words(struct blackout *blackout,
     const bool has = assay_ascii_has(capture->media_type, 0, "image/") &&
                      search_image_text(blackout->ledger, capture->sha256,
                                        &text) == ASSAY_OK &&
-                     blackout_search(blackout, ASSAY_KIND_CAPTURE,
-                                     assay_buffer_bytes(&text));
+                     blackout_search(blackout, assay_buffer_bytes(&text));
 
     assay_buffer_clear(&text);
     return has;
@@ -264,6 +264,14 @@ static void set_quote(const struct blackout_file *file, struct fmt_range quote,
     memcpy(place->text_quote.root, file->root, sizeof(file->root));
 }
 
+static void keep_file(struct blackout *blackout, struct assay_bytes bytes)
+{
+    if (blackout->keeps_files && blackout->err == ASSAY_OK && bytes.len > 0) {
+        blackout_is_ok(blackout,
+                       store_captures_put_bytes(blackout->ledger, bytes));
+    }
+}
+
 bool blackout_is_placeholder(const struct assay_capture *capture)
 {
     uint8_t sha256[ASSAY_HASH_SIZE];
@@ -285,10 +293,10 @@ void blackout_read_file(struct blackout *blackout,
     open_file(blackout, &body, &file);
     /* Partners get a page's source, too. */
     part->file_has_words =
-        blackout_search(blackout, ASSAY_KIND_CAPTURE, file.text) ||
+        blackout_search(blackout, file.text) ||
         (file.page.markup.changes.len > 0 &&
-         blackout_search(blackout, 0, file.page.page.text)) ||
-        blackout_search(blackout, 0, assay_buffer_bytes(&file.drawn_text)) ||
+         blackout_search_exact(blackout, file.page.page.text)) ||
+        blackout_search_exact(blackout, assay_buffer_bytes(&file.drawn_text)) ||
         blackout_search_source(blackout, file.page.page.bytes) ||
         picture_has_words(blackout, &body);
     capture_short_links_in_warc(blackout->ledger, &body,
@@ -307,6 +315,14 @@ void blackout_read_file(struct blackout *blackout,
 void blackout_copy_file(struct blackout *blackout, struct blackout_part *part,
                         struct assay_capture *capture)
 {
+    if (blackout->cover.media_type.len > 0) {
+        capture->media_type = blackout->cover.media_type;
+        capture->derived = ASSAY_DERIVED_NONE;
+        capture->size = blackout->cover.size;
+        memcpy(capture->sha256, blackout->cover.sha256, ASSAY_HASH_SIZE);
+        keep_file(blackout, blackout->cover_bytes);
+        return;
+    }
     part->file = calloc(1, sizeof(*part->file));
     if (part->file == NULL) {
         blackout_is_ok(blackout, ASSAY_E_NOMEM);
@@ -319,10 +335,7 @@ void blackout_copy_file(struct blackout *blackout, struct blackout_part *part,
     capture->derived = ASSAY_DERIVED_NONE;
     capture->size = copy.len;
     assay_hash(copy, capture->sha256);
-    if (blackout->keeps_files && blackout->err == ASSAY_OK) {
-        blackout_is_ok(blackout,
-                       store_captures_put_bytes(blackout->ledger, copy));
-    }
+    keep_file(blackout, copy);
 }
 
 void blackout_quote(struct blackout *blackout, const struct blackout_file *file,

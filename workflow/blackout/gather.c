@@ -7,6 +7,7 @@
 #include "store/desk/stage.h"
 #include "store/fact_check/parts.h"
 #include "store/fact_check/verdicts.h"
+#include "store/fact_check/whole.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
 #include "store/public/cover.h"
@@ -15,6 +16,8 @@
 #include "store/public/wording_orders.h"
 #include "store/refs.h"
 #include "system/array.h"
+
+#include <stdlib.h>
 
 #define UNPUBLISHED (STORE_IS_DRAFT | STORE_IS_UNAPPROVED)
 
@@ -229,6 +232,53 @@ static void add_check(struct gathering *gathering, const struct assay_id *claim)
                                                blackout->check_count, &check));
 }
 
+static void add_new_check(struct gathering *gathering,
+                          const struct assay_id *claim)
+{
+    const size_t first = gathering->blackout->part_count;
+
+    if (blackout_part_of(gathering->blackout, claim) == NULL) {
+        add_check(gathering, claim);
+        add_rest(gathering, first);
+    }
+}
+
+/* The page of a split claim lists its parts, and each of theirs has the whole.
+ */
+static void add_split(struct gathering *gathering, struct assay_id claim)
+{
+    struct blackout *blackout = gathering->blackout;
+    const struct store_whole_query whole = {.team = blackout->by.team,
+                                            .reader = STORE_FOR_DESK};
+    const struct store_part_query query = {.team = blackout->by.team,
+                                           .purpose = STORE_TO_BLACK_OUT};
+    struct store_part_list parts = {};
+    struct assay_id outermost = claim;
+
+    blackout_is_ok(blackout, store_whole_find(gathering->view, &whole, &claim,
+                                              &outermost));
+    add_new_check(gathering, &outermost);
+    blackout_is_ok(blackout, store_whole_list_parts(gathering->view, &query,
+                                                    &outermost, &parts));
+    for (size_t i = 0; i < parts.count; i++) {
+        if (!parts.items[i].is_foreign) {
+            add_new_check(gathering, &parts.items[i].id);
+        }
+    }
+    free(parts.items);
+}
+
+/* For the checks from an index on. Those that it adds are of the same wholes.
+ */
+static void add_splits(struct gathering *gathering, size_t first)
+{
+    const size_t count = gathering->blackout->check_count;
+
+    for (size_t i = first; i < count; i++) {
+        add_split(gathering, gathering->blackout->checks[i].claim);
+    }
+}
+
 static bool is_live_and_ours(struct gathering *gathering, struct store_row *row)
 {
     struct store_item item;
@@ -330,12 +380,21 @@ void blackout_gather(struct blackout *blackout, struct store_view *view)
     if (blackout->check_count > 0) {
         blackout->claim = blackout->checks[0].claim;
     }
+    const struct assay_id *twins = system_array_items(&blackout->twins);
+    const size_t first = blackout->part_count;
+
+    for (size_t i = 0; i < blackout->twins.len / sizeof(*twins); i++) {
+        add_parts_of(&gathering, twins[i]);
+    }
+    add_rest(&gathering, first);
+    add_splits(&gathering, 0);
     end(&gathering);
 }
 
 void blackout_gather_sharing(struct blackout *blackout, struct store_view *view)
 {
     const size_t count = blackout->part_count;
+    const size_t check_count = blackout->check_count;
     struct gathering gathering;
 
     begin(&gathering, blackout, view);
@@ -349,5 +408,6 @@ void blackout_gather_sharing(struct blackout *blackout, struct store_view *view)
             add_sharing(&gathering, part->id);
         }
     }
+    add_splits(&gathering, check_count);
     end(&gathering);
 }

@@ -5,7 +5,6 @@
  */
 #include "notes.h"
 
-#include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
 #include "protocol/reading/ascii.h"
 #include "store/lists.h"
@@ -124,6 +123,28 @@ bool blackout_note_repeat(struct assay_bytes note, struct assay_bytes author,
     }
     dump(&doc, whole, out);
     return true;
+}
+
+struct fmt_phrase blackout_phrase_of_file(const struct assay_capture *file)
+{
+    struct fmt_phrase phrase = {};
+
+    memcpy(phrase.hash, file->sha256, sizeof(phrase.hash));
+    return phrase;
+}
+
+bool blackout_phrases_have_file(const struct assay_buffer *phrases,
+                                const struct assay_capture *file)
+{
+    const struct fmt_phrase wanted = blackout_phrase_of_file(file);
+    const struct fmt_phrase *all = system_array_items(phrases);
+
+    for (size_t i = 0; i < phrases->len / sizeof(*all); i++) {
+        if (memcmp(&all[i], &wanted, sizeof(wanted)) == 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void blackout_note_write_phrases(const struct assay_buffer *phrases,

@@ -8,6 +8,7 @@
 #define ASSAY_WORKFLOW_BLACKOUT_NOTES_H
 
 #include "body.h"
+#include "formats/quote/phrases.h"
 #include "protocol/buffer.h"
 #include "store/view.h"
 
@@ -22,6 +23,12 @@ bool blackout_note_each(struct assay_bytes note, blackout_text_fn visit,
  * name. False, and nothing is added, if only its author can say it. */
 bool blackout_note_repeat(struct assay_bytes note, struct assay_bytes author,
                           struct assay_buffer *out);
+
+/* A file is remembered as a phrase without a length, which no text has. */
+struct fmt_phrase blackout_phrase_of_file(const struct assay_capture *file);
+
+bool blackout_phrases_have_file(const struct assay_buffer *phrases,
+                                const struct assay_capture *file);
 
 /* is_shared: the black-out was asked for in another check. */
 void blackout_note_write_phrases(const struct assay_buffer *phrases,

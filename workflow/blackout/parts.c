@@ -110,6 +110,23 @@ void blackout_add_part(struct blackout *blackout,
     }
 }
 
+void blackout_forget_parts(struct blackout *blackout)
+{
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        blackout_file_free(blackout->parts[i].file);
+    }
+    while (blackout->part_indexes != NULL) {
+        free(assay_id_table_pop(&blackout->part_indexes));
+    }
+    assay_buffer_clear(&blackout->remainders);
+    free(blackout->checks);
+    free(blackout->parts);
+    blackout->checks = nullptr;
+    blackout->parts = nullptr;
+    blackout->check_count = 0;
+    blackout->part_count = 0;
+}
+
 void blackout_sort_parts(struct blackout *blackout, size_t first)
 {
     if (blackout->err != ASSAY_OK || first == blackout->part_count) {
@@ -158,7 +175,8 @@ bool blackout_copies(const struct blackout *blackout, const struct assay_id *id)
     const struct blackout_part *part = blackout_part_of(blackout, id);
 
     return part != NULL && part->is_copied &&
-           !(part->file_has_words && part->is_unread);
+           (!(part->file_has_words && part->is_unread) ||
+            blackout->cover.media_type.len > 0);
 }
 
 bool blackout_takes_file(const struct blackout *blackout,
@@ -207,14 +225,9 @@ void blackout_clear(struct blackout *blackout)
     assay_buffer_clear(&blackout->phrases);
     assay_buffer_clear(&blackout->short_links);
     assay_buffer_clear(&blackout->files);
-    assay_buffer_clear(&blackout->remainders);
-    for (size_t i = 0; i < blackout->part_count; i++) {
-        blackout_file_free(blackout->parts[i].file);
-    }
-    while (blackout->part_indexes != NULL) {
-        free(assay_id_table_pop(&blackout->part_indexes));
-    }
-    free(blackout->checks);
+    assay_buffer_clear(&blackout->twins);
+    assay_buffer_clear(&blackout->forms);
+    assay_buffer_clear(&blackout->erased_files);
+    blackout_forget_parts(blackout);
     free(blackout->words);
-    free(blackout->parts);
 }

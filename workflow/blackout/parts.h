@@ -8,20 +8,17 @@
 #include "blackout.h"
 #include "body.h"
 
-/* Of one phrase. Nobody reads more, and the next preview has the others. */
-#define BLACKOUT_FORMS_MAX 12
-
-/* Another form of some words, which stays in a record of a kind. */
-struct blackout_form {
-    uint64_t kind;
-    struct assay_bytes text;
-};
-
 struct blackout_words {
     struct assay_bytes typed;
     bool is_found;
-    size_t form_count;
-    struct blackout_form forms[BLACKOUT_FORMS_MAX];
+    bool is_form; /* Of other words. These come last. */
+};
+
+/* Another form of some words, such as #FindAnnLee. */
+struct blackout_form {
+    struct assay_bytes text;
+    size_t words_index;
+    enum store_chosen chosen;
 };
 
 struct blackout_part {
@@ -47,7 +44,9 @@ struct blackout_part {
     bool is_checked;     /* A claim was made in it. */
     bool is_quoted;      /* By a live part of this desk. */
     bool is_original;    /* Private material, of which only a copy goes out. */
-    bool has_users;      /* The checks that share it are gathered. */
+    bool is_picture;
+    bool is_attached;               /* To a page, as its picture or archive. */
+    bool has_users;                 /* The checks that share it are gathered. */
     struct assay_bytes lost_markup; /* Of struct assay_run; its copy gets it. */
     bool can_mislead;               /* Without that markup. */
     struct blackout_file *file;     /* Owned; open once it is copied. */
@@ -78,6 +77,9 @@ bool blackout_is_ok(struct blackout *blackout, enum assay_err err);
 void blackout_add_part(struct blackout *blackout,
                        const struct blackout_part *part);
 
+/* Leaves no checks, parts and remainders. */
+void blackout_forget_parts(struct blackout *blackout);
+
 /* Puts the parts from an index on each after those that it may name. */
 void blackout_sort_parts(struct blackout *blackout, size_t first);
 
@@ -93,20 +95,34 @@ struct assay_bytes blackout_keep(struct blackout *blackout,
 struct assay_bytes blackout_text(struct blackout *blackout,
                                  struct assay_bytes text);
 
-/* doubts.c */
+/* words.c */
 
-/* As blackout_is_in, and notes which words were found. With the kind 0, other
- * forms are not noted. */
-bool blackout_search(struct blackout *blackout, uint64_t kind,
-                     struct assay_bytes text);
+/* As blackout_is_in, and notes which words were found. */
+bool blackout_search_exact(struct blackout *blackout, struct assay_bytes text);
+
+/* The same, and the other forms in the text become choices. */
+bool blackout_search(struct blackout *blackout, struct assay_bytes text);
 
 /* The same for the source of a page. Its links may have other forms. */
 bool blackout_search_source(struct blackout *blackout,
                             struct assay_bytes bytes);
 
+/* Leaves only the words that were typed. */
+void blackout_forget_forms(struct blackout *blackout);
+
+/* Adds the forms from an index on to the words, if the member takes them.
+ * Returns whether there were any. */
+bool blackout_take_forms(struct blackout *blackout, size_t first);
+
+bool blackout_is_undecided(const struct blackout *blackout);
+
+/* Adds the phrases that the desk is to remember. */
+void blackout_list_remembered(const struct blackout *blackout,
+                              struct assay_buffer *phrases);
+
 /* gather.c */
 
-/* Adds the check that was named. */
+/* Adds the check that was named, and the twins. */
 void blackout_gather(struct blackout *blackout, struct store_view *view);
 
 /* Adds the checks that share a file which is known to have the words. */
@@ -121,6 +137,10 @@ bool blackout_is_done_by_other(struct blackout *blackout,
                                struct store_view *view);
 
 /* same_material.c */
+
+/* Adds to the twins, once the words were searched. Returns whether there are
+ * new ones. */
+bool blackout_find_twins(struct blackout *blackout, struct store_view *view);
 
 /* Adds other checks to the remainders, once all parts are decided. */
 void blackout_list_same_material(struct blackout *blackout,

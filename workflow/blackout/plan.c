@@ -89,9 +89,14 @@ static struct blackout_check *check_of(const struct step *step)
     return &step->blackout->checks[step->part->check_index];
 }
 
+static bool has_id(const struct assay_buffer *ids, const struct assay_id *id)
+{
+    return system_array_has_id(system_array_items(ids),
+                               ids->len / ASSAY_ID_SIZE, id);
+}
+
 static void find_words(const struct step *step)
 {
-    const struct assay_buffer *files = &step->blackout->files;
     struct blackout_part *part = step->part;
 
     if (step->record->body.data == NULL) {
@@ -103,8 +108,11 @@ static void find_words(const struct step *step)
 
         part->lost_markup = blackout_keep(step->blackout, &runs);
         blackout_read_file(step->blackout, step->record, part);
-        part->file_has_words |= system_array_has_id(
-            system_array_items(files), files->len / ASSAY_ID_SIZE, &part->id);
+        part->file_has_words |= has_id(&step->blackout->files, &part->id) ||
+                                has_id(&step->blackout->twins, &part->id);
+        part->is_picture = is_picture(step->record);
+        part->is_attached =
+            assay_record_about(step->record, ASSAY_REL_BELONGS_TO) != nullptr;
     }
     part->has_words = part->file_has_words ||
                       blackout_is_in_record(step->blackout, step->record);
@@ -145,7 +153,7 @@ static void spread(const struct step *step)
                                       ? named(step, ASSAY_REL_ON)
                                       : page_of(step);
 
-    if (whole != NULL && is_picture(step->record)) {
+    if (whole != NULL && part->is_picture) {
         whole->has_screenshot = true;
     }
     /* A thread has its posts' words, in whatever encoding. */
@@ -356,35 +364,17 @@ static void list_linked(const struct step *step)
     }
 }
 
-/* The desk may have saved a file twice, such as to mend it after damage. The
- * other capture is no part of this check, and keeps the file in the ledger. */
-static void list_same_file(const struct step *step)
+/* The desk remembers a picture or recording that it erases, like the words. */
+static void remember_file(const struct step *step)
 {
-    struct store_list_query query = {.list = STORE_LIST_SHA256};
-    struct blackout *blackout = step->blackout;
     struct assay_capture file;
-    struct store_stage stage;
-    struct store_row row;
-    uint64_t lsn = 0;
 
-    if (!step->part->is_erased || !step->part->file_has_words ||
-        assay_capture_read(step->record->body, &file, NULL) != ASSAY_OK) {
-        return;
-    }
-    memcpy(query.id.hash, file.sha256, sizeof(file.sha256));
-    while (blackout_is_ok(blackout,
-                          store_list_next(step->view, &query, &lsn, &row))) {
-        const struct blackout_remainder other = {row.record.id, "same-file",
-                                                 true};
+    if (step->part->is_erased && step->part->file_has_words &&
+        step->part->is_unread && !step->part->is_attached &&
+        assay_capture_read(step->record->body, &file, NULL) == ASSAY_OK) {
+        const struct fmt_phrase phrase = blackout_phrase_of_file(&file);
 
-        if (!row.is_erased && blackout_part_of(blackout, &other.id) == NULL &&
-            !is_listed(blackout, &other.id) &&
-            blackout_is_ok(blackout,
-                           store_stage_of(step->view, &row, &stage)) &&
-            stage.author != NULL &&
-            assay_id_equal(&stage.author->team, &blackout->by.team)) {
-            SYSTEM_ARRAY_ADD(&blackout->remainders, other);
-        }
+        SYSTEM_ARRAY_ADD(&step->blackout->erased_files, phrase);
     }
 }
 
@@ -494,6 +484,19 @@ static void list_erased_here(struct blackout *blackout, struct store_view *view)
     }
 }
 
+/* A cover takes the place of one picture, which it differs from. */
+static bool cover_fits(const struct blackout *blackout)
+{
+    const struct blackout_part *file =
+        blackout_part_of(blackout, system_array_items(&blackout->files));
+
+    return blackout->files.len == ASSAY_ID_SIZE && blackout->words_count == 0 &&
+           file->is_picture && !file->is_attached &&
+           assay_ascii_has(blackout->cover.media_type, 0, "image/") &&
+           !blackout_phrases_have_file(&blackout->erased_files,
+                                       &blackout->cover);
+}
+
 static enum blackout_refusal refusal_of(const struct blackout *blackout)
 {
     const struct assay_id *files = system_array_items(&blackout->files);
@@ -505,6 +508,9 @@ static enum blackout_refusal refusal_of(const struct blackout *blackout)
         if (blackout_part_of(blackout, &files[i]) == NULL) {
             return BLACKOUT_FILE_IS_NO_PART;
         }
+    }
+    if (blackout->cover.media_type.len > 0 && !cover_fits(blackout)) {
+        return BLACKOUT_COVER_DOES_NOT_FIT;
     }
     for (size_t i = 0; i < blackout->part_count; i++) {
         const struct blackout_part *part = &blackout->parts[i];
@@ -520,6 +526,9 @@ static enum blackout_refusal refusal_of(const struct blackout *blackout)
     }
     if (signs_verdict && blackout->by.signoffs > 0) {
         return BLACKOUT_NEEDS_ROOT;
+    }
+    if (blackout_is_undecided(blackout)) {
+        return BLACKOUT_UNDECIDED;
     }
     return changes_any ? BLACKOUT_ALLOWED : BLACKOUT_FINDS_NOTHING;
 }
@@ -553,18 +562,38 @@ static void find_newest_drafts(struct blackout *blackout)
     }
 }
 
-enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
+/* Returns whether there is more to black out than it has begun with. */
+static bool plan_once(struct blackout *blackout, struct store_view *view)
 {
-    blackout_is_ok(blackout, assay_buffer_err(&blackout->phrases));
-    blackout_is_ok(blackout, assay_buffer_err(&blackout->files));
+    const size_t form_count =
+        blackout->forms.len / sizeof(struct blackout_form);
+
+    blackout_forget_parts(blackout);
     gather_all(blackout, view);
+    const bool has_twins = blackout_find_twins(blackout, view);
+
     find_newest_drafts(blackout);
     each_part(blackout, view, 0, decide);
     each_part(blackout, view, 0, decide_reason);
     each_part(blackout, view, 0, list_linked);
-    each_part(blackout, view, 0, list_same_file);
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->remainders));
+    return (blackout_take_forms(blackout, form_count) || has_twins) &&
+           blackout->err == ASSAY_OK;
+}
+
+enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
+{
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->files));
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->phrases));
+    blackout_forget_forms(blackout);
+    blackout->twins.len = 0;
+    blackout->erased_files.len = 0;
+    while (plan_once(blackout, view)) {
+    }
+    each_part(blackout, view, 0, remember_file);
     blackout_list_same_material(blackout, view);
     list_erased_here(blackout, view);
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->phrases));
     blackout_is_ok(blackout, assay_buffer_err(&blackout->remainders));
     blackout->refusal = refusal_of(blackout);
     if (blackout->refusal == BLACKOUT_FINDS_NOTHING &&

@@ -11,8 +11,8 @@
 #include "protocol/utf8.h"
 #include "system/array.h"
 
-/* A part of a bar, percent-encoded, in place of all behind the host. */
-#define BARRED_PATH "/%E2%96%88"
+/* In place of all behind the host. A bar would be percent-encoded. */
+#define BARRED_PATH "/blacked-out"
 #define BARRED_SITE "https://blacked-out.invalid"
 
 struct walk {
@@ -30,16 +30,15 @@ void blackout_decode_address(struct assay_bytes url, struct assay_buffer *out)
 }
 
 /* An address with the words loses its whole path, and so their other forms. */
-static bool is_in_address(struct blackout *blackout, uint64_t kind,
-                          struct assay_bytes url)
+static bool is_in_address(struct blackout *blackout, struct assay_bytes url)
 {
     struct assay_buffer decoded = {0};
 
     blackout_decode_address(url, &decoded);
     const struct assay_bytes text = blackout_keep(blackout, &decoded);
 
-    return blackout_search(blackout, blackout_is_in(blackout, text) ? 0 : kind,
-                           text);
+    return blackout_search_exact(blackout, text) ||
+           blackout_search(blackout, text);
 }
 
 /* The article's address stays: readers and imports know the check by it. */
@@ -54,10 +53,9 @@ static void look(void *context, struct assay_bytes *text,
     struct walk *walk = context;
 
     if (is_article(walk, form) == walk->only_article) {
-        walk->is_found |=
-            form == FMT_TEXT_URL
-                ? is_in_address(walk->blackout, walk->body->kind, *text)
-                : blackout_search(walk->blackout, walk->body->kind, *text);
+        walk->is_found |= form == FMT_TEXT_URL
+                              ? is_in_address(walk->blackout, *text)
+                              : blackout_search(walk->blackout, *text);
     }
 }
 
@@ -70,12 +68,12 @@ static struct assay_bytes bar_address(struct blackout *blackout,
     struct assay_buffer out = {0};
 
     /* No copy repeats a sender, and without it the words may be gone. */
-    if (!is_in_address(blackout, 0, clean)) {
+    if (!is_in_address(blackout, clean)) {
         assay_buffer_add(&out, clean);
         return blackout_keep(blackout, &out);
     }
-    if (is_in_address(blackout, 0, url.host)) {
-        return assay_bytes_of(BARRED_SITE BARRED_PATH);
+    if (is_in_address(blackout, url.host)) {
+        return assay_bytes_of(BARRED_SITE "/");
     }
     assay_buffer_add(&out, url.scheme);
     assay_buffer_add(&out, url.host);
@@ -176,6 +174,17 @@ static bool is_short_link(struct blackout *blackout, struct assay_bytes url)
            capture_is_short_link(blackout->ledger, url);
 }
 
+/* The quote of a picture may have the words that are covered now. */
+static void drop_quote(struct assay_place *place)
+{
+    *place = (struct assay_place){.url = place->url,
+                                  .has_capture = true,
+                                  .page = place->page,
+                                  .moment_s = place->moment_s,
+                                  .show = place->show,
+                                  .interview = place->interview};
+}
+
 void blackout_rewrite(struct blackout *blackout, struct blackout_body *body)
 {
     struct assay_place *place = NULL;
@@ -190,6 +199,8 @@ void blackout_rewrite(struct blackout *blackout, struct blackout_body *body)
         if (place->has_capture && file != NULL && file->has_copy) {
             if (file->file != NULL) {
                 blackout_quote(blackout, file->file, place);
+            } else if (file->file_has_words) {
+                drop_quote(place);
             }
             place->capture = file->copy;
             if (is_short_link(blackout, place->url)) {

@@ -7,6 +7,7 @@
 #include "protocol/reading/ascii.h"
 #include "store/chain/wordings.h"
 #include "store/fact_check/belonging.h"
+#include "store/fact_check/parts.h"
 #include "store/lists.h"
 #include "store/public/removal.h"
 
@@ -29,7 +30,8 @@ struct extension {
     struct store_walk walk;
     const struct assay_id *team;
     struct store_lsn_set *files; /* It grows while it is read. */
-    struct store_lsn_set twins;  /* Captures that a list by hash had. */
+    struct store_lsn_set listed; /* Captures that a list by hash had. */
+    bool only_twins;
 };
 
 static bool read_capture(const struct assay_record *file,
@@ -62,8 +64,8 @@ static void add_same_bytes(struct extension *extension, const uint8_t *sha256)
     memcpy(query.id.hash, sha256, ASSAY_HASH_SIZE);
     while (
         store_walk_ok(walk, store_list_next(walk->view, &query, &lsn, &row)) &&
-        !store_lsn_set_has(&extension->twins, lsn)) {
-        store_walk_ok(walk, store_lsn_set_add(&extension->twins, lsn));
+        !store_lsn_set_has(&extension->listed, lsn)) {
+        store_walk_ok(walk, store_lsn_set_add(&extension->listed, lsn));
         add_file(extension, &row);
     }
 }
@@ -75,7 +77,7 @@ static void add_related(struct extension *extension,
 {
     const struct assay_id *whole = taken_from(file);
     struct store_walk *walk = &extension->walk;
-    struct assay_capture about;
+    struct assay_capture about = {};
     struct store_row row;
     uint64_t lsn = 0;
 
@@ -84,27 +86,27 @@ static void add_related(struct extension *extension,
         add_same_bytes(extension, about.sha256);
     }
     if (whole != NULL &&
+        (!extension->only_twins || about.derived == ASSAY_DERIVED_CONVERTED) &&
         store_walk_ok(walk, store_view_by_id(walk->view, whole, &row))) {
         add_file(extension, &row);
     }
     while (store_walk_next(walk, &file->id, ASSAY_KIND_CAPTURE, &lsn, &row)) {
-        if (taken_from(&row.record) != NULL) {
+        if (extension->only_twins ? store_parts_is_unedited_copy(&row.record)
+                                  : taken_from(&row.record) != NULL) {
             add_file(extension, &row);
         }
     }
 }
 
-enum assay_err blackout_same_file_extend(struct store_view *view,
-                                         const struct assay_id *team,
-                                         struct store_lsn_set *files)
+static enum assay_err extend(struct extension extension)
 {
-    struct extension extension = {
-        .walk.view = view, .team = team, .files = files};
+    struct store_view *view = extension.walk.view;
+    const struct store_lsn_set *files = extension.files;
     struct store_row row;
 
     store_walk_ok(
         &extension.walk,
-        store_lsn_set_init(&extension.twins, store_view_last_lsn(view)));
+        store_lsn_set_init(&extension.listed, store_view_last_lsn(view)));
     for (size_t i = 0; extension.walk.err == ASSAY_OK && i < files->count;
          i++) {
         if (store_walk_ok(&extension.walk,
@@ -112,8 +114,24 @@ enum assay_err blackout_same_file_extend(struct store_view *view,
             add_related(&extension, &row.record);
         }
     }
-    store_lsn_set_clear(&extension.twins);
+    store_lsn_set_clear(&extension.listed);
     return extension.walk.err;
+}
+
+enum assay_err blackout_same_file_extend(struct store_view *view,
+                                         const struct assay_id *team,
+                                         struct store_lsn_set *files)
+{
+    return extend(
+        (struct extension){.walk.view = view, .team = team, .files = files});
+}
+
+enum assay_err blackout_same_file_add_twins(struct store_view *view,
+                                            const struct assay_id *team,
+                                            struct store_lsn_set *files)
+{
+    return extend((struct extension){
+        .walk.view = view, .team = team, .files = files, .only_twins = true});
 }
 
 static void add_check(struct finding *finding, const struct assay_id *user,

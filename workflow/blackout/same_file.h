@@ -3,6 +3,9 @@
  * same_file.h - a desk's captures of one chat, picture or other file: the
  * original, its posts and copies, and the same of each time that the file was
  * saved again.
+ *
+ * The *twins* among them have all that one capture has: the same bytes, or the
+ * same picture or recording in another format. An edited copy is no twin.
  */
 #ifndef ASSAY_WORKFLOW_BLACKOUT_SAME_FILE_H
 #define ASSAY_WORKFLOW_BLACKOUT_SAME_FILE_H
@@ -30,6 +33,12 @@ ASSAY_MUST_CHECK
 enum assay_err blackout_same_file_extend(struct store_view *view,
                                          const struct assay_id *team,
                                          struct store_lsn_set *files);
+
+/* The same with only their twins, and the stills of these. */
+ASSAY_MUST_CHECK
+enum assay_err blackout_same_file_add_twins(struct store_view *view,
+                                            const struct assay_id *team,
+                                            struct store_lsn_set *files);
 
 /* A neighbour's drafts and originals are none of a team's business. */
 static inline bool blackout_may_know(const struct assay_id *team,

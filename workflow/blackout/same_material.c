@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Lists the checks that show the same chat or screenshot, and that the
- * black-out doesn't cover: the words were not found in the private original
- * that they share, or they have saved the same bytes again.
+ * Finds the twins of the files with the words, which go with them. Also lists
+ * the checks that show the same chat or screenshot, and that the black-out
+ * doesn't cover: the words were not found in what they share, or they have an
+ * edited copy.
  */
 #include "parts.h"
 
+#include "notes.h"
 #include "same_file.h"
 #include "store/fact_check/wordings.h"
 #include "store/public/removal.h"
@@ -90,6 +92,51 @@ static void list_checks(struct search *search, const struct assay_id *file)
             list_check(search, &row);
         }
     }
+}
+
+/* Unrelated pages may have equal screenshots, such as of an error. */
+static bool is_new_twin(const struct blackout *blackout,
+                        struct store_view *view, const struct store_row *row)
+{
+    const struct blackout_part *part =
+        blackout_part_of(blackout, &row->record.id);
+
+    return !row->is_erased && (part == nullptr || !part->file_has_words) &&
+           assay_record_about(&row->record, ASSAY_REL_BELONGS_TO) == nullptr &&
+           blackout_is_of_team(view, &row->record, &blackout->by.team) &&
+           !system_array_has_id(system_array_items(&blackout->twins),
+                                blackout->twins.len / ASSAY_ID_SIZE,
+                                &row->record.id);
+}
+
+bool blackout_find_twins(struct blackout *blackout, struct store_view *view)
+{
+    const size_t len = blackout->twins.len;
+    struct store_lsn_set files = {};
+    struct store_row row;
+
+    blackout_is_ok(blackout,
+                   store_lsn_set_init(&files, store_view_last_lsn(view)));
+    for (size_t i = 0; blackout->err == ASSAY_OK && i < blackout->part_count;
+         i++) {
+        const struct blackout_part *part = &blackout->parts[i];
+
+        if (part->file_has_words && !part->is_attached) {
+            blackout_is_ok(blackout, store_lsn_set_add(&files, part->lsn));
+        }
+    }
+    blackout_is_ok(blackout, blackout_same_file_add_twins(
+                                 view, &blackout->by.team, &files));
+    for (size_t i = 0; i < files.count; i++) {
+        if (blackout_is_ok(blackout,
+                           store_view_by_lsn(view, files.list[i], &row)) &&
+            is_new_twin(blackout, view, &row)) {
+            SYSTEM_ARRAY_ADD(&blackout->twins, row.record.id);
+        }
+    }
+    blackout_is_ok(blackout, assay_buffer_err(&blackout->twins));
+    store_lsn_set_clear(&files);
+    return blackout->twins.len > len;
 }
 
 void blackout_list_same_material(struct blackout *blackout,

@@ -230,7 +230,6 @@ static void mark_removal(struct blackout *blackout, struct store_view *view,
     }
 }
 
-/* The last retraction in a check stands for its whole black-out. */
 /* A node that misses the black-out carries out the plan all the same. */
 static void name_cancelled(struct blackout *blackout, struct store_view *view,
                            const struct blackout_part *schedule,
@@ -259,6 +258,26 @@ static void cancel(struct blackout *blackout, struct store_batch *batch,
     sign_text(blackout, &record, assay_bytes_of(REASON));
 }
 
+/* A capture that can't be read here may be any file. */
+static bool knows_twins(const struct blackout *blackout)
+{
+    const struct blackout_remainder *all =
+        system_array_items(&blackout->remainders);
+
+    for (size_t i = 0; i < blackout->remainders.len / sizeof(*all); i++) {
+        const struct blackout_part *part =
+            blackout_part_of(blackout, &all[i].id);
+
+        if (all[i].is_ours && part != nullptr &&
+            part->kind == ASSAY_KIND_CAPTURE &&
+            (strcmp(all[i].reason, "missing") == 0 ||
+             strcmp(all[i].reason, "damaged") == 0)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void erase(struct blackout *blackout, struct store_batch *batch,
                   const struct blackout_part *part, bool is_last)
 {
@@ -271,6 +290,9 @@ static void erase(struct blackout *blackout, struct store_batch *batch,
     }
     add_about(blackout, &record, ASSAY_REL_ERASES, part->id);
     add_about(blackout, &record, ASSAY_REL_EDITED_FROM, part->id);
+    if (part->file_has_words && !part->is_attached && knows_twins(blackout)) {
+        add_about(blackout, &record, ASSAY_REL_ERASES_TWINS, part->id);
+    }
     if (part->has_moved) {
         add_about(blackout, &record, ASSAY_REL_MINOR_EDIT_OF, part->moved_from);
     }
@@ -389,12 +411,16 @@ static void erase_all(struct blackout *blackout, struct store_batch *batch,
 
 static void note_phrases(struct blackout *blackout, size_t check_index)
 {
+    struct assay_buffer phrases = {};
     struct assay_buffer note = {0};
     struct store_draft record = reply(
         blackout, ASSAY_KIND_NOTE,
         blackout_new_id(blackout, &blackout->checks[check_index].claim), true);
 
-    blackout_note_write_phrases(&blackout->phrases, check_index > 0, &note);
+    blackout_list_remembered(blackout, &phrases);
+    fmt_phrases_drop_repeats(&phrases);
+    blackout_note_write_phrases(&phrases, check_index > 0, &note);
+    assay_buffer_clear_for(&phrases, &note);
     sign_text(blackout, &record, blackout_keep(blackout, &note));
 }
 

@@ -10,7 +10,7 @@
  */
 #include "removed_checks.h"
 
-#include "../blackout/warnings.h"
+#include "../blackout/known.h"
 #include "erasure_marks.h"
 #include "fields.h"
 #include "formats/quote/phrases.h"

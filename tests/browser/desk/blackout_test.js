@@ -69,11 +69,13 @@ await step("a checker blacks out a draft, and keeps unfinished text", async () =
   await ben.sees("check.waiting");
 });
 
-await step("publishing warns of what was blacked out in the message", async () => {
+await step("the editor decides about what was blacked out in the message", async () => {
   await ann.open(`claim=${claim}`);
   await ann.press("approve.last");
-  await ann.reads(/900456.*was blacked out elsewhere/);
-  await screenshot(ann.page, "blackout-warning");
+  await ann.reads(/blacked this out before.*900456/);
+  await screenshot(ann.page, "blackout-barred");
+  await ann.press("choice.barred.take");
+  await ann.confirm("decide");
   await ann.confirm("publish");
   assert.doesNotMatch(await publicPage(), /\bOdo\b/);
   assert.match(await publicPage(), /Tilly Vane/);

@@ -51,6 +51,12 @@ async function judge(who) {
   await who.fill({ "judge.reasons": "The council says otherwise." });
 }
 
+async function cover(who) {
+  await who.press("cover.do");
+  await who.sees("blackout.confirm");
+  await who.confirm("blackout.confirm");
+}
+
 const warning = (who, words = "") => who.front.locator(".contacts", { hasText: words });
 
 /** The text of each picture that is public, as the command line reads it. */
@@ -120,11 +126,11 @@ await step("the editor blacks both out, and neither goes out", async () => {
   await ann.press("edited.area.undo", "cover.do");
   await ann.sees("error.no-area");
   await ann.front.getByText(ann.t("edited.hide.words", { words: PHONE })).click();
-  await ann.confirm("cover");
-  await ann.sees("judge.preview");
+  await cover(ann);
+  await warning(ann, PHONE).waitFor({ state: "detached" });
   await ann.control("cover.open", warning(ann, MAIL)).click();
   await ann.sees("cover.text");
-  await ann.confirm("cover");
+  await cover(ann);
   await warning(ann).waitFor({ state: "detached" });
   await ann.page.locator(".step-bar .primary").click();
   await ann.sees("publish.files");
@@ -138,7 +144,7 @@ await step("the editor blacks both out, and neither goes out", async () => {
   assert.equal(new Set(page.match(/(?<=<img [^>]*src=.)[^'"]+/g)).size, 2);
 });
 
-await step("a number that was published is blacked out by an edit", async () => {
+await step("a number that was published is covered in one act", async () => {
   await drop(ann, "The pool will close.", "Ring Otto on 07700 900456");
   claim = await startCheck(ann);
   await judge(ann);
@@ -147,15 +153,8 @@ await step("a number that was published is blacked out by an edit", async () => 
   await warning(ann, "900456").waitFor();
   await ann.confirm("publish");
   await ann.press("check.correct", "cover.open");
-  await ann.sees("cover.published");
-  await ann.confirm("cover");
-  await ann.press("judge.cause.minor", "judge.cause.minor.do");
-  await ann.confirm("publish");
-  await ann.press("blackout.open");
-  await ann.fill({ "blackout.words": "07700 900456" });
-  await ann.press("blackout.do");
-  await ann.sees("blackout.confirm");
-  await ann.confirm("blackout.confirm");
+  await ann.sees("cover.text");
+  await cover(ann);
   assert.match(publicTexts().join(), /Ring Otto/);
   assert.doesNotMatch(publicTexts().join(), /900456/);
 });
@@ -174,7 +173,7 @@ await step("other desks get a picture that is not shown, so it is warned of", as
   await ann.sees("publish.files");
   await ann.control("cover.open", warning(ann, "900789")).click();
   await ann.sees("cover.text");
-  await ann.confirm("cover");
+  await cover(ann);
   await warning(ann).waitFor({ state: "detached" });
   await ann.press("publish.open");
   await ann.confirm("publish");

@@ -61,6 +61,7 @@ RELATIONS = {
     41: "succeeds",
     42: "signs-again",
     43: "erases-reason",
+    44: "erases-twins",
 }
 STANCES = {1: "supports", 2: "refutes", 3: "context"}
 ROLES = {1: "checker", 2: "editor", 3: "archivist"}

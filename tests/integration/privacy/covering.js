@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// An editor covers a face in a published picture, and erases the old picture.
+// An editor covers a face in a published picture, which erases the old picture.
 /* global OffscreenCanvas */
 import assert from "node:assert/strict";
 
@@ -41,6 +41,11 @@ async function publishCheck(text, colour, sourceColour) {
   }
   await rate(ann, "false");
   await ann.fill({ "judge.reasons": "It is an old photo." });
+  if (sourceColour) {
+    await ann.press("reasons.picture");
+    await ann.fill({ "reasons.picture.words": "The face" });
+    await ann.confirm("reasons.picture");
+  }
   await ann.press("publish.open");
   await ann.confirm("publish");
 }
@@ -54,32 +59,24 @@ function partnersPictures() {
     .filter(({ body }) => body?.media_type === "image/png").map(({ id }) => id);
 }
 
-async function coverAndErase(button, expectOthers) {
+/** Gives how many of the partner's pictures are new. */
+async function cover(button, look) {
   const before = partnersPictures();
   await button.evaluate((it) => it.closest("details")?.setAttribute("open", ""));
   await button.click();
-  await ann.sees("cover.published");
-  await expectOthers();
-  await ann.press("edited.area.add");
-  await ann.confirm("cover");
-  await ann.press("judge.cause.minor");
-  assert.equal(await ann.control("cover.erase").count(), 0);
-  await ann.press("judge.cause.minor.do");
-  await ann.confirm("publish");
-  await ann.sees("cover.erase");
-  await screenshot(ann.page, "covering-old");
-  await ann.press("cover.erase");
-  await ann.fill({ "withdraw.reason": "It showed a private person." });
-  await ann.confirm("withdraw");
-  await ann.control("cover.erase", ann.page).waitFor({ state: "detached" });
+  await ann.press("edited.area.add", "cover.do");
+  await ann.sees("effect.lost.erased");
+  await look();
+  await ann.confirm("blackout.confirm");
   const after = partnersPictures();
   assert.equal(after.length, before.length);
-  assert.equal(after.filter((id) => !before.includes(id)).length, 1);
+  return after.filter((id) => !before.includes(id)).length;
 }
 
+const readersPage = async () => (await fetch(`${harbor.node.url}claim/${claim}/`)).text();
+
 async function shownCount() {
-  const page = await (await fetch(await ann.control("check.page").getAttribute("href"))).text();
-  return new Set(page.match(/(?<=<img [^>]*src=.)[^'"]+/g)).size;
+  return new Set((await readersPage()).match(/(?<=<img [^>]*src=.)[^'"]+/g)).size;
 }
 
 await step("two checks show one picture", async () => {
@@ -91,21 +88,24 @@ await step("two checks show one picture", async () => {
 });
 
 await step("a source's picture is covered, and the old one is erased", async () => {
-  await coverAndErase(ann.control("cover.any").first(), async () =>
-    assert.equal(await ann.front.getByText(ann.t("cover.others")).count(), 0));
+  assert.equal(1, await cover(ann.control("cover.any").first(), async () =>
+    assert.equal(await ann.front.getByText(ann.t("effect.other-checks")).count(), 0)));
   assert.equal(await shownCount(), 2);
 });
 
-await step("so is the claim's, and its other check is named", async () => {
+await step("so is the claim's, also in the reasons and in its other check", async () => {
+  const inReasons = async () => /<img [^>]*alt=.The face[^>]*>/.exec(await readersPage())[0];
+  const before = await inReasons();
   await ann.open(`claim=${claim}`);
-  await coverAndErase(ann.control("cover.any").last(), async () => {
-    await ann.sees("cover.others");
+  assert.equal(2, await cover(ann.control("cover.any").last(), async () => {
+    await ann.sees("effect.other-checks");
     await screenshot(ann.page, "covering-others");
-    const named = await ann.front.locator(".claims li").allInnerTexts();
-    assert.equal(named.length, 1);
-    assert.match(named[0], /The mill burns/);
-  });
-  assert.ok(await shownCount() >= 1);
+    await ann.reads(/The mill burns/);
+  }));
+  await ann.page.waitForURL((url) => !url.href.endsWith(claim));
+  claim = ann.page.url().split("=")[1];
+  assert.equal(await shownCount(), 2);
+  assert.notEqual(await inReasons(), before);
 });
 
 await browser.close();

@@ -4,7 +4,7 @@ black-outs have withheld."""
 
 import os
 
-from pictures_support import shown, withheld
+from pictures_support import shown
 
 from driver import Scene, check, main, new_desk, same
 from driver.ledger import found_in
@@ -109,7 +109,6 @@ def pictures_return_only_if_a_text_was_erased(folder, _):
     desk, partner = scene.ledger(), scene.ledger("partner")
     for ledger in desk, partner:
         same([shown(ledger, scene.of_text), shown(ledger, scene.of_picture)], [{scene.photo}, set()])
-    same([withheld(desk), withheld(partner)], [[(scene.of_picture, "The bridge today")], []])
 
 
 main([pictures_return_only_if_a_text_was_erased,

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The other forms of a name are warned of and searched for, but stay until somebody chooses them."""
+"""The other forms of a name are proposed and searched for, and somebody decides about each."""
 
 import json
+import re
 import zipfile
 from urllib.parse import unquote
 
@@ -22,27 +23,70 @@ def publish(desk, text, path):
 
 
 def forms_left(desk, claim, *words):
-    effect = desk.json("blackout", claim, *words, "--dry-run")
-    return [each["form"] for each in effect["warnings"] if each["sort"] == "alike"]
+    desk.run("blackout", claim, *words, "--dry-run", code=(0, 3))
+    listed = desk.said.partition("forms of the words:\n")[2].partition("assay: ")[0]
+    return [re.sub(r"^\d+\. ", "", line) for line in listed.splitlines()]
 
 
-def a_black_out_names_each_form_and_removes_only_the_chosen(folder, _):
+def a_script_removes_or_keeps_each_form(folder, _):
     desk = new_desk(folder)
     for name, text, path, form in CASES:
         claim = publish(desk, text, path)
         same(forms_left(desk, claim, "--words", name), [form])
         same(forms_left(desk, claim, "--words", name, "--words", form), [])
-        claim = desk.run("blackout", claim, "--words", name, "--yes").split()[0]
-        check(f'"{form}"' in " ".join(desk.said.split()), desk.said)
+        desk.refuses("--keep-form", "blackout", claim, "--words", name, "--yes", code=3)
+        claim = desk.run("blackout", claim, "--words", name, "--keep-form", form)
         same(desk.json("chain", claim)["claim"]["places"][0]["url"], "https://social.example/" + path)
-        claim = desk.run("blackout", claim, "--words", form, "--yes").split()[0]
-        check(form not in str(desk.json("chain", claim)["claim"]), form)
+        claim = desk.run("blackout", claim, "--words", name, "--with-forms")
+        check(form not in unquote(str(desk.json("chain", claim)["claim"])), form)
 
 
-def a_form_is_named_though_nothing_else_is_found(folder, _):
+def to_keep_one_form_decides_no_other(folder, _):
     desk = new_desk(folder)
-    desk.run("blackout", publish(desk, "It fell.", "joao.brandao"), "--words", "João Brandão", code=1)
-    check('"joao.brandao"' in " ".join(desk.said.split()), desk.said)
+    claim = publish(desk, "Jan met Janet, says #JanLies.", "1")
+    words = "--words", "Jan", "--keep-form", "Janet"
+    same(forms_left(desk, claim, *words), ["JanLies"])
+    desk.refuses("either", "blackout", claim, "--words", "Jan", "--keep-forms", "--with-forms", code=2)
+    claim = desk.run("blackout", claim, *words, "--with-forms")
+    same(desk.json("chain", claim)["claim"]["text"], "█████ met Janet, says #█████.")
+    # What was kept stops no later publication, and what was taken does.
+    source = "source", "add", claim, "--stance", "context", "--url", "https://a.example/", "--note"
+    desk.run(*source, "Janet agrees.")
+    desk.refuses("JanLies", *source, "See #JanLies.", code=3)
+
+
+def no_form_is_left_out_of_many(folder, _):
+    desk = new_desk(folder)
+    forms = [f"AnnLee{i}" for i in range(30)]
+    claim = publish(desk, "Ann Lee is " + " ".join(forms), "1")
+    same(forms_left(desk, claim, "--words", "Ann Lee"), forms)
+    desk.run("blackout", claim, "--words", "Ann Lee", "--with-forms")
+    same(found_in(desk.export(), ["AnnLee"]), set())
+
+
+def a_name_around_a_new_bar_is_proposed(folder, _):
+    desk = new_desk(folder)
+    claim = publish(desk, "Jörg Karl Müller lies.", "1")
+    claim = desk.run("blackout", claim, "--words", "Jörg Müller", "--words", "Karl", "--with-forms")
+    same(desk.json("chain", claim)["claim"]["text"], "█████ █████ █████ lies.")
+
+
+def a_terminal_asks_about_the_forms(folder, _):
+    desk = new_desk(folder)
+    claim = publish(desk, "Jan met Janet.", "jan92")
+    seen = desk.on_terminal("blackout", claim, "--words", "Jan", typed=b"\n2\ny\n")
+    same([seen.count("Black them out, too"), seen.count("Go ahead")], [2, 1])
+    same(found_in(desk.export(), ["met Janet", "jan92", "social.example/blacked-out"]),
+         {"met Janet", "social.example/blacked-out"})
+
+
+def a_form_is_proposed_though_nothing_else_is_found(folder, _):
+    desk = new_desk(folder)
+    words = publish(desk, "It fell.", "joao.brandao"), "--words", "João Brandão"
+    same(forms_left(desk, *words), ["joao.brandao"])
+    desk.run("blackout", *words, "--keep-forms", code=1)
+    desk.run("blackout", *words, "--with-forms")
+    same(found_in(desk.export(), ["brandao"]), set())
 
 
 def a_name_with_escapes_or_in_a_pages_link_can_be_chosen(folder, _):
@@ -57,7 +101,7 @@ def a_name_with_escapes_or_in_a_pages_link_can_be_chosen(folder, _):
     same(found_in(desk.export(), ["rg_Li", "JoergLi"]), set())
 
 
-def an_address_that_goes_is_not_warned_of(folder, _):
+def an_address_that_goes_is_not_asked_about(folder, _):
     desk = new_desk(folder)
     same(forms_left(desk, publish(desk, "Ann Lee left.", "ann-lee/AnnLee"), "--words", "Ann Lee"), [])
 
@@ -99,6 +143,7 @@ def the_search_reads_every_kind_of_chat(folder, _):
 
 
 main([the_search_reads_every_kind_of_chat,
-      a_black_out_names_each_form_and_removes_only_the_chosen, an_address_that_goes_is_not_warned_of,
-      a_form_is_named_though_nothing_else_is_found, a_name_with_escapes_or_in_a_pages_link_can_be_chosen,
+      a_script_removes_or_keeps_each_form, to_keep_one_form_decides_no_other, no_form_is_left_out_of_many,
+      a_name_around_a_new_bar_is_proposed, a_terminal_asks_about_the_forms, an_address_that_goes_is_not_asked_about,
+      a_form_is_proposed_though_nothing_else_is_found, a_name_with_escapes_or_in_a_pages_link_can_be_chosen,
       the_search_for_a_request_finds_the_forms, the_search_reads_a_private_chat])

@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A chat stays private, and its next check learns what was blacked out."""
+"""A chat stays private, and its next check can't publish what was blacked out."""
 
+import json
+import re
 import zipfile
 
 from driver import check, found_in, main, new_desk, new_ledger, same
+from integration.publishing.drafts import staffed_desk
 
 NAME = "Zora Quill"
 SECOND = f"The school is closed, says {NAME}."
@@ -41,58 +44,82 @@ def black_out_first(desk):
     return chat, desk.run("blackout", claim, "--words", NAME)
 
 
-def publishing_the_next_check_warns(folder, _):
+def refused_words(desk, draft):
+    desk.run("publish", draft, "--dry-run", code=(0, 3))
+    listed = desk.said.partition("form:\n")[2].partition("assay: ")[0]
+    return [re.sub(r"^\d+\. ", "", line) for line in listed.splitlines()]
+
+
+def publishing_the_next_check_is_refused(folder, _):
     desk = new_ledger(folder, "desk")
     desk.new_team("Harbor", "--hold", "yes")
     _, first = black_out_first(desk)
     desk.run("blackout", first, "--words", "water")
     again = desk.write("again.txt", CHAT)
     later = desk.write("later.txt", CHAT + "28/03/2026, 09:00 - Otto Reed: Hello\n")
-    page = desk.write("page.txt", "The zoo is shut.")
 
-    def warned(*words):
-        effect = desk.json("publish", desk.run(*words), "--dry-run")
-        return {(it["sort"], it["words"]) for it in effect["warnings"]}
+    def refused(*words):
+        return refused_words(desk, desk.run(*words))
 
-    same(warned(*quoting(again, SECOND)), {("blacked-out", NAME)})
-    same(warned(*quoting(again, "The pool is shut.", "The water is gone.")),
-         {("blacked-out", "water")})
-    same(warned(*quoting(again, "The pool is shut.")), set())
-    same(warned(*quoting(later, SECOND)), {("blacked-out", NAME)})
-    same(warned(*quoting(later, "The pool is shut.")), set())
-    same(warned(*quoting(page, "The zoo is shut.", f"{NAME} says so.")), set())
+    same(refused(*quoting(again, SECOND)), [NAME])
+    same(refused(*quoting(again, "The pool is shut.", "The water is gone.")), ["water"])
+    same(refused(*quoting(again, "The pool is shut.", "It is #ZoraQuill.")), ["ZoraQuill"])
+    same(refused(*quoting(again, "The pool is shut.")), [])
+    same(refused(*quoting(later, SECOND)), [NAME])
+    same(refused(*quoting(later, "The pool is shut.", "The waterfall is dry.")), [])
+    same(refused("claim", "add", "--text", f"{NAME} says so."), [])
+    draft = desk.run(*quoting(later, SECOND))
+    desk.refuses(NAME, "publish", draft, "--at", "2099-01-01T00:00Z", code=3)
+    desk.run("publish", desk.run("blackout", draft, "--words", NAME))
+    same(found_in(desk.export(), {NAME, "school is closed"}), {"school is closed"})
 
 
-def other_forms_and_addresses_are_warned_of(folder, _):
+def only_an_editor_lets_the_words_out(folder, _):
+    desk = staffed_desk(folder, ("--signoffs", "0"))
+    claim = desk.add_claim(f"{NAME} took the bus.", by="harbor")
+    desk.add_verdict(claim, "false", "No.", "--publish", by="harbor")
+    claim = desk.by("harbor", "blackout", claim, "--words", NAME)
+    edit = "edit", claim, "--rationale", f"{NAME} walked.", "--update", "She has agreed.", "--publish"
+    desk.refuses("an editor adds", *edit, by="cyd", code=3)
+    desk.refuses("an editor adds", *edit, "--publish-blacked-out", by="ben", code=3)
+    same(found_in(desk.export(), {NAME}), set())
+    desk.by("cyd", *edit, "--publish-blacked-out")
+    desk.by("ben", "edit", claim, "--rationale", f"{NAME} walked home.", "--minor", "--publish")
+    same(found_in(desk.export(), {"Quill walked home"}), {"Quill walked home"})
+
+
+def other_forms_and_addresses_are_refused(folder, _):
     desk = new_ledger(folder, "desk")
     desk.new_team("Harbor", "--hold", "yes")
     claim = desk.add_claim("João Brandão, Jörg Müller and Lena have left.")
     desk.run("publish", claim)
     claim = desk.run("blackout", claim, "--words", "João Brandão", "--words", "Jörg Müller", "--words", "Lena")
 
-    def warned(path, note="More."):
+    def refused(path, note="More."):
         source = desk.run("source", "add", claim, "--stance", "context", "--url", f"https://a.example/{path}",
                           "--note", note)
-        return [it["words"] for it in desk.json("publish", source, "--dry-run")["warnings"]]
+        return refused_words(desk, source)
 
-    same(warned("wiki/João_Brandão"), ["João_Brandão"])
-    same(warned("joao.brandao"), ["joao.brandao"])
+    same(refused("wiki/João_Brandão"), ["João_Brandão"])
+    same(refused("joao.brandao"), ["joao.brandao"])
     for form in "Joao Brandao", "FindJoaoBrandao", "brandao_joao", "Joerg Muellers", "J%C3%B6rg_M%C3%BCller", "Leny":
-        same(warned(len(form), f"Ask {form} now."), [form])
-    same(warned("1", "João has a lenient calendar."), [])
+        same(refused(len(form), f"Ask {form} now."), [form])
+    same(refused("1", "João has a lenient calendar."), [])
     same(found_in(desk.export(), {"Brand", "joaobrandao"}), set())
 
 
-def without_drafts_a_person_is_asked(folder, _):
+def without_drafts_each_command_is_refused(folder, _):
     desk = new_desk(folder)
     chat, _ = black_out_first(desk)
-    seen = desk.on_terminal(*quoting(chat, SECOND), typed=b"n\n", code=1)
-    check(seen.index("blacked out") < seen.index("Go ahead"), seen)
-    same(found_in(desk.export(), {NAME}), set())
-    check("Go ahead" not in desk.on_terminal(*quoting(chat, "The pool is shut.")), "asked")
+    seen = desk.on_terminal(*quoting(chat, SECOND), code=3)
+    check("blacked this out" in seen, seen)
     claim = desk.add_claim("The school is open.")
-    desk.run("source", "add", claim, "--stance", "refutes", "--capture", chat, "--quote", SECOND)
-    check("blacked out" in desk.said, desk.said)
+    desk.refuses(NAME, "source", "add", claim, "--stance", "refutes", "--capture", chat, "--quote", SECOND,
+                 code=3)
+    manifest = {"format": "assay-manifest/1", "captures": [{"key": "chat", "file": "chat.txt"}],
+                "claims": [{"key": "c", "text": "So.", "places": [{"capture": "chat", "quote": SECOND}]}]}
+    desk.refuses(NAME, "load", desk.write("manifest.json", json.dumps(manifest)), code=3)
+    same(found_in(desk.export(), {NAME}), set())
 
 
 def the_markdown_of_whatsapp_web_is_a_chat(folder, _):
@@ -115,8 +142,9 @@ def the_markdown_of_whatsapp_web_is_a_chat(folder, _):
 
 
 main([
-    other_forms_and_addresses_are_warned_of,
-    publishing_the_next_check_warns,
-    without_drafts_a_person_is_asked,
+    other_forms_and_addresses_are_refused,
+    publishing_the_next_check_is_refused,
+    only_an_editor_lets_the_words_out,
+    without_drafts_each_command_is_refused,
     the_markdown_of_whatsapp_web_is_a_chat,
 ])

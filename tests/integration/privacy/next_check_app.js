@@ -60,13 +60,21 @@ await step("so has the same message when it is pasted again", async () => {
   await expectBars(ann);
 });
 
-await step("the name in the reasons is warned of", async () => {
+await step("the name in the reasons goes out only if the editor says so", async () => {
   await ann.fill({ "quote.claim": "The school is shut." });
   await startCheck(ann);
   await rate(ann, "false");
   await ann.fill({ "judge.reasons": "Zora Quill has made it up." });
   await ann.press("publish.open");
-  await ann.front.locator(".notice", { hasText: /Zora Quill/ }).waitFor();
+  await ann.front.locator("fieldset", { hasText: /Zora Quill/ }).waitFor();
+  await ann.press("decide.do");
+  await ann.sees("error.unchosen");
+  await ann.press("choice.barred.keep", "decide.do");
+  await ann.sees("error.barred");
+  await ann.press("choice.barred.take");
+  await ann.confirm("decide");
+  await ann.confirm("publish");
+  await ann.sees("check.page");
 });
 
 await browser.close();

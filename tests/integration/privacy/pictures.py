@@ -6,8 +6,7 @@ import io
 import zipfile
 
 from PIL import Image
-from pictures_support import (NAME, QUOTE, in_chat, new_check, new_partner, picture, show,
-                              shown, withheld)
+from pictures_support import NAME, QUOTE, in_chat, new_check, new_partner, picture, show, shown
 
 from driver import check, found_in, main, new_desk, same, web
 from integration.publishing.rights import site_of
@@ -51,7 +50,7 @@ def pictures_stay_at_both_desks_and_later_ones_are_shown(folder, _):
         partner.run("import", desk.export())
         same([shown(desk, current), shown(partner, current)], [{photo}, {photo, theirs}])
     later = show(desk, current, picture(desk, "red"))
-    same([shown(desk, claim), withheld(desk), withheld(partner)], [{photo, later}, [], []])
+    same(shown(desk, claim), {photo, later})
     newcomer = new_desk(folder, "newcomer").trust(desk.team)
     newcomer.run("import", desk.export())
     same(shown(newcomer, current), {photo, later})
@@ -87,42 +86,97 @@ def pictures_stay_if_a_hidden_wording_has_quoted_a_text(folder, _):
         claim, photo = hide_first_wording(desk, *place)
         same(lost(effect_of(desk, claim, *NAME)), {})
         claim = desk.run("blackout", claim, *NAME)
-        same([shown(desk, claim), withheld(desk)], [{photo}, []])
+        same(shown(desk, claim), {photo})
         partner = new_desk(folder, f"{name}-partner").trust(desk.team)
         partner.run("import", desk.export())
         same(shown(partner, claim), {photo})
         same(shown(desk, desk.run("blackout", claim, "--words", "fell")), {photo})
 
 
-def pictures_go_if_a_hidden_wording_had_a_screenshot(folder, _):
+def pictures_stay_if_a_hidden_wording_had_a_screenshot(folder, _):
     desk = new_desk(folder)
     screenshot = picture(desk, "white")
-    claim, _ = hide_first_wording(desk, "--capture", screenshot)
-    same(shown(desk, desk.run("blackout", claim, *NAME, "--file", screenshot)), set())
+    claim, photo = hide_first_wording(desk, "--capture", screenshot)
+    same(shown(desk, desk.run("blackout", claim, *NAME, "--file", screenshot)), {photo})
 
 
-def an_erased_screenshot_withholds_pictures_and_says_so(folder, _):
+def an_erased_screenshot_takes_its_twins_and_no_other_picture(folder, _):
     desk = new_desk(folder)
     screenshot = picture(desk, "white")
     claim, photo = new_check(desk, "--capture", screenshot, "--show", "picture")
+    twin = show(desk, claim, picture(desk, "white", "--title", "Again"))
+    unused = picture(desk, "white", "--title", "Never cited")
     partner = new_partner(desk)
-    show(partner, claim, picture(partner, "white", "--title", "The same again", ending="jpg"))
+    theirs = show(partner, claim, picture(partner, "white", "--title", "The same", ending="jpg"))
     partner.add_verdict(claim, "false", "We saw it, too.")
+    check(theirs in shown(partner, claim), "the partner shows no picture of its own")
     options = *NAME, "--file", screenshot
-    same(lost(effect_of(desk, claim, *options)), {screenshot: "erased", photo: "withheld"})
-    said = " ".join(desk.run("blackout", claim, *options, "--dry-run").split())
-    check("The bridge today" in said.partition("would no longer see")[2], said)
+    same(lost(effect_of(desk, claim, *options)), dict.fromkeys([screenshot, twin, unused], "erased"))
     current = desk.run("blackout", claim, *options)
+    later = show(desk, current, picture(desk, "red"))
     partner.run("import", desk.export())
-    same([shown(desk, current), shown(partner, current)], [set(), set()])
-    same([withheld(desk), withheld(partner)],
-         [[(current, "The bridge today")], [(current, "The same again")]])
+    same([shown(desk, current), shown(partner, current)], [{photo, later}] * 2)
+    same({partner.state(each)["body"] for each in (screenshot, twin, unused)}, {"erased"})
+    partner.run("verify", site_of(partner) / "api/v1/claims" / current / "proof")
     # The sentence in the screenshot's place has this word, too.
-    current = desk.run("blackout", claim, "--words", "the")
-    same(shown(desk, current), set())
-    row, = desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]
-    desk.run("inbox", "--dismiss", row["row"])
-    same(withheld(desk), [])
+    same(len(shown(desk, desk.run("blackout", claim, "--words", "file", "--keep-forms"))), 2)
+
+
+def an_erased_picture_is_not_published_again(folder, _):
+    desk = new_desk(folder)
+    screenshot = picture(desk, "white")
+    claim, photo = new_check(desk, "--capture", screenshot, "--show", "picture")
+    claim = desk.run("blackout", claim, "--file", screenshot)
+    again = ("source", "add", claim, "--stance", "context", "--show", "picture",
+             "--capture", picture(desk, "white", "--title", "Again"))
+    desk.refuses("blacked this out before", *again, code=3)
+    same(shown(desk, claim), {photo})
+    desk.run(*again, "--publish-blacked-out")
+    same(len(shown(desk, claim)), 2)
+
+
+def covered(desk):
+    exif = Image.Exif()
+    exif[0x013B] = "Wombat"
+    Image.new("RGB", (90, 60), "black").save(desk.folder / "covered.jpg", exif=exif)
+    return desk.folder / "covered.jpg"
+
+
+def a_covered_picture_takes_the_old_ones_place(folder, _):
+    desk = new_desk(folder)
+    old = picture(desk, "white")
+    claim = desk.run("claim", "add", "--text", "It fell.", "--capture", old, "--show", "picture")
+    photo = show(desk, claim, picture(desk, "green"))
+    desk.add_verdict(claim, "false", f"Look:\n\n![The message]({old})", "--markdown")
+    other = desk.add_claim("It snows.")
+    twin = show(desk, other, picture(desk, "white", "--title", "Again"))
+    desk.add_verdict(other, "false", "No.")
+    partner = new_partner(desk)
+    options = "--file", old, "--cover", covered(desk)
+    same([each["id"] for each in effect_of(desk, claim, *options)["other_checks"]], [other])
+    claim = desk.run("blackout", claim, *options)
+    partner.run("import", desk.export())
+    for ledger in desk, partner:
+        chain = ledger.json("chain", claim)
+        new = chain["claim"]["places"][0]["capture"]
+        same(shown(ledger, claim), {new, photo})
+        same(chain["verdicts"][0]["rationale"], f"Look:\n\n![The message]({new})")
+        same([len(shown(ledger, other) - {twin}), ledger.state(old)["body"], ledger.state(twin)["body"]],
+             [1, "erased", "erased"])
+        same(found_in(ledger.path / "captures", {"Wombat"}), set())
+        ledger.run("check", "--complete")
+
+
+def a_cover_must_fit(folder, _):
+    desk = new_desk(folder)
+    page = desk.run("capture", desk.write("post.txt", QUOTE))
+    claim, photo = new_check(desk, "--capture", page)
+    cover = "--cover", covered(desk)
+    for options in (NAME, ("--file", page), ("--file", photo, *NAME), ("--file", photo, "--file", page)):
+        desk.refuses("--cover needs one picture", "blackout", claim, *options, *cover, code=3)
+    desk.refuses("post.txt", "blackout", claim, "--file", photo, "--cover", desk.folder / "post.txt", code=3)
+    desk.refuses("missing.png", "blackout", claim, "--file", photo, "--cover", "missing.png", code=4)
+    same(shown(desk, claim), {photo})
 
 
 def an_erasure_without_a_copy_withholds_pictures(folder, _):
@@ -130,7 +184,7 @@ def an_erasure_without_a_copy_withholds_pictures(folder, _):
     page = desk.run("capture", desk.write("post.txt", QUOTE))
     claim, _ = new_check(desk, "--capture", page)
     desk.run("erase", page, "--reason", "An order.")
-    same([shown(desk, claim), withheld(desk)], [set(), [(claim, "The bridge today")]])
+    same(shown(desk, claim), set())
 
 
 def a_picture_stays_if_only_its_title_has_the_words(folder, _):
@@ -220,10 +274,11 @@ def other_checks_of_the_same_material_are_named(folder, _):
     partner = new_partner(desk)
     theirs = partner.run("claim", "add", "--text", "It rains.", "--capture", picture(partner, "white"))
     desk.trust(partner.team).run("import", partner.export())
-    for options in NAME, (*NAME, "--file", screenshot):
-        effect = effect_of(desk, claim, *options)
-        same([staying(effect, "same-material"), staying(effect, "their-material")],
-             [{twin, citing}, {theirs}])
+    effect = effect_of(desk, claim, *NAME)
+    same([staying(effect, "same-material"), staying(effect, "their-material")], [{twin, citing}, {theirs}])
+    effect = effect_of(desk, claim, *NAME, "--file", screenshot)
+    same([{each["id"] for each in effect["other_checks"]}, staying(effect, "same-material"),
+          staying(effect, "their-material")], [{twin, citing}, set(), {theirs}])
     said = " ".join(desk.run("blackout", claim, *NAME, "--dry-run").split())
     check("It hailed." in said.partition("show the same chat")[2], said)
 
@@ -238,11 +293,13 @@ def another_check_of_a_chat_is_named(folder, _):
     same({each["id"] for each in effect["other_checks"]} | staying(effect, "same-material"), {other})
 
 
-main([pictures_stay_if_a_hidden_wording_has_quoted_a_text, pictures_go_if_a_hidden_wording_had_a_screenshot,
+main([pictures_stay_if_a_hidden_wording_has_quoted_a_text, pictures_stay_if_a_hidden_wording_had_a_screenshot,
       a_partners_capture_of_an_erased_picture_is_named,
       pictures_stay_at_both_desks_and_later_ones_are_shown, pictures_stay_after_corrections,
-      an_erased_screenshot_withholds_pictures_and_says_so,
+      an_erased_screenshot_takes_its_twins_and_no_other_picture,
       an_erasure_without_a_copy_withholds_pictures, a_picture_stays_if_only_its_title_has_the_words,
       files_that_may_have_the_name_in_a_picture_are_listed,
       a_page_with_a_screenshot_is_listed_and_goes_with_it,
-      other_checks_of_the_same_material_are_named, another_check_of_a_chat_is_named])
+      other_checks_of_the_same_material_are_named,
+      a_covered_picture_takes_the_old_ones_place, a_cover_must_fit,
+      an_erased_picture_is_not_published_again, another_check_of_a_chat_is_named])

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The desk app names the pictures that a black-out takes from readers.
+// The desk app names the pictures that a black-out takes, and keeps the others.
+import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 
 import { Person } from "../../browser/desk/person.js";
@@ -33,7 +34,7 @@ await step("the command line gets a key of the desk", async () => {
   writeFileSync(ledger.env.ASSAY_PASSPHRASE_FILE, ann.passphrase, { mode: 0o600 });
 });
 
-await step("the preview, the check and the inbox name a withheld photo", async () => {
+await step("the preview names the twin, and the photo stays", async () => {
   const screenshot = await picture("white", "The message");
   const claim = ledger.run("claim", "add", "--text", "The bridge fell.", "--capture", screenshot);
   ledger.run("claim", "add", "--text", "The ferry sank.", "--capture", await picture("white", "Again"));
@@ -50,16 +51,34 @@ await step("the preview, the check and the inbox name a withheld photo", async (
   await ann.press("blackout.open");
   await ann.page.getByRole("checkbox", { name: "The message" }).check();
   await ann.press("blackout.do");
-  for (const key of ["effect.lost.erased", "effect.lost.withheld", "stays.same-material"]) {
-    await ann.sees(key);
-  }
+  for (const key of ["effect.lost.erased", "effect.other-checks"]) await ann.sees(key);
   await ann.reads(/The message · The claim was made in this file/);
   await ann.reads(/The ferry sank/);
   await ann.confirm("blackout.confirm");
-  await ann.sees("showing.is.withheld");
-  await ann.open("today");
-  await ann.sees("inbox.why.withheld-file");
-  await ann.reads(/The bridge today/);
+  await ann.sees("blackout.confirm.done");
+  await ann.sees("showing.is.picture");
+  const page = await (await fetch(`${harbor.node.url}claim/${claim}/`)).text();
+  assert.equal(new Set(page.match(/(?<=<img [^>]*src=.)[^'"]+/g)).size, 1);
+});
+
+await step("an editor decides about each form, and can go back to the words", async () => {
+  const claim = ledger.run("claim", "add", "--text", "Jan met Janet, says #JanLies.");
+  ledger.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--publish");
+  await ann.open(`claim=${claim}`);
+  await ann.press("blackout.open");
+  await ann.fill({ "blackout.words": "Jan" });
+  await ann.press("blackout.do");
+  await ann.sees("error.blackout.undecided");
+  for (const [form, answer] of [["Janet", "keep"], ["JanLies", "take"]]) {
+    await ann.front.locator("fieldset", { hasText: form })
+      .getByLabel(ann.t(`choice.form.${answer}`)).check();
+  }
+  await ann.press("blackout.do", "blackout.back");
+  assert.equal(await ann.field("blackout.words").inputValue(), "Jan");
+  await ann.press("blackout.do");
+  await ann.sees("blackout.confirm");
+  await ann.confirm("blackout.confirm");
+  await ann.reads(/█████ met Janet, says #█████\./);
 });
 
 await browser.close();

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Checks with a photo as evidence, and what readers and editors learn of it."""
+"""Checks with a photo as evidence, and what readers get of it."""
 
 import re
 
@@ -51,9 +51,3 @@ def shown(ledger, claim):
     page = (site / "claim" / claim / "index.html").read_text("utf-8")
     paths = re.findall(r'<img [^>]*src="[./]*(claim/\w+/evidence/(capture1\w+)[^"?]*)', page)
     return {capture for path, capture in paths if (site / path).exists()}
-
-
-def withheld(desk):
-    """The rows of the inbox, as claims and titles of files."""
-    waiting = desk.json("inbox", code=(0, 1))["desks"][0]["waiting"]
-    return sorted((row["claim"], row["note"]) for row in waiting if row["kind"] == "withheld-file")

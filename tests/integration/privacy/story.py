@@ -83,14 +83,9 @@ def plant(desk):
 
 
 def black_out(desk, claim):
-    """Chooses each form that the preview names, as its warnings advise. Returns the last preview."""
-    words = ["--words", NAME]
-    for _ in range(3):
-        effect = json.loads(desk.by_root("--json", "blackout", claim, *words, "--dry-run"))
-        forms = [each["form"] for each in effect["warnings"] if each["sort"] == "alike"]
-        words += [word for form in forms for word in ("--words", form)]
-    same(forms, [])
-    return effect, desk.by_root("blackout", claim, *words, "--yes").split()[0]
+    """Takes each form that Assay proposes. Also returns the preview."""
+    words = "blackout", claim, "--words", NAME, "--with-forms"
+    return json.loads(desk.by_root("--json", *words, "--dry-run")), desk.by_root(*words, "--yes").split()[0]
 
 
 def what_readers_get(room, claims):

@@ -5,6 +5,7 @@ import itertools
 import json
 import re
 import shutil
+import tempfile
 
 from driver import Ledger, check, files_with, found_in, main, new_desk, next_second, same
 from integration.publishing.drafts import (new_reader, ratings_of, staffed_desk,
@@ -262,6 +263,28 @@ def it_covers_the_checks_that_share_a_file(folder, _):
     desk.run("check", "--complete")
 
 
+def it_takes_a_split_claim_from_any_of_its_checks(folder, _):
+    for named in range(3):
+        desk = staffed_desk(tempfile.mkdtemp(dir=folder), ("--signoffs", "0"))
+        whole, *parts = claims = [desk.add_claim(f"Zora Quill {deed}.", by="harbor") for deed in
+                                  ("stole and fled", "stole", "fled", "hid", "left")]
+        for part, of in zip(parts, (whole, whole, parts[1])):
+            desk.by("harbor", "link", part, "part-of", of)
+        for claim in claims[:4]:
+            desk.add_verdict(claim, "false", "Zora Quill was ill.", "--publish", by="harbor")
+        effect = desk.json("blackout", claims[named], *NAME, "--dry-run", by="harbor")
+        same([{each["id"] for each in effect["other_checks"]}, effect["stays"]],
+             [set(claims[:4]) - {claims[named]}, []])
+        desk.by("harbor", "blackout", claims[named], *NAME)
+        same([desk.state(each)["body"] for each in claims], ["erased"] * 4 + ["held"])
+        site = site_of(desk)
+        page = (site / "claim" / whole / "index.html").read_text("utf-8")
+        same([f"{BAR} stole." in page, f"{BAR} fled." in page, "Quill" in page], [True, True, False])
+        for claim in claims[:4]:
+            check(title_of(desk, claim).startswith("False"), title_of(desk, claim))
+        desk.run("verify", site / "api/v1/claims" / whole / "proof")
+
+
 def each_covered_check_holds_late_edits_back(folder, _):
     desk = staffed_desk(folder, ("--signoffs", "0"))
     page = desk.by("harbor", "capture", desk.write("page.txt", "Zora Quill. Rain. Snow. Hail."),
@@ -345,11 +368,11 @@ def it_warns_of_what_may_not_be_meant(folder, _):
     verdict = write_verdict(desk, claim, "false", "See #FindZoraQuill.")
     desk.by("cyd", "endorse", verdict, "--at", "2099-01-01")
     needs_editor(desk, "blackout", claim, *NAME)
-    effect = desk.json("blackout", claim, *NAME, "--words", "Tpyo", "--dry-run", by="cyd")
+    effect = desk.json("blackout", claim, *NAME, "--words", "Tpyo", "--keep-forms", "--dry-run", by="cyd")
     same([(each["sort"], each["words"]) for each in effect["warnings"]],
-         [("alike", "Zora Quill"), ("not-found", "Tpyo"), ("new-author", None)])
+         [("not-found", "Tpyo"), ("new-author", None)])
     same([each["goes_out"] for each in effect["schedules"]], [False])
-    desk.by("cyd", "blackout", claim, *NAME)
+    desk.by("cyd", "blackout", claim, *NAME, "--with-forms")
     same([each["waits_for"] for each in waiting_in(desk).values()], ["signoff"])
 
 
@@ -460,18 +483,14 @@ def references_linked_claims_and_old_ids(folder, _):
     desk.refuses("If you meant the copy", "retract", verdict, "--reason", "No.", code=1)
 
 
-def it_lists_other_captures_of_the_same_file(folder, _):
+def it_takes_other_captures_of_the_same_file(folder, _):
     desk = new_desk(folder)
     log = desk.write("log.txt", "Zora Quill wrote that the bus left.")
     earlier, cited, later = (desk.run("capture", log, "--title", title) for title in "ABC")
     claim = desk.add_claim("The bus left.", "--capture", cited, "--quote=the bus left")
-    stays = desk.json("blackout", claim, *NAME, "--dry-run")["stays"]
-    same([(each["id"], each["reason"]) for each in stays],
-         [(earlier, "same-file"), (later, "same-file")])
+    same(desk.json("blackout", claim, *NAME, "--dry-run")["stays"], [])
     desk.run("blackout", claim, *NAME)
-    check("assay retract CAPTURE --erase" in " ".join(desk.said.split()), desk.said)
-    for capture in earlier, later:
-        desk.run("retract", capture, "--erase", "--reason=It is private.")
+    same([desk.state(each)["body"] for each in (earlier, later)], ["erased"] * 2)
     desk.run("search", "Zora", code=1)
     same(found_in(desk.path / "captures", FORMS), set())
 
@@ -489,12 +508,11 @@ def publishing_warns(folder, _):
     claim, _ = published(desk, "Zora Quill took the bus.", "false")
     desk.by("harbor", "blackout", claim, *NAME)
     claim = desk.by("harbor", "blackout", claim, "--words", "bus")
-    verdict = write_verdict(desk, claim, "true", "Ring zora quill on 07700 900456.",
+    verdict = write_verdict(desk, claim, "true", "Ring her on 07700 900456.",
                             "--correction", "We rang.")
     check("Warning" not in desk.said, desk.said)
     same(desk.json("endorse", verdict, "--dry-run", by="cyd")["warnings"],
-         [{"sort": "blacked-out", "kind": "verdict", "words": "zora quill"},
-          {"sort": "phone", "kind": "verdict", "words": "07700 900456"}])
+         [{"sort": "phone", "kind": "verdict", "words": "07700 900456"}])
     seen = desk.on_terminal("--as", "cyd", "endorse", verdict, typed=b"n\n", code=1)
     check(re.search("(?s)phone number.*Go ahead", seen), seen)
     desk.by("cyd", "challenge", claim, "--reason", "Ring 07700 900456.")
@@ -513,6 +531,7 @@ main([
     a_draft_wording_stays_with_its_check,
     another_check_keeps_its_source_or_is_named,
     it_covers_the_checks_that_share_a_file,
+    it_takes_a_split_claim_from_any_of_its_checks,
     each_covered_check_holds_late_edits_back,
     the_cost_follows_the_checks_on_a_thread,
     it_lists_what_it_cannot_reach,
@@ -527,7 +546,7 @@ main([
     the_same_blackout_on_two_nodes_keeps_the_check,
     two_blackouts_do_not_undo_each_other,
     references_linked_claims_and_old_ids,
-    it_lists_other_captures_of_the_same_file,
+    it_takes_other_captures_of_the_same_file,
     the_source_of_a_page_is_searched,
     publishing_warns,
 ])

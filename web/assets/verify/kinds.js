@@ -67,6 +67,7 @@ export const RELATION = {
   succeeds: 41,
   signsAgain: 42,
   erasesReason: 43,
+  erasesTwins: 44,
 };
 
 // In these lists, the first word has the number 1.

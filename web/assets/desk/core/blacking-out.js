@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Removes words from a whole check. The node plans it as `assay blackout` does.
+// Removes words or a part of a picture from a whole check. The node plans it as
+// `assay blackout` does.
 import { bodyOf } from "../../verify/body.js";
-import { fromHex } from "../../verify/bytes.js";
+import { fromHex, toHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
+import { storeFile } from "./captures.js";
 import { DeskError, hasCode, need, withoutOptions } from "./error.js";
 import { provenRecordOf, recordOf } from "./evidence.js";
 import { hex } from "./input.js";
@@ -18,9 +20,16 @@ import { asRoot } from "./team.js";
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
 /** @import { Prepared } from "./prepared.js" */
+/** @import { Answer } from "./rehearsal.js" */
 /**
- * @typedef {{claim: string, words: string[], files?: string[], lang?: string}}
- *   Blackout
+ * @typedef {object} Blackout
+ * @property {string} claim
+ * @property {string[]} words
+ * @property {string[]} [files]
+ * @property {Cover} [cover] Takes the place of the one file.
+ * @property {Answer[]} [answers]
+ * @property {string} [lang]
+ * @typedef {{media_type: string, size: number, sha256: string}} Cover
  */
 
 const COPIED = [
@@ -80,15 +89,18 @@ async function keepsDown(member, shown, takedown) {
 /**
  * Only copies, the retractions that the member has seen, and takedowns that
  * keep an earlier one in effect.
- * @type {(member: Member, effect: Json) => Prepared["allows"]}
+ * @type {(member: Member, effect: Json, cover?: Cover) => Prepared["allows"]}
  */
-const guard = (member, { records, has_more }) => (kind, record) => {
+const guard = (member, { records, has_more }, cover) => (kind, record) => {
   /** @param {string} id */
   const wasShown = (id) =>
     has_more || records.some((/** @type {Json} */ it) => hex(it.id) === id);
   if (kind === "retract") {
-    return [RELATION.on, RELATION.erasesReason]
+    return [RELATION.on, RELATION.erasesReason, RELATION.erasesTwins]
       .flatMap((relation) => named(record, relation)).every(wasShown);
+  }
+  if (kind === "capture" && cover && bodyOf(record)?.sha256 !== cover.sha256) {
+    return false;
   }
   if (kind === "takedown") return keepsDown(member, records, record);
   if (INSIDE.includes(kind)) return named(record, RELATION.heldFor).length > 0;
@@ -97,6 +109,12 @@ const guard = (member, { records, has_more }) => (kind, record) => {
 
 /** @param {Member} member */
 export const blackingOut = (member) => ({
+  /** @type {(picture: Blob) => Promise<Cover>} */
+  async storeCover(picture) {
+    const { fields } = await storeFile(member, picture, { type: picture.type });
+    const sha256 = toHex(/** @type {Uint8Array} */ (fields[4]));
+    return { media_type: picture.type, size: picture.size, sha256 };
+  },
   /** @type {(what: Blackout) => Promise<Json>} */
   async planBlackout(what) {
     const own = await prepare(member, what, { try: true });
@@ -115,7 +133,7 @@ export const blackingOut = (member) => ({
       const plan = await prepare(member, what, { as_root: Boolean(root) });
       need(!plan.refusal, "forbidden", "You can't black this out.");
       need(plan.effect.digest === effect.digest, "changed", "Look again.");
-      const allows = guard(member, effect);
+      const allows = guard(member, effect, what.cover);
       return { claim: plan.claim, size: plan.size, allows };
     }
     return (await signPrepared(signer, prepared, {})).claim;

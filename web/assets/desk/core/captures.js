@@ -190,7 +190,7 @@ async function mediaTypeOf({ call }, file, name, said) {
  * @returns {Promise<{fields: Fields, sameBytes: string[]}>} With the desk's
  *   captures of these bytes that claims quote.
  */
-async function storeFile(member, file, options) {
+export async function storeFile(member, file, options) {
   const name = options.name ?? file.name ?? "";
   const media = await mediaTypeOf(member, file, name, options.type);
   if (media) {

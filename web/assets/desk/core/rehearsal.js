@@ -11,8 +11,8 @@ import { posted } from "./seal.js";
 /** @import { Member } from "./member.js" */
 /**
  * @typedef {{sort: string, id?: string, is_kept: boolean}} Answer
- * @typedef {{sort: string, id: string, is_kept: boolean | null, entry: Json}}
- *   Choice
+ * @typedef {{sort: string, id: string, is_kept: boolean | null, entry: Json,
+ *   words: string | null}} Choice
  * @typedef {object} Trial
  * @property {Choice[]} choices What the planner leaves to the member.
  * @property {Answer[]} [answers] Those with which it was tried.

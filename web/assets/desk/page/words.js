@@ -90,7 +90,8 @@ const DETAILED = [
 
 /** @param {any} error */
 export function explain(error) {
-  const key = `error.${error.code}`;
+  // Only the dialogs of a publication let an editor decide about that.
+  const key = `error.${error.field === "barred" ? "barred" : error.code}`;
   if (!has(key)) reportError(error);
   // The class lets showConnected() find it again.
   if (error.code === "offline") return [h("span", "offline", t(key))];

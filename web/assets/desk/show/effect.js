@@ -27,7 +27,7 @@ const REASONS = [
   "part", "shared-part", "version",
   "left-out", "shared", "words", "other-desk", "draft", "discarded",
   "unread", "original", "other-check", "address", "cites", "final",
-  "missing", "damaged", "same-file", "same-material", "their-material",
+  "missing", "damaged", "same-material", "their-material",
 ];
 
 const THEIRS = ["other-desk", "their-material"];
@@ -47,8 +47,8 @@ export const kindWord = (kind) =>
 export function wordsOf({ kind, body, claim }) {
   const own = UNLISTED.includes(kind) ? {} : (body ?? {});
   const { text, rationale, title, url, reason, note } = own;
-  const words =
-    text ?? own.headline ?? rationale ?? title ?? url ?? reason ?? note;
+  const words = text ?? own.headline ?? rationale ?? title ?? url ?? reason ??
+    note ?? (own.text_quote ?? own.quote)?.exact;
   return excerpt(words ?? claim?.body?.text ?? "", NAME_MAX);
 }
 
@@ -59,21 +59,36 @@ const sizeOf = (size) =>
     unit: "kilobyte",
   });
 
-/** @param {Json} entry A file without a title is known by these facts. */
-const fileWords = ({ kind, body, time }) =>
-  (kind === "capture" && body
-    ? [body.media_type, sizeOf(body.size), when(time)].join(" · ")
-    : "");
+/** @param {string} type */
+const typeWord = (type) => {
+  const key = `saved.title.${type.split("/")[0]}`;
+  return t(has(key) ? key : "saved.file");
+};
+
+/** @param {Json} entry A file or source without a title is known by these. */
+function otherWords({ kind, body, time }) {
+  if (kind === "capture" && body) {
+    return [typeWord(body.media_type), sizeOf(body.size), when(time)]
+      .join(" · ");
+  }
+  return kind === "source" && body
+    ? [t(`source.${body.stance}`), when(time)].join(" · ")
+    : "";
+}
 
 /** @param {Json} entry */
 export const recordLine = (entry) => [
   h("b", "", kindWord(entry.kind)),
   " ",
   entry.kind === "verdict" && entry.body && [finding([entry]), " "],
-  said(wordsOf(entry) || fileWords(entry)),
+  said(wordsOf(entry) || otherWords(entry)),
   entry.is_checked && [" · ", t("effect.lost.checked")],
   THEIRS.includes(entry.reason) && [" · ", said(deskOf(entry))],
 ];
+
+/** @param {import("../core/rehearsal.js").Choice} choice */
+export const subjectOf = ({ words, entry }) =>
+  (words ? said(words) : entry && recordLine(entry));
 
 /** @type {(title: string, rows: unknown[], hint?: string) => unknown} */
 const group = (title, rows, hint) =>
@@ -167,7 +182,7 @@ export async function preview({ howOf, tryOut, draw }, first, ...controls) {
   /** @type {(values: Json, found: Json, drawn?: unknown) => void} */
   function show(values, found, drawn) {
     if (newest !== values) return;
-    fillChoices(choices, found.choices, ({ entry }) => recordLine(entry));
+    fillChoices(choices, found.choices, subjectOf);
     fill(shown, drawn);
   }
   /** @param {Json} values */
@@ -196,9 +211,8 @@ export async function preview({ howOf, tryOut, draw }, first, ...controls) {
 }
 
 /** @param {Json} warning */
-export const warningView = ({ sort, kind, words, form }) =>
-  h("p", "notice",
-    t(`effect.warn.${sort}`, { words, form, thing: kindWord(kind) }));
+export const warningView = ({ sort, kind, words }) =>
+  h("p", "notice", t(`effect.warn.${sort}`, { words, thing: kindWord(kind) }));
 
 /** @type {(effect: Json) => Json[]} */
 export const publishedFiles = ({ records }) =>

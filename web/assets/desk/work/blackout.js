@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Blacking out words in a whole check: the words, then the effect.
-import { checkbox, quietButton, textarea } from "../page/controls.js";
+import { button, checkbox, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { fill, h, said } from "../page/dom.js";
+import { h } from "../page/dom.js";
 import { go } from "../page/stage.js";
 import { language, problem, t } from "../page/words.js";
 import { askKeeper } from "../people/root.js";
-import { effectView, staysView, warningView } from "../show/effect.js";
-import { excerpt } from "../show/finding.js";
+import { answersOf, fillChoices } from "../show/choices.js";
+import {
+  effectView, recordLine, staysView, subjectOf, warningView,
+} from "../show/effect.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -33,16 +35,19 @@ function refusalOf({ refusal, effect }) {
 }
 
 /** @param {Json} file */
-function fileField({ id, body }) {
-  const field = checkbox(id, "blackout.file");
-  const name = excerpt(body.title ?? body.url ?? body.media_type);
-  field.append(" ", said(name));
+function fileField(file) {
+  const field = checkbox(file.id, "blackout.file");
+  field.append(" ", h("span", "", recordLine(file)));
   return field;
 }
 
-/** @type {(session: Session, what: Blackout, plan: Json) => Promise<void>} */
-async function confirm(session, what, plan) {
-  let { claim } = what;
+/**
+ * Shows the effect, and signs. Gives the claim's id if the member agrees.
+ * @type {(session: Session, what: Blackout, plan: Json, also?: unknown) =>
+ *   Promise<string | undefined>}
+ */
+export async function confirmBlackout(session, what, plan, also) {
+  let claim;
   /** @param {import("../people/root.js").Root} [root] */
   async function send(root) {
     claim = await session.desk.blackOut(what, plan, root?.signer);
@@ -53,12 +58,10 @@ async function confirm(session, what, plan) {
   // The effect is read first, so the focus must not scroll past it.
   const start = { class: "effect", tabindex: -1, "data-start": true };
   const top = h("div", start, plan.effect.warnings.map(warningView));
-  const isSent = plan.needsRoot
-    ? await askKeeper(session, "blackout.confirm", { send }, top, view)
-    : await ask("blackout.confirm", { send: () => send() }, top, view);
-  if (isSent && claim !== what.claim) {
-    go(`claim=${claim}`, t("blackout.confirm.done"));
-  }
+  await (plan.needsRoot
+    ? askKeeper(session, "blackout.confirm", { send, also }, top, view)
+    : ask("blackout.confirm", { send: () => send(), also }, top, view));
+  return claim;
 }
 
 /** @type {(session: Session, check: Check, why?: unknown) => Promise<void>} */
@@ -68,21 +71,31 @@ export async function blackOut(session, check, why) {
   const what = { claim: check.id, words: [], lang: language };
   /** @type {Json} */
   let plan = {};
-  const forms = h("div", { role: "status" });
+  const forms = h("div");
   /** @param {Json} values */
   async function send(values) {
     what.words = String(values.words).split("\n").filter((l) => l.trim());
     what.files = files.map(({ id }) => id).filter((id) => values[id]);
+    what.answers = answersOf(values);
     plan = await session.desk.planBlackout(what);
-    const warnings = plan.refusal ? plan.effect?.warnings ?? [] : [];
-    fill(forms, warnings.filter((/** @type {Json} */ it) => it.form)
-      .map(warningView));
+    fillChoices(forms, plan.choices, subjectOf);
     if (plan.refusal) throw problem(`blackout.${refusalOf(plan)}`, "words");
   }
   const words = textarea("words", "blackout.words", { "data-start": true });
-  const fields = [words, forms, files.map(fileField)];
-  if (await ask("blackout", { send }, why, ...fields)) {
-    await confirm(session, what, plan);
+  // The forms of other words may be others.
+  words.addEventListener("input", () => forms.replaceChildren());
+  const fields = [why, words, forms, files.map(fileField)];
+  let goesOn = true;
+  const back = button("blackout.back", () => {
+    goesOn = true;
+    back.closest("dialog")?.close();
+  });
+  while (goesOn && await ask("blackout", { send }, ...fields)) {
+    goesOn = false;
+    const claim = await confirmBlackout(session, what, plan, back);
+    if (claim && claim !== what.claim) {
+      go(`claim=${claim}`, t("blackout.confirm.done"));
+    }
   }
 }
 

@@ -25,7 +25,6 @@ import { nextStep, stepBar } from "./next-step.js";
 import { objectionsTo } from "./objections.js";
 import { originsSection } from "./origins.js";
 import { partsSection, splitButton, waitingVerdict } from "./parts.js";
-import { oldPictures } from "./old-pictures.js";
 import { pictureWarnings } from "./picture-warnings.js";
 import { placesSection } from "./places.js";
 import { closedReportsSection, reportRow } from "./reports.js";
@@ -234,7 +233,6 @@ export async function claimScreen(
     columns(
       [
         live.part((check) => alerts(session, check, isWriting)),
-        live.part((check) => oldPictures(session, check)),
         live.part(pictureWarnings(session, isWriting)),
         body,
         rest,

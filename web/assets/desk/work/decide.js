@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Asks what an edit leaves to the member: whether the headline outlasts its
-// rating, and whether the parts of a claim keep its old speaker.
+// Asks what an edit or a publication leaves to the member, such as whether the
+// headline outlasts its rating, or whether blacked-out words go out.
 import { ask } from "../page/dialog.js";
 import { preview } from "../show/effect.js";
 
@@ -16,7 +16,7 @@ const answering = ({ desk, overview }, answers) => ({
   desk: {
     ...desk,
     ...desk.answering(answers),
-    effect: (act, options) => desk.effect(act, { ...options, answers }),
+    effect: (act, options) => desk.effect(act, { answers, ...options }),
   },
 });
 

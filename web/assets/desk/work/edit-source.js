@@ -183,7 +183,7 @@ async function editSource(desk, { record, stance, title, note, place }) {
  * A member whose work needs approval proposes a published source's version.
  * @type {(session: Session, source: Json) => boolean}
  */
-export const mayEdit = (session, { record }) =>
+const mayEdit = (session, { record }) =>
   mayWithdraw(session, record) ||
   (!record.state.is_waiting && !session.overview.me.may_publish);
 

@@ -9,7 +9,6 @@ import { refresh } from "../page/stage.js";
 import { has, section, t, when } from "../page/words.js";
 import { admit } from "../people/admit.js";
 import { membersOf } from "../session.js";
-import { recordLine } from "../show/effect.js";
 import {
   authorOf, deskOf, excerpt, finding, quoted, ratedWords,
 } from "../show/finding.js";
@@ -219,10 +218,6 @@ const ROWS = {
     [headOf(item, said(item.words)), h("p", "small", t("inbox.why.sender"))],
   "quote-differs": (_, item) =>
     [headOf(item), h("p", "small", t("inbox.why.quote-differs"))],
-  "withheld-file": (_, item) => [
-    headOf(item, item.subject && recordLine(item.subject)),
-    h("p", "small", t("inbox.why.withheld-file")),
-  ],
   lent: (session, item) => [
     headOf(item),
     h("p", "small", t(`inbox.lent.${item.cause}`)),

@@ -5,6 +5,7 @@
 // that goes out, so every browser is told the same, and what is blacked out
 // there is not found.
 import { ignoring } from "../core/error.js";
+import { mayRetract } from "../core/index.js";
 import { button, quietButton } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
 import { t } from "../page/words.js";
@@ -101,7 +102,7 @@ export function coverButton(session, check, { capture, archived }) {
   const cover = async () => coverPicture(
     session, check.id, capture, await wordsIn(session.desk, capture) ?? []);
   return PICTURE.test(type) && !record.state.retraction &&
-    check.isOurs({ record }) && quietButton("cover.any", cover);
+    mayRetract(session.overview.me, record) && quietButton("cover.any", cover);
 }
 
 /** @type {(session: Session, picture: Picture) => unknown} */

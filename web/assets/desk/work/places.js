@@ -94,7 +94,7 @@ function removePlace(desk, check, index) {
  * @type {(session: Session, check: Check, place: Json) =>
  *   import("./withdraw.js").Sequel | undefined}
  */
-export function quoteSequel(session, check, place) {
+function quoteSequel(session, check, place) {
   /** @param {string} key */
   const quote = (key) => [h("p", "notice", t(key)), placeQuote(place)];
   return (place.text_quote ?? place.quote) && {
@@ -122,7 +122,7 @@ function placeView(session, check, index, edits) {
     h("figure", "", placeQuote(place), caption),
     acts(
       savedButton(desk, place),
-      mayReword(check) && coverButton(session, check, place),
+      coverButton(session, check, place),
       edits && [
         canShow &&
           quietButton("place.show", () => changeShowing(desk, check, index)),

@@ -2,6 +2,7 @@
 //
 // The dialogs before a publication. They show the real page, and their write
 // goes through only if it has the effect that they showed.
+import { ignoring } from "../core/error.js";
 import { choice, input, worded } from "../page/controls.js";
 import { ask, tell } from "../page/dialog.js";
 import { h } from "../page/dom.js";
@@ -9,6 +10,7 @@ import { announce } from "../page/stage.js";
 import { language, problem, t } from "../page/words.js";
 import { recoveryStep } from "../people/recovery.js";
 import { publicationView, publishedFiles } from "../show/effect.js";
+import { decide } from "./decide.js";
 import {
   contactsInPictures, pictureWarning, placesInCheck, placesInEffect,
   readPictures,
@@ -30,17 +32,27 @@ const HOUR_S = 3600;
 
 /**
  * An effect doesn't list what the act itself signs, so a form gives its check.
- * @type {(session: Session, act: Act, check?: Check) => Promise<Tried>}
+ * Gives false if the member has to decide something, and cancels.
+ * @type {(session: Session, act: Act, check?: Check) => Promise<Tried | false>}
  */
 async function tryOut(session, act, check) {
-  const run = () => session.desk.effect(act, { lang: language, page: true });
-  const trial = await run();
+  const run = () => session.desk.effect(act, { lang: language, page: true })
+    .catch(ignoring("undecided"));
+  const first = await run();
+  if (!first) return tryDecided(session, act, check);
   const pictures = await readPictures(session, [
-    ...placesInEffect(trial.effect),
+    ...placesInEffect(first.effect),
     ...check ? placesInCheck(check) : [],
   ]);
   // The effect warns of words that the node has read, and so may have changed.
-  return { ...(pictures.length > 0 ? await run() : trial), pictures };
+  const trial = pictures.length > 0 ? await run() : first;
+  return trial ? { ...trial, pictures } : tryDecided(session, act, check);
+}
+
+/** @type {typeof tryOut} */
+async function tryDecided(session, act, check) {
+  const decided = await decide(session, act);
+  return decided && tryOut(decided, act, check);
 }
 
 /**
@@ -64,12 +76,13 @@ function triedView(session, { pictures, ...trial }) {
 /** @type {(session: Session, act: Act, check: Check) => Promise<void>} */
 export async function showPage(session, act, check) {
   const trial = await tryOut(session, act, check);
-  tell("judge.preview", {}, triedView(session, trial));
+  if (trial) tell("judge.preview", {}, triedView(session, trial));
 }
 
 /** @type {(session: Session, key: string, act: Act) => Promise<boolean>} */
 export async function askWithPage(session, key, act) {
   const trial = await tryOut(session, act);
+  if (!trial) return false;
   const send = () => act(session.desk.agreeing(trial));
   return ask(key, { send }, triedView(session, trial));
 }
@@ -79,8 +92,9 @@ export async function askWithPage(session, key, act) {
  * @type {(desk: Desk, act: Act, shown: Trial, at: number) => Promise<Trial>}
  */
 async function tryLater(desk, act, shown, at) {
-  const later = await desk.effect((acts) => act(acts, at));
-  const now = await desk.effect(act, { lang: language });
+  const { answers } = shown;
+  const later = await desk.effect((acts) => act(acts, at), { answers });
+  const now = await desk.effect(act, { lang: language, answers });
   if (now.effect.digest !== shown.effect.digest) throw problem("changed");
   return later;
 }
@@ -137,12 +151,13 @@ export async function askToMove(session, act, earlier) {
   /** @type {Act} */
   const first = (acts, at = tried) => act(acts, at);
   const trial = await tryOut(session, first);
+  if (!trial) return false;
   /** @param {Json} values */
-  async function send({ hour }) {
+  const send = async ({ hour }) => {
     if (!hour) throw problem("date", "hour");
     const at = timeOf(hour, earlier);
     return act(desk.agreeing(await tryLater(desk, first, trial, at)), at);
-  }
+  };
   const values = earlier ? { hour: localHour(earlier) } : {};
   return ask(
     "reschedule", { send, values }, hourField(), triedView(session, trial));
@@ -156,16 +171,17 @@ export async function askToMove(session, act, earlier) {
 export async function askToPublish(session, act, check, earlier) {
   const { desk } = session;
   const trial = await tryOut(session, act, check);
+  if (!trial) return false;
   const recovery = await recoveryStep(session);
   /** @param {Json} values */
-  async function send(values) {
+  const send = async (values) => {
     const { time, hour } = values;
     if (time === "later" && !hour) throw problem("date", "hour");
     await recovery.confirm(values);
     const at = time === "later" ? timeOf(hour, earlier) : undefined;
     const agreed = at ? await tryLater(desk, act, trial, at) : trial;
     return act(desk.agreeing(agreed), at);
-  }
+  };
   const values =
     earlier ? { time: "later", hour: localHour(earlier) } : { time: "now" };
   return ask(
@@ -184,12 +200,13 @@ export async function askToPublish(session, act, check, earlier) {
 export async function askToPublishNow(session, key, act, more) {
   const { desk } = session;
   const trial = await tryOut(session, act);
+  if (!trial) return false;
   const recovery = await recoveryStep(session);
   /** @param {Json} values */
-  async function send(values) {
+  const send = async (values) => {
     await recovery.confirm(values);
     return act(desk.agreeing(trial));
-  }
+  };
   return ask(key, { send }, recovery.view, more, triedView(session, trial));
 }
 
@@ -200,6 +217,7 @@ export async function askToPublishNow(session, key, act, more) {
  */
 export async function publishMinorEdit(session, act, check) {
   const trial = await tryOut(session, act, check);
+  if (!trial) return false;
   const { effect } = trial;
   const hasColleagues = effect.records.some((/** @type {Json} */ it) =>
     it.change === "published" && it.key !== session.overview.me.key);

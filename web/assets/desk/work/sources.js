@@ -14,7 +14,7 @@ import { refresh, whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { savedButton } from "../show/saved.js";
 import { sourceList } from "../show/verdict.js";
-import { editSourceButton, mayEdit } from "./edit-source.js";
+import { editSourceButton } from "./edit-source.js";
 import { interviewFields, interviewPlace } from "./interview.js";
 import { placeFields, placeFinder } from "./new-place.js";
 import { newerCopyButtons, saveAgainButton, traceButtons } from "./origins.js";
@@ -129,7 +129,7 @@ export const ownSources = (session, check, isWriting) =>
     acts(
       copyButton(session, check, source.place),
       isWriting && editSourceButton(session, source),
-      mayEdit(session, source) && coverButton(session, check, source.place),
+      coverButton(session, check, source.place),
       traceButtons(session, check, source),
       newerCopyButtons(session, source),
       removeButton(session, "source.remove", source.record),

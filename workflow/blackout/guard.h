@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * guard.h - keeps what a desk has blacked out from being published again: in
+ * the same check, or in another of the same material (known.h). Only an editor
+ * can let it out, by the choice STORE_KEEP_BARRED.
+ *
+ * The planners in store/ can't search a text, so the programs ask here after
+ * they have planned an act. Imports have their own rule
+ * (../import/removed_checks.h).
+ */
+#ifndef ASSAY_WORKFLOW_BLACKOUT_GUARD_H
+#define ASSAY_WORKFLOW_BLACKOUT_GUARD_H
+
+#include "store/acts/planner.h"
+
+/* Refuses the act if the records after an LSN publish any of that. Each passage
+ * or picture is noted as a choice, also for a member who is no editor. */
+void blackout_guard(struct store_act *act, uint64_t after_lsn);
+
+#endif

@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "outgoing.h"
+
+#include "notes.h"
+#include "protocol/kind_row.h"
+#include "protocol/reading/reading.h"
+#include "store/desk/gate.h"
+#include "store/log.h"
+
+struct visiting {
+    struct blackout_outgoing outgoing;
+    blackout_outgoing_fn visit;
+    void *context;
+    bool has_stopped;
+};
+
+static bool is_for_readers(uint64_t kind)
+{
+    const struct assay_kind_row *row = assay_kind_row(kind);
+
+    return row != NULL && (row->is_searched || row->replies_to != 0);
+}
+
+static void offer(struct visiting *visiting, const struct store_row *row)
+{
+    struct blackout_outgoing *outgoing = &visiting->outgoing;
+    bool is_public = false;
+
+    outgoing->row = *row;
+    if (!visiting->has_stopped && is_for_readers(row->record.payload.kind) &&
+        store_gate_shows(outgoing->view, STORE_ANYBODY, &row->record,
+                         &is_public) == ASSAY_OK &&
+        is_public && blackout_body_read(&row->record, &outgoing->body)) {
+        visiting->has_stopped = !visiting->visit(visiting->context, outgoing);
+    }
+}
+
+enum assay_err blackout_outgoing_each(struct store_ledger *ledger,
+                                      struct store_view *view,
+                                      uint64_t after_lsn,
+                                      blackout_outgoing_fn visit, void *context)
+{
+    struct visiting visiting = {.outgoing = {.ledger = ledger, .view = view},
+                                .visit = visit,
+                                .context = context};
+    struct store_row row = {.lsn = after_lsn};
+    struct store_row released;
+    struct store_log log;
+    enum assay_err err = ASSAY_OK;
+
+    while (!visiting.has_stopped &&
+           (err = store_view_next(view, row.lsn, &row)) == ASSAY_OK &&
+           (err = store_log_find(view, assay_record_log(&row.record), &log)) ==
+               ASSAY_OK) {
+        visiting.outgoing.team = log.team;
+        visiting.outgoing.grant = log.grant;
+        offer(&visiting, &row);
+        for (size_t i = 0; i < row.record.payload.about_count; i++) {
+            const struct assay_about *about = &row.record.payload.about[i];
+
+            if (about->relation == ASSAY_REL_RELEASES &&
+                store_view_by_id(view, &about->id, &released) == ASSAY_OK) {
+                offer(&visiting, &released);
+            }
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+bool blackout_outgoing_file(const struct blackout_outgoing *outgoing,
+                            const struct assay_id *id,
+                            struct store_row *row_out,
+                            struct assay_capture *capture_out)
+{
+    const struct assay_record *record = &row_out->record;
+
+    return id != nullptr &&
+           store_view_by_id(outgoing->view, id, row_out) == ASSAY_OK &&
+           record->payload.kind == ASSAY_KIND_CAPTURE &&
+           record->body.data != nullptr &&
+           blackout_is_of_team(outgoing->view, record, &outgoing->team) &&
+           assay_capture_read(record->body, capture_out, nullptr) == ASSAY_OK;
+}
+
+bool blackout_outgoing_page(const struct blackout_outgoing *outgoing,
+                            const struct assay_capture *capture,
+                            struct store_page *page_out)
+{
+    return assay_reading_has_text(capture->media_type) &&
+           store_page_open(outgoing->ledger, capture, page_out) == ASSAY_OK;
+}
