@@ -36,6 +36,38 @@ static void follow(struct guard *guard, enum store_chosen chosen)
                          by->role != ASSAY_ROLE_EDITOR;
 }
 
+struct looking {
+    struct assay_buffer phrase;
+    struct assay_buffer ranges;
+};
+
+static void look(void *context, struct assay_bytes *text,
+                 enum fmt_option_form form)
+{
+    struct looking *looking = context;
+
+    (void)form;
+    fmt_phrases_find(&looking->phrase, *text, &looking->ranges);
+}
+
+/* False without memory, too. */
+static bool has_words(const struct assay_record *record,
+                      struct assay_bytes words)
+{
+    struct looking looking = {};
+    struct blackout_body body;
+
+    if (blackout_body_read(record, &body) &&
+        fmt_phrases_add(&looking.phrase, words)) {
+        blackout_body_each(&body, look, &looking);
+    }
+    const bool has_any = looking.ranges.len > 0;
+
+    assay_buffer_clear(&looking.phrase);
+    assay_buffer_clear(&looking.ranges);
+    return has_any;
+}
+
 /* Whether readers have the words in a version that this one edits, such as in
  * the address of its article. */
 static bool is_out_already(const struct blackout_outgoing *outgoing,
@@ -52,9 +84,7 @@ static bool is_out_already(const struct blackout_outgoing *outgoing,
              about->relation == ASSAY_REL_EDIT_OF ||
              about->relation == ASSAY_REL_MINOR_EDIT_OF) &&
             store_view_by_id(view, &about->id, &row) == ASSAY_OK &&
-            assay_quote_find(row.record.body,
-                             &(struct assay_place){.exact = words}, false)
-                    .count > 0 &&
+            has_words(&row.record, words) &&
             store_is_published(view, &about->id) &&
             !store_cover_is_any(
                 store_cover_of(view, &outgoing->team, &about->id))) {

@@ -364,12 +364,13 @@ static void list_linked(const struct step *step)
     }
 }
 
-/* The desk remembers a picture or recording that it erases, like the words. */
+/* The desk remembers a picture or recording like the words, also the original
+ * that it keeps. */
 static void remember_file(const struct step *step)
 {
     struct assay_capture file;
 
-    if (step->part->is_erased && step->part->file_has_words &&
+    if (step->part->is_ours && step->part->file_has_words &&
         step->part->is_unread && !step->part->is_attached &&
         assay_capture_read(step->record->body, &file, NULL) == ASSAY_OK) {
         const struct fmt_phrase phrase = blackout_phrase_of_file(&file);

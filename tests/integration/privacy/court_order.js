@@ -17,12 +17,12 @@ const filesWith = (words) =>
 /** A published check that names a person in every kind of note. */
 async function takenDown(name, meanwhile = (claim) => claim) {
   const original = await ann.keepOriginal(new Blob([`${name} lit it.`]), { type: "text/plain" });
-  await ann.note("blacked-out", original, [name]);
   const copy = await ann.signCopy(original, new Blob(["Somebody lit it."], { type: "text/plain" }));
   let claim = await ann.claim({ text: `${name} started the fire.`, places: [await ann.place(copy)] });
   await ann.note("draft", claim, { rationale: `${name} was at home.` });
   const { id } = await ann.verdict({ claim, rating: "false", rationale: "No." });
   await ann.publish(id).catch((error) => assert.equal(error.code, "already"));
+  await ann.note("blacked-out", original, [name]);
   await ann.note("remark", claim, { text: `I rang the mother of ${name}.` });
   await ann.note("remark", id, { text: `Is ${name} safe?` });
   claim = await meanwhile(claim);

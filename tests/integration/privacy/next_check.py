@@ -88,6 +88,15 @@ def only_an_editor_lets_the_words_out(folder, _):
     same(found_in(desk.export(), {"Quill walked home"}), {"Quill walked home"})
 
 
+def a_longer_word_in_the_last_version_lets_nothing_out(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("Jan took the bus.")
+    desk.add_verdict(claim, "false", "No bus ran in January.")
+    claim = desk.run("blackout", claim, "--words", "Jan", "--keep-forms")
+    desk.refuses("blacked this out", "edit", claim, "--rationale", "Jan walked in January.", "--minor", code=3)
+    desk.run("edit", claim, "--rationale", "No bus went in January.", "--minor")
+
+
 def other_forms_and_addresses_are_refused(folder, _):
     desk = new_ledger(folder, "desk")
     desk.new_team("Harbor", "--hold", "yes")
@@ -145,6 +154,7 @@ main([
     other_forms_and_addresses_are_refused,
     publishing_the_next_check_is_refused,
     only_an_editor_lets_the_words_out,
+    a_longer_word_in_the_last_version_lets_nothing_out,
     without_drafts_each_command_is_refused,
     the_markdown_of_whatsapp_web_is_a_chat,
 ])

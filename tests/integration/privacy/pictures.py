@@ -122,6 +122,25 @@ def an_erased_screenshot_takes_its_twins_and_no_other_picture(folder, _):
     same(len(shown(desk, desk.run("blackout", claim, "--words", "file", "--keep-forms"))), 2)
 
 
+def a_private_originals_copies_go_together(folder, _):
+    """With the default for files, the same photo is saved twice, and each time gets a copy."""
+    desk = new_desk(folder).keep_files()
+    claim = desk.run("claim", "add", "--text", "It fell.", "--capture", picture(desk, "white"),
+                     "--show", "picture")
+    old = desk.json("chain", claim)["claim"]["places"][0]["capture"]
+    show(desk, claim, picture(desk, "green"))
+    photo, = shown(desk, claim) - {old}
+    original = show(desk, claim, picture(desk, "white", "--title", "Again"))
+    desk.add_verdict(claim, "false", "No.")
+    same(len(shown(desk, claim)), 3)
+    effect = effect_of(desk, claim, "--file", old)
+    same([len(lost(effect)), len(staying(effect, "original"))], [2, 2])
+    claim = desk.run("blackout", claim, "--file", old)
+    same([shown(desk, claim), desk.state(original)["body"]], [{photo}, "held"])
+    desk.refuses("blacked this out before", "source", "add", claim, "--stance", "context",
+                 "--capture", desk.folder / "white.png", "--show", "picture", code=3)
+
+
 def an_erased_picture_is_not_published_again(folder, _):
     desk = new_desk(folder)
     screenshot = picture(desk, "white")
@@ -302,4 +321,4 @@ main([pictures_stay_if_a_hidden_wording_has_quoted_a_text, pictures_stay_if_a_hi
       a_page_with_a_screenshot_is_listed_and_goes_with_it,
       other_checks_of_the_same_material_are_named,
       a_covered_picture_takes_the_old_ones_place, a_cover_must_fit,
-      an_erased_picture_is_not_published_again, another_check_of_a_chat_is_named])
+      an_erased_picture_is_not_published_again, a_private_originals_copies_go_together, another_check_of_a_chat_is_named])

@@ -3,6 +3,7 @@
 // Blacks out more of a picture that a check has already. In one black-out, the
 // new picture takes the old one's place, and the old one is erased.
 import { ask } from "../page/dialog.js";
+import { setValues, valuesOf } from "../page/form.js";
 import { go } from "../page/stage.js";
 import { language, problem } from "../page/words.js";
 import { firstChoices, pictureOf } from "../show/copy.js";
@@ -10,6 +11,7 @@ import { PictureCopy } from "../show/picture-copy.js";
 import { openContacts } from "../show/picture-text.js";
 import { confirmBlackout } from "./blackout.js";
 import { loadCheck } from "./check.js";
+import { startDraft } from "./draft.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk, Session } from "../session.js" */
@@ -31,19 +33,30 @@ async function markedCopy(desk, saved, words) {
   return editor;
 }
 
+/** @type {() => HTMLFormElement | null} */
+const openForm = () => document.querySelector(".writing form");
+
 /**
- * The node doesn't have what is typed in an open form.
- * @type {(session: Session, claim: string, old: string, sha256: string) =>
+ * The node may not have what was typed in the open form, and the copy of a
+ * draft claim gets a new form.
+ * @type {(session: Session, what: Blackout, next: string, typed: Json) =>
  *   Promise<void>}
  */
-async function renameInForm(session, claim, old, sha256) {
-  const box = document.querySelector(".writing [name=rationale]");
-  if (!(box instanceof HTMLTextAreaElement && box.value.includes(old))) return;
-  const { chain, sources } = await loadCheck(session, claim);
-  const next = [...chain.claim.places ?? [], ...sources.map((it) => it.place)]
-    .find(({ archived }) => archived?.sha256 === sha256);
-  box.value = box.value.replaceAll(old, next?.capture ?? old);
-  box.dispatchEvent(new Event("input", { bubbles: true }));
+async function keepTyped(session, { claim, files = [], cover }, next, typed) {
+  const check = await loadCheck(session, next);
+  const { capture = files[0] } =
+    [...check.chain.claim.places ?? [], ...check.sources.map((it) => it.place)]
+      .find(({ archived }) => archived?.sha256 === cover?.sha256) ?? {};
+  const rationale = typed.rationale.replaceAll(files[0], capture);
+  const form = openForm();
+
+  if (next !== claim) {
+    startDraft(check, { ...typed, rationale }, next);
+    go(`judge=${next}`);
+  } else if (form && rationale !== typed.rationale) {
+    setValues(form, { rationale });
+    form.dispatchEvent(new Event("input"));
+  }
 }
 
 /**
@@ -65,11 +78,11 @@ export async function coverPicture(session, claim, capture, words) {
     plan = await desk.planBlackout(what);
     if (plan.refusal) throw problem(`blackout.${plan.refusal}`);
   }
+  const form = openForm();
+  const typed = form && valuesOf(form);
   const next = await ask("cover", { send }, editor.original, editor.tools) &&
     await confirmBlackout(session, what, plan);
-  if (!next || !what.cover) return;
-  await renameInForm(session, next, capture, what.cover.sha256);
-  if (next !== claim) {
-    go(`${document.querySelector(".writing") ? "judge" : "claim"}=${next}`);
-  }
+
+  if (next && typed) await keepTyped(session, what, next, typed);
+  else if (next && next !== claim) go(`claim=${next}`);
 }

@@ -46,13 +46,14 @@ export const unsentDrafts = ({ wordings }) =>
 const newName = ({ id }) => `${id}/verdict/${crypto.randomUUID()}`;
 
 /**
- * Leaves values for the form that opens next.
- * @type {(check: Check, values: Json) => void}
+ * Leaves values for the form that opens next. Those of the claim count only
+ * with the wording for which they were typed.
+ * @type {(check: Check, values: Json, wording?: string) => void}
  */
-export function startDraft(check, values) {
+export function startDraft(check, values, wording) {
   // A colleague's clock may be ahead.
   const typedAt = Math.max(Date.now(), sharedDraft(check)?.value.typedAt ?? 0);
-  const draft = { values, base: baseOf(check), typedAt };
+  const draft = { values, base: baseOf(check), wording, typedAt };
   if (!keepUnsent(newName(check), draft)) throw problem("no-storage");
 }
 
