@@ -42,7 +42,8 @@ class Check:
         self.marks += wording, source
 
     def publish(self):
-        return self.desk.add_verdict(self.newest, "false", "No.", "--publish")
+        """A rewording has the name again, also after a black-out."""
+        return self.desk.add_verdict(self.newest, "false", "No.", "--publish", "--publish-blacked-out")
 
     def black_out(self, words=NAME):
         self.newest = self.desk.run("blackout", self.newest, "--words", words).split()[0]

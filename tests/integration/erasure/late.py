@@ -54,7 +54,8 @@ def an_editor_lets_a_late_wording_out(folder, _):
     effect = desk.by("ann", "retract", wording, "--erase", *WHY, "--dry-run")
     check("--all" not in effect, "the published check is offered for erasure")
     # Neither a follow-up nor a checker lets it out.
-    again = edit(desk, "wording", "zzagain", wording, by="ann")
+    again = desk.by("ann", "claim", "correct", wording, "--text", f"{NAME} stole zzagain.",
+                    "--publish-blacked-out")
     desk.add_verdict(again, "true", "zzfollowed", by="ann")
     desk.refuses("Ask an editor", "publish", wording, "--late", by="cy", code=3)
     same(public(desk, NAME, "zzkept", "zzagain", "zzfollowed"), {"zzkept"})

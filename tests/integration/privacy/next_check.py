@@ -93,7 +93,8 @@ def a_longer_word_in_the_last_version_lets_nothing_out(folder, _):
     claim = desk.add_claim("Jan took the bus.")
     desk.add_verdict(claim, "false", "No bus ran in January.")
     claim = desk.run("blackout", claim, "--words", "Jan", "--keep-forms")
-    desk.refuses("blacked this out", "edit", claim, "--rationale", "Jan walked in January.", "--minor", code=3)
+    desk.refuses("blacked this out", "edit", claim, "--rationale", "Jan says no bus ran in January.", "--minor",
+                 code=3)
     desk.run("edit", claim, "--rationale", "No bus went in January.", "--minor")
 
 

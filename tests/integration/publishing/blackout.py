@@ -29,9 +29,9 @@ def draft_check(desk):
                     "--capture", capture, "--quote", "Pupil ZORA Quill took the bus.")
     source = desk.by("ben", "source", "add", claim, "--stance", "refutes", "--capture",
                      capture, "--quote", "Quill was at home.", "--note", "Alibi")
-    desk.by("ben", "source", "add", claim, "--stance", "context", "--url",
-            "https://b.example/", "--note", "Timetable")
-    return claim, write_verdict(desk, claim, "false", "Zora Quill was ill.", "--cite", source)
+    plain = desk.by("ben", "source", "add", claim, "--stance", "context", "--url",
+                    "https://b.example/", "--note", "Timetable")
+    return claim, write_verdict(desk, claim, "false", "Zora Quill was ill.", "--cite", source, "--cite", plain)
 
 
 def expect_whole(ledger, claim):
@@ -163,7 +163,8 @@ def a_partners_choices_hold_for_the_copies(folder, _):
     desk = staffed_desk(folder)
     claim, verdict = draft_check(desk)
     desk.by("cyd", "endorse", verdict)
-    source, = desk.json("chain", claim)["verdicts"][0]["cites"]
+    source, = (each["record"]["id"] for each in desk.json("chain", claim)["sources"]
+               if each["note"] == "Alibi")
     partner = new_reader(desk, "partner")
     partner.run("import", desk.export())
     partner.run("hide", verdict)

@@ -93,7 +93,7 @@ def a_black_out_takes_words_as_they_were_signed(folder, _):
         desk, scene = opened(folder, name)
         (claim,) = scene.claims.values()
         options = [word for phrase in phrases for word in ("--words", phrase)]
-        claim = desk.run("blackout", claim, *options, "--yes").split()[0]
+        claim = desk.run("blackout", claim, *options, "--keep-forms", "--yes").split()[0]
         same(place_of(desk, claim)["quote"], barred)
 
 
