@@ -16,16 +16,6 @@ static void tell(const json_t *warning)
         cli_note("Warning: the %s has \"%s\", which looks like a phone number. "
                  "If it is private, see: assay help blackout",
                  kind, words);
-    } else if (assay_ascii_is(sort, "sender")) {
-        cli_note("Warning: the %s has a link with the code \"%s\", which "
-                 "identifies the person who shared it. Leave that code out, or "
-                 "see: assay help blackout",
-                 kind, words);
-    } else if (assay_ascii_is(sort, "short-link")) {
-        cli_note("Warning: the %s has %s, a short link that leads to the "
-                 "person who shared it. Use the page's own address, or see: "
-                 "assay help blackout",
-                 kind, words);
     } else if (assay_ascii_is(sort, "taken-down")) {
         cli_note("Warning: %s is the article of a check that is taken down. "
                  "See: assay room list",

@@ -114,7 +114,8 @@ enum store_refusal {
     /* The running node can't pass a schedule on (acts/servers.h). */
     STORE_REFUSAL_SERVER_AWAY,
 
-    STORE_REFUSAL_BARRED_WORDS
+    STORE_REFUSAL_BARRED_WORDS,
+    STORE_REFUSAL_SENDER
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

@@ -8,6 +8,7 @@
 #include "confirm.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
+#include "refusals.h"
 #include "store/acts/choose.h"
 #include "store/fact_check/wordings.h"
 #include "system/array.h"
@@ -460,6 +461,9 @@ enum cli_exit cli_choices_guard(struct cli_context *context,
         cli_report("nothing was saved. %s", forms[STORE_KEEP_BARRED].advice);
     }
     assay_buffer_clear(&met);
+    if (act->outcome.refusal == STORE_REFUSAL_SENDER) {
+        return cli_refusal_report(&act->outcome, nullptr);
+    }
     return is_refused ? CLI_REFUSED : cli_context_err(context, act->err);
 }
 

@@ -33,6 +33,10 @@ static const struct row {
     {STORE_REFUSAL_TOO_MANY, CLI_REFUSED, NULL,
      "a record can refer to at most 64 others, and a draft to 63. If it is a "
      "verdict, cite fewer sources, with: assay verdict add"},
+    {STORE_REFUSAL_SENDER, CLI_REFUSED, NULL,
+     "nothing was saved. A link in the {kind} identifies the person who shared "
+     "it, by: {words}\nLeave that out. If it is in a draft, run: assay "
+     "blackout CLAIM --words TEXT"},
     {STORE_REFUSAL_TOO_LONG, CLI_REFUSED, NULL,
      "all texts of a record together can have at most 32768 bytes"},
     {STORE_REFUSAL_RECORD_MISSING, CLI_REFUSED, NULL,
@@ -355,6 +359,8 @@ static void add_value(struct assay_buffer *text, const char *name,
                        assay_kind_name(outcome->culprit_kind));
     } else if (strncmp(name, "{field}", strlen("{field}")) == 0) {
         (void)snprintf(value, sizeof(value), "%s", outcome->field);
+    } else if (strncmp(name, "{words}", strlen("{words}")) == 0) {
+        assay_buffer_add(text, assay_bytes_of(outcome->words));
     } else {
         (void)snprintf(value, sizeof(value), "%zu more sign-off%s", lacking,
                        lacking == 1 ? "" : "s");

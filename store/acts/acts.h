@@ -89,6 +89,7 @@ struct store_outcome {
     struct assay_id culprit; /* The record at fault, or zeros. */
     uint64_t culprit_kind;
     const char *field; /* The field at fault, or NULL; static. */
+    char words[256];   /* The words at fault, or empty. */
     size_t signoffs_lacking;
     uint64_t scheduled_s;
     struct assay_fault fault; /* Of a malformed body. */

@@ -4,9 +4,9 @@
  */
 #include "inbox_sources.h"
 
-#include "formats/url/senders.h"
 #include "inbox_scan.h"
 #include "workflow/blackout/body.h"
+#include "workflow/blackout/senders.h"
 #include "workflow/capture/sender.h"
 
 #include <inttypes.h>
@@ -21,19 +21,9 @@ static void look_at_text(void *context, struct assay_bytes *text,
                          enum fmt_option_form form)
 {
     struct look *look = context;
-    size_t pos = 0;
 
     if (look->words.len == 0) {
-        look->words = fmt_sender_find_code(*text, false);
-    }
-    if (look->words.len > 0) {
-        return;
-    }
-    if (form != FMT_TEXT_URL) {
-        look->words = capture_next_short_link(look->ledger, *text, &pos);
-    } else if (fmt_sender_is_in_url(*text) ||
-               capture_is_short_link(look->ledger, *text)) {
-        look->words = *text;
+        look->words = blackout_senders_find(look->ledger, *text, form, false);
     }
 }
 

@@ -160,6 +160,9 @@ static enum assay_err refuse(struct web_desk_call *call,
     fmt_doc_put_word(&call->doc, call->out, "code",
                      store_refusal_code(outcome->refusal));
     fmt_doc_put_word(&call->doc, call->out, "field", outcome->field);
+    fmt_doc_put_text(&call->doc, call->out, "words",
+                     outcome->words[0] != '\0' ? assay_bytes_of(outcome->words)
+                                               : ASSAY_BYTES_NONE);
     return ASSAY_E_ACCESS;
 }
 

@@ -6,12 +6,10 @@
 #include "outgoing.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/record/earlier.h"
 #include "search/words/image_words.h"
+#include "senders.h"
 #include "store/acts/choose.h"
-#include "store/chain/withheld.h"
 #include "store/handle.h"
-#include "store/public/cover.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 
@@ -36,64 +34,6 @@ static void follow(struct guard *guard, enum store_chosen chosen)
                          by->role != ASSAY_ROLE_EDITOR;
 }
 
-struct looking {
-    struct assay_buffer phrase;
-    struct assay_buffer ranges;
-};
-
-static void look(void *context, struct assay_bytes *text,
-                 enum fmt_option_form form)
-{
-    struct looking *looking = context;
-
-    (void)form;
-    fmt_phrases_find(&looking->phrase, *text, &looking->ranges);
-}
-
-/* False without memory, too. */
-static bool has_words(const struct assay_record *record,
-                      struct assay_bytes words)
-{
-    struct looking looking = {};
-    struct blackout_body body;
-
-    if (blackout_body_read(record, &body) &&
-        fmt_phrases_add(&looking.phrase, words)) {
-        blackout_body_each(&body, look, &looking);
-    }
-    const bool has_any = looking.ranges.len > 0;
-
-    assay_buffer_clear(&looking.phrase);
-    assay_buffer_clear(&looking.ranges);
-    return has_any;
-}
-
-/* Whether readers have the words in a version that this one edits, such as in
- * the address of its article. */
-static bool is_out_already(const struct blackout_outgoing *outgoing,
-                           struct assay_bytes words)
-{
-    const struct assay_payload *payload = &outgoing->row.record.payload;
-    struct store_view *view = outgoing->view;
-    struct store_row row;
-
-    for (size_t i = 0; i < payload->about_count; i++) {
-        const struct assay_about *about = &payload->about[i];
-
-        if ((assay_names_earlier(&outgoing->row.record, &about->id) ||
-             about->relation == ASSAY_REL_EDIT_OF ||
-             about->relation == ASSAY_REL_MINOR_EDIT_OF) &&
-            store_view_by_id(view, &about->id, &row) == ASSAY_OK &&
-            has_words(&row.record, words) &&
-            store_is_published(view, &about->id) &&
-            !store_cover_is_any(
-                store_cover_of(view, &outgoing->team, &about->id))) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Asks about the ranges that were found, and leaves none. */
 static void ask(struct guard *guard, struct assay_bytes text)
 {
@@ -103,7 +43,7 @@ static void ask(struct guard *guard, struct assay_bytes text)
         const struct assay_bytes words =
             assay_ascii_slice(text, all[i].begin, all[i].end);
 
-        if (!is_out_already(guard->outgoing, words)) {
+        if (!blackout_outgoing_is_old(guard->outgoing, words)) {
             follow(guard, store_choose_words(&guard->act->choosing,
                                              STORE_KEEP_BARRED, words));
         }
@@ -237,4 +177,5 @@ void blackout_guard(struct store_act *act, uint64_t after_lsn)
     (void)store_act_need_field(act, !guard.is_undecided,
                                STORE_REFUSAL_UNDECIDED,
                                store_keep_name(STORE_KEEP_BARRED));
+    blackout_senders_guard(act, after_lsn);
 }

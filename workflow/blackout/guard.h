@@ -14,7 +14,8 @@
 #include "store/acts/planner.h"
 
 /* Refuses the act if the records after an LSN publish any of that. Each passage
- * or picture is noted as a choice, also for a member who is no editor. */
+ * or picture is noted as a choice, also for a member who is no editor. It
+ * also asks senders.h. */
 void blackout_guard(struct store_act *act, uint64_t after_lsn);
 
 #endif

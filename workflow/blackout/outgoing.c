@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "outgoing.h"
 
+#include "formats/quote/phrases.h"
 #include "notes.h"
 #include "protocol/kind_row.h"
 #include "protocol/reading/reading.h"
+#include "protocol/record/earlier.h"
+#include "store/chain/withheld.h"
 #include "store/desk/gate.h"
 #include "store/log.h"
+#include "store/public/cover.h"
 
 struct visiting {
     struct blackout_outgoing outgoing;
@@ -88,4 +92,60 @@ bool blackout_outgoing_page(const struct blackout_outgoing *outgoing,
 {
     return assay_reading_has_text(capture->media_type) &&
            store_page_open(outgoing->ledger, capture, page_out) == ASSAY_OK;
+}
+
+struct looking {
+    struct assay_buffer phrase;
+    struct assay_buffer ranges;
+};
+
+static void look(void *context, struct assay_bytes *text,
+                 enum fmt_option_form form)
+{
+    struct looking *looking = context;
+
+    (void)form;
+    fmt_phrases_find(&looking->phrase, *text, &looking->ranges);
+}
+
+/* False without memory, too. */
+static bool has_words(const struct assay_record *record,
+                      struct assay_bytes words)
+{
+    struct looking looking = {};
+    struct blackout_body body;
+
+    if (blackout_body_read(record, &body) &&
+        fmt_phrases_add(&looking.phrase, words)) {
+        blackout_body_each(&body, look, &looking);
+    }
+    const bool has_any = looking.ranges.len > 0;
+
+    assay_buffer_clear(&looking.phrase);
+    assay_buffer_clear(&looking.ranges);
+    return has_any;
+}
+
+bool blackout_outgoing_is_old(const struct blackout_outgoing *outgoing,
+                              struct assay_bytes words)
+{
+    const struct assay_payload *payload = &outgoing->row.record.payload;
+    struct store_view *view = outgoing->view;
+    struct store_row row;
+
+    for (size_t i = 0; i < payload->about_count; i++) {
+        const struct assay_about *about = &payload->about[i];
+
+        if ((assay_names_earlier(&outgoing->row.record, &about->id) ||
+             about->relation == ASSAY_REL_EDIT_OF ||
+             about->relation == ASSAY_REL_MINOR_EDIT_OF) &&
+            store_view_by_id(view, &about->id, &row) == ASSAY_OK &&
+            has_words(&row.record, words) &&
+            store_is_published(view, &about->id) &&
+            !store_cover_is_any(
+                store_cover_of(view, &outgoing->team, &about->id))) {
+            return true;
+        }
+    }
+    return false;
 }

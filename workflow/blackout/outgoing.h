@@ -43,4 +43,9 @@ bool blackout_outgoing_page(const struct blackout_outgoing *outgoing,
                             const struct assay_capture *capture,
                             struct store_page *page_out);
 
+/* Whether readers have the words in a version that this one edits, such as in
+ * the address of its article. */
+bool blackout_outgoing_is_old(const struct blackout_outgoing *outgoing,
+                              struct assay_bytes words);
+
 #endif

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "warnings.h"
 
-#include "../capture/sender.h"
 #include "../publish/articles.h"
 #include "formats/quote/matches.h"
 #include "formats/quote/phone.h"
 #include "formats/text/json_writer.h"
-#include "formats/url/senders.h"
 #include "outgoing.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
@@ -70,45 +68,12 @@ static void find_numbers(struct search *search, struct assay_bytes marked)
     assay_buffer_clear(&unstruck);
 }
 
-static void find_senders(struct search *search, struct assay_bytes text)
-{
-    const struct assay_bytes code = fmt_sender_find_code(text, false);
-
-    if (code.len > 0) {
-        warn(search, "sender", code, (struct fmt_range){0, code.len});
-    }
-}
-
-static void find_short_links(struct search *search, struct assay_bytes text)
-{
-    struct assay_bytes link;
-    size_t pos = 0;
-
-    while (json_array_size(search->list) < WARNINGS_MAX &&
-           (link = capture_next_short_link(search->ledger, text, &pos)).len >
-               0) {
-        warn(search, "short-link", link, (struct fmt_range){0, link.len});
-    }
-}
-
-static void read_address(struct search *search, struct assay_bytes url)
-{
-    find_senders(search, url);
-    if (capture_is_short_link(search->ledger, url)) {
-        warn(search, "short-link", url, (struct fmt_range){0, url.len});
-    }
-}
-
 static void read_text(void *search, struct assay_bytes *text,
                       enum fmt_option_form form)
 {
-    if (form == FMT_TEXT_URL) {
-        read_address(search, *text);
-        return;
+    if (form != FMT_TEXT_URL) {
+        find_numbers(search, *text);
     }
-    find_senders(search, *text);
-    find_short_links(search, *text);
-    find_numbers(search, *text);
 }
 
 /* Most web pages have a phone number somewhere. So unless the file is private
@@ -121,8 +86,6 @@ static void read_page(struct search *search, const struct store_page *page,
 
     if (is_private) {
         find_numbers(search, text);
-        find_senders(search, text);
-        find_short_links(search, text);
     } else if (store_page_locate(page, place, &quote) == ASSAY_OK &&
                quote.end > 0) {
         const struct fmt_range passage = fmt_range_widen(

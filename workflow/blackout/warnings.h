@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * warnings.h - private details in what a batch makes public: phone numbers, the
- * codes and short links of senders, and the article of a check that is taken
- * down.
+ * warnings.h - private details in what a batch makes public: phone numbers, and
+ * the article of a check that is taken down.
  */
 #ifndef ASSAY_WORKFLOW_BLACKOUT_WARNINGS_H
 #define ASSAY_WORKFLOW_BLACKOUT_WARNINGS_H

@@ -195,11 +195,11 @@ bool capture_is_short_link(struct store_ledger *ledger, struct assay_bytes url)
     return is_known;
 }
 
-struct assay_bytes capture_next_short_link(struct store_ledger *ledger,
-                                           struct assay_bytes text, size_t *pos)
+struct assay_bytes capture_find_short_link(struct store_ledger *ledger,
+                                           struct assay_bytes text)
 {
-    while (*pos < text.len) {
-        const struct assay_bytes link = fmt_url_next_in_text(text, pos);
+    for (size_t pos = 0; pos < text.len;) {
+        const struct assay_bytes link = fmt_url_next_in_text(text, &pos);
 
         if (capture_is_short_link(ledger, link)) {
             return link;

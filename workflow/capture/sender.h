@@ -26,10 +26,9 @@ bool capture_sender_leave_out(const struct capture_job *job,
 
 bool capture_is_short_link(struct store_ledger *ledger, struct assay_bytes url);
 
-/* The next such link in a text, from *pos on; none at the end. */
-struct assay_bytes capture_next_short_link(struct store_ledger *ledger,
-                                           struct assay_bytes text,
-                                           size_t *pos);
+/* The first such link in a text; or none. */
+struct assay_bytes capture_find_short_link(struct store_ledger *ledger,
+                                           struct assay_bytes text);
 
 /* A number that changes when the ledger learns of another short link. */
 uint32_t capture_short_links_version(struct store_ledger *ledger);

@@ -192,8 +192,7 @@ def a_short_link_that_is_known_later_is_listed(folder, _):
     same(listed(desk), [])
     save(desk, web.url(SHORT))
     same(listed(desk), ["sender"] * 2)
-    desk.run("claim", "correct", claim, "--text", "So, so.", "--yes")
-    check("short link" in " ".join(desk.said.split()), desk.said)
+    desk.refuses(web.url(SHORT), "claim", "correct", claim, "--text", "So, so.", "--yes", code=3)
 
 
 def the_inbox_names_what_to_black_out(folder, _):
@@ -209,7 +208,7 @@ def the_inbox_names_what_to_black_out(folder, _):
     same([listed(desk), found_in(desk.export(), [SHORT])], [[], set()])
 
 
-def a_known_short_link_is_warned_of_in_drafts_and_texts(folder, _):
+def a_known_short_link_is_refused_in_drafts_and_texts(folder, _):
     desk, web = new_ledger(folder, "desk"), site()
     desk.new_team("Harbor", "--hold", "yes")
     link = web.url(SHORT)
@@ -219,8 +218,24 @@ def a_known_short_link_is_warned_of_in_drafts_and_texts(folder, _):
               desk.add_claim(f"See 1/2 of “{bare}”."): bare}
     save(desk, link)
     for draft, words in drafts.items():
-        warnings = desk.json("publish", draft, "--dry-run")["warnings"]
-        same([each["words"] for each in warnings if each["sort"] == "short-link"], [words])
+        desk.refuses(f"by: {words}", "publish", draft, code=3)
+        desk.run("publish", desk.run("blackout", draft, "--words", words))
+    same(found_in(desk.export(), [SHORT, "A tip"]), {"A tip"})
+
+
+def a_quote_with_a_sender_waits_for_its_black_out(folder, _):
+    desk = new_ledger(folder, "desk").keep_files()
+    desk.run("team", "found", "--name", "Harbor", by=desk.new_key("root") and "root")
+    for name, code in ("igsh", "SENDERCODE"), ("next_years_name", "SENDERCODE7"):
+        quote = f"Look: https://www.instagram.com/p/N1/?{name}={code}"
+        place = ["--capture", desk.write("tip.txt", f"{quote}\n"), "--quote", quote]
+        desk.refuses(f"by: {code}", "claim", "add", "--text", "So.", *place, "--publish", code=3)
+        claim = desk.add_claim("So.", *place)
+        rate = ["--rating", "false", "--rationale", "No."]
+        for later in [], ["--at", "2099-01-01T00:00Z"]:
+            desk.refuses(f"by: {code}", "verdict", "add", claim, *rate, *later, code=3)
+        desk.run("verdict", "add", desk.run("blackout", claim, "--words", code), *rate)
+    same(found_in(desk.export(), ["SENDERCODE", "next_years_name="]), {"next_years_name="})
 
 
 def a_short_link_is_never_forgotten(folder, _):
@@ -244,8 +259,8 @@ def one_sites_codes_are_dropped_only_from_its_links(folder, _):
 if "--browser" in sys.argv:
     main([a_short_link_is_known_though_only_a_browser_gets_its_page, a_browser_is_not_led_to_the_sender])
 
-main([a_short_link_that_is_known_later_is_listed,
-      a_known_short_link_is_warned_of_in_drafts_and_texts, a_short_link_is_never_forgotten,
+main([a_short_link_that_is_known_later_is_listed, a_quote_with_a_sender_waits_for_its_black_out,
+      a_known_short_link_is_refused_in_drafts_and_texts, a_short_link_is_never_forgotten,
       one_sites_codes_are_dropped_only_from_its_links, the_inbox_names_what_to_black_out,
       a_text_loses_its_senders, a_page_that_forwards_by_script_is_warned_of,
       an_import_leaves_a_known_short_link_out, a_page_that_adds_a_sender_to_itself_is_no_short_link,

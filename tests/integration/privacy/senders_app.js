@@ -38,12 +38,11 @@ await check("a short link gives way to the page's address", async () => {
   }
 });
 
-await check("a short link is warned of after a reload", async () => {
+await check("a short link is not published after a reload", async () => {
   const url = `${site}to/video`;
   shortLinks.clear();
   const claim = await cite({ url });
-  const { effect } = await ann.effect((acts) => acts.publish(claim));
-  assert.deepEqual(effect.warnings, [{ sort: "short-link", kind: "claim", words: url }]);
+  await assert.rejects(ann.publish(claim), { code: "sender", words: url });
 });
 
 await check("a page with its sender is signed only after a warning", async () => {

@@ -31,6 +31,7 @@ async function refusalOf(response) {
     error,
     problem?.room && { room: String(problem.room) },
     problem?.sender && { sender: String(problem.sender) },
+    problem?.words && { words: String(problem.words) },
     problem?.choices && { choices: checkChoices(problem) },
   );
 }

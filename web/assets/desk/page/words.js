@@ -96,7 +96,7 @@ export function explain(error) {
   // The class lets showConnected() find it again.
   if (error.code === "offline") return [h("span", "offline", t(key))];
   return [
-    t(has(key) ? key : "error.unexpected"),
+    t(has(key) ? key : "error.unexpected", { words: error.words }),
     (!has(key) || DETAILED.includes(error.code)) &&
       h("small", { lang: "en" }, withoutOptions(`${error.message}`)),
   ];
