@@ -65,7 +65,7 @@ async function nothingHasLeft(desk, claims) {
   const { ledger } = partner;
   ledger.run("sync", desk.node.peer);
   ledger.run("trust", "add", desk.ledger.json("team", "show", desk.name).id);
-  const hasFile = (hash) => fs.existsSync(join(ledger.folder, "captures", hash.slice(0, 2), hash.slice(2)));
+  const hasFile = (hash) => hash && fs.existsSync(join(ledger.folder, "captures", hash.slice(0, 2), hash.slice(2)));
   await until("the checks and their files at the partner", () => {
     ledger.run("sync", desk.node.peer);
     return claims.map((claim) => ledger.json("chain", claim)).every(({ claim, sources, verdicts }) =>
