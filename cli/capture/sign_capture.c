@@ -129,6 +129,9 @@ static bool stays_in_desk(const struct run *run)
 /* A claim or source that saves its file tells of the original itself. */
 static void tell_of_file(struct run *run, const struct capture_saved *saved)
 {
+    const bool waits =
+        run->signer->does_team_hold || run->signer->holds_unfinished;
+
     if (!saved->is_one_of_many || run->thread.is_chat) {
         cli_thread_tell(&run->thread);
     }
@@ -138,8 +141,8 @@ static void tell_of_file(struct run *run, const struct capture_saved *saved)
     }
     run->has_told = true;
     if (is_original(run)) {
-        cli_original_tell("--whole to the claim or source");
-    } else if (run->context->publishing.held_count > 0) {
+        cli_original_tell(waits ? "--whole to the claim or source" : "--whole");
+    } else if (waits) {
         cli_note("The file waits. To publish all of it with a check, add "
                  "--whole to the claim or source, too.");
     }

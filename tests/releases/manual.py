@@ -23,7 +23,8 @@ from driver import check, guide, json_form, main, new_desk, new_ledger, same, un
 # The examples that the changelog breaks on purpose, by page. Each pair has words of the
 # page, and what the changelog's upgrade step makes of them.
 CHANGED = {"corrections": [("assay retract verdict1... --reason",
-                            "assay retract verdict1... --go-back --reason")]}
+                            "assay retract verdict1... --go-back --reason")],
+           "private": [("--capture letter.txt", "--capture letter.txt --whole")]}
 
 
 # The same for commands that the test of a guide types by itself.

@@ -12,6 +12,7 @@
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "workflow/blackout/blackout.h"
+#include "workflow/capture/file_kind.h"
 
 /* An answer to an objection to a verdict on a claim is three steps deep. */
 #define DEPTH_MAX 4
@@ -335,6 +336,16 @@ static bool is_discarded_now(const struct web_comparison *comparison,
                                       &item->row->record);
 }
 
+/* A local file is meant to stay, so it is no draft that was left behind. */
+static bool is_original(const struct store_item *item, const char *reason)
+{
+    struct assay_capture capture;
+
+    return strcmp(reason, "draft") == 0 &&
+           capture_file_is(&item->row->record, &capture) &&
+           capture_file_is_local(&capture);
+}
+
 static enum assay_err list_left(struct web_comparison *comparison,
                                 struct store_view *view,
                                 const struct store_lsn_set *parts,
@@ -347,7 +358,8 @@ static enum assay_err list_left(struct web_comparison *comparison,
     for (size_t i = 0; err == ASSAY_OK && i < parts->count; i++) {
         err = item_at(view, parts->list[i], &row, &item);
         if (err == ASSAY_OK && is_left(comparison, &item) &&
-            !is_discarded_now(comparison, &item)) {
+            !is_discarded_now(comparison, &item) &&
+            !is_original(&item, reason)) {
             web_effect_list(comparison, "stays", reason, view, &item);
         }
     }

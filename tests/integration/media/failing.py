@@ -105,7 +105,7 @@ def a_refused_file_is_not_published(folder, _):
         for command in (), ("source", "add", claim, "--stance", "supports"):
             done = desk.attempt(*bringing(path, how, *command), env=env)
             check_refusal(done, "was killed")
-            check("as a draft" in " ".join(done.stderr.split()), done.stderr)
+            check("partners" not in done.stderr, done.stderr)
     check_nothing_is_public(desk)
     check_copy(desk, path, "player")
 

@@ -124,7 +124,7 @@ def a_takedown_brings_no_picture_back(folder, start):
 
 
 def another_copy_of_the_checked_file_gets_the_finding(folder, start):
-    room = ReadingRoom(folder, start)
+    room = ReadingRoom(folder, start).keep_files()
     film = video(room, "-metadata", "title=Filmed by Pia")
     claim = add_claim(room, "--capture", film, "--moment", "0", "--show", "player")
     add_source(room, claim, "--capture", film, "--moment", "2", "--show", "picture")
@@ -137,7 +137,7 @@ def another_copy_of_the_checked_file_gets_the_finding(folder, start):
 
 
 def a_copy_leaves_the_page_with_its_original(folder, start):
-    room = ReadingRoom(folder, start)
+    room = ReadingRoom(folder, start).keep_files()
     for number, (command, *options) in enumerate([
             ("hide",), ("erase", "--reason", "Asked."), ("retract", "--reason", "Asked.")]):
         film = video(room, "-metadata", f"title=Take {number}")

@@ -6,7 +6,7 @@ import json
 import zipfile
 
 from conformance.reading.small_pdf import pdf
-from driver import check, main, new_desk, new_ledger, same
+from driver import check, files_with, main, new_desk, new_ledger, same
 from integration.threads.chats import FORMS, QUOTE, SECRET, WHATSAPP, partner_gets, zipped
 from integration.threads.samples import discourse
 
@@ -152,6 +152,32 @@ def one_option_publishes_the_whole_file(folder, _):
     desk.load(code=3, captures=[{"file": "cedar.txt", "whole": "yes"}])
 
 
+def publishing_at_once_sends_no_file(folder, _):
+    desk = new_desk(folder, is_open=False).keep_files()
+    letter = desk.write("letter.txt", LETTER)
+    check(waits(desk, desk.run("capture", letter, "--publish")), "the letter is public")
+    desk.run(*CLAIM, letter, "--publish")
+    verdict = "verdict", "add", desk.run(*CLAIM, letter), "--rating", "false", "--rationale", "No."
+    same(desk.json(*verdict, "--dry-run")["stays"], [])
+    desk.run(*verdict)
+    same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
+    desk.run("capture", letter, "--publish", "--whole")
+    same(partner_gets(desk, SECRET), [SECRET])
+
+
+def an_erasure_takes_the_original_and_no_other_note(folder, _):
+    desk, cite = open_desk(folder), ("claim", "add", "--text", "It sank.", "--capture")
+    archive = desk.write("a.warc", archive_of("https://a.example/8", "text/html", PAGE.encode()))
+    other = desk.run(*cite, desk.write("other.txt", "Another letter."))
+    for claim in (desk.run(*cite, desk.write("letter.txt", LETTER)),
+                  desk.run(*CLAIM, desk.run("capture", "--warc", archive))):
+        desk.run("erase", claim, "--reason", "Asked.")
+    for words in SECRET, "heron":
+        same(files_with(desk.path / "captures", words), [])
+    same(desk.run("capture", "--text", place_of(desk, other)["capture"]), "A text that the desk keeps private")
+    check(files_with(desk.path / "captures", "Another letter."), "the other original is gone")
+
+
 def a_withdrawn_choice_is_not_remembered(folder, _):
     desk = holding_desk(folder)
     capture = desk.run("capture", desk.write("letter.txt", LETTER), "--whole")
@@ -236,6 +262,8 @@ main([only_the_quote_leaves_however_a_file_comes_in,
       a_saved_forum_gives_only_the_day,
       a_transcript_gives_its_speaker,
       one_option_publishes_the_whole_file,
+      publishing_at_once_sends_no_file,
+      an_erasure_takes_the_original_and_no_other_note,
       a_withdrawn_choice_is_not_remembered,
       a_chat_goes_out_only_by_its_own_id,
       a_chat_in_another_file_or_a_pipe_stays,

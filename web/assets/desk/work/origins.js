@@ -9,7 +9,7 @@ import { choice, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { byline, list, said } from "../page/dom.js";
 import { announce, refresh } from "../page/stage.js";
-import { section, t } from "../page/words.js";
+import { problem, section, t } from "../page/words.js";
 import { originLink, titleOf } from "../show/verdict.js";
 import { askToPublish } from "./publish.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
@@ -67,8 +67,11 @@ export function saveAgainButton({ desk }, { archived, text_quote, quote }) {
  */
 export function newerCopyButtons(session, { newerCopy: copy }) {
   const { me } = session.overview;
-  const publish = () =>
-    askToPublish(session, (d, at) => d.publish(copy.id, { at }));
+  async function publish() {
+    const { isOriginal } = await session.desk.captureText(copy.id);
+    if (isOriginal) throw problem("newer-original");
+    return askToPublish(session, (d, at) => d.publish(copy.id, { at }));
+  }
   return copy && [
     copy.state.is_waiting && me.may_publish &&
       quietButton("source.newer.publish", publish),
