@@ -49,9 +49,10 @@ const altering = (member, name, { request, answer }) =>
   });
 
 await check("a trial signs and stores nothing, and has the real page", async () => {
-  const { claim, verdict } = await draft(ben, "Boats fly.");
+  const { claim, cited } = await draft(ben, "Boats fly.");
   const [capture] = await ben.captureFile(new Blob(["A log."]), { name: "a.txt" });
-  await ben.source({ claim, stance: "context", place: await ben.place(capture) });
+  const saved = await ben.source({ claim, stance: "context", place: await ben.place(capture) });
+  const { id: verdict } = await ben.verdict({ claim, rating: "false", rationale: "No.", cites: [cited, saved] });
   await ann.chain(claim);
   const before = [await ann.version(), ann.signer.count];
   const trial = await ann.effect((d) => d.approve(verdict), { page: true });

@@ -31,7 +31,7 @@ def the_examples_work(folder, _):
         check("sank twice" in guide.type("assay search --speaker user2"), "no claim by user2")
 
     def the_chat_stays():
-        guide.type("assay publish claim1...")
+        guide.type('assay verdict add "pier closes" --rating false --rationale "It stays open."')
         with open(guide.ledger().export("export", "--all", "--captures"), "rb") as file:
             public = file.read()
         check(b"The pier closes on Friday" in public, "the quote is missing")
