@@ -6,9 +6,10 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/rules/trace.h"
 
-/* What a black-out leaves of an address, and what it left up to 0.6.0. */
+/* What a black-out leaves of an address, and what it left up to 0.6.0. The
+ * search needs them in lower case. */
 #define BARRED_PATH "/blacked-out"
-#define OLD_BARRED_PATH "/%E2%96%88"
+#define OLD_BARRED_PATH "/%e2%96%88"
 
 /* Reads a version's body into the arena if it is a black-out's copy. */
 static bool read_copy(struct store_act *act, struct store_again *again,
@@ -71,7 +72,8 @@ static void bar_verdict(struct store_act *act, struct store_again *again)
 }
 
 /* A place can't get a bar here. If the black-out has reached it, the copy's
- * takes its place. copy may be NULL. */
+ * takes its place. Without the desk's note of the words, only the copy's
+ * address tells that. copy may be NULL. */
 static void bar_place(struct store_act *act, struct store_again *again,
                       struct assay_place *draft, const struct assay_place *copy)
 {
@@ -79,7 +81,7 @@ static void bar_place(struct store_act *act, struct store_again *again,
     const bool is_reached =
         has_words(act, again, draft->url) ||
         has_words(act, again, assay_trace_quote(draft)) ||
-        (copy != NULL &&
+        (copy != NULL && !again->knows_words &&
          (has(copy->url, BARRED_PATH) || has(copy->url, OLD_BARRED_PATH))) ||
         (draft->has_capture &&
          store_act_found(act,

@@ -224,7 +224,7 @@ def a_black_out_names_the_text_in_which_damage_hides_the_words(folder, _):
         claim = desk.add_claim(f"Jane Roe stole pier {code}.")
         desk.add_verdict(claim, "false", rationale)
         damage(desk, b"Roe stole", b"Rod stole")
-        done = desk.attempt("blackout", claim, "--words=Jane Roe")
+        done = desk.attempt("blackout", claim, "--words=Jane Roe", "--keep-forms")
         said = " ".join((done.stdout + done.stderr).split())
         same(done.returncode, code)
         check("texts are damaged" in said and "black out the words again" in said, said)
@@ -238,7 +238,7 @@ def a_black_out_names_a_damaged_claim_that_is_linked(folder, _):
     claim, twin = (desk.add_claim(f"Jane Roe {verb} it.") for verb in ("stole", "took"))
     desk.run("link", twin, "repeats", claim)
     damage(desk, b"Roe took", b"Rod took")
-    stays = desk.json("blackout", claim, "--words=Jane Roe", "--dry-run")["stays"]
+    stays = desk.json("blackout", claim, "--words=Jane Roe", "--keep-forms", "--dry-run")["stays"]
     same([(each["id"], each["reason"]) for each in stays], [(twin, "damaged")])
 
 

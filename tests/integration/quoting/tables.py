@@ -144,7 +144,7 @@ def a_narrow_table_keeps_its_rows(folder, _):
 def a_black_out_keeps_a_quote_in_its_row(folder, _):
     desk = new_desk(folder)
     claim = cite(desk, save_pdf(desk, rows()), "BERG, TOM INTERN 1,260.00")
-    claim = desk.run("blackout", claim, "--words", "CLERK ROTH", "--yes").split()[0]
+    claim = desk.run("blackout", claim, "--words", "CLERK ROTH", "--keep-forms", "--yes").split()[0]
     same(place_of(desk, claim)["quote"], "BERG, TOM INTERN 1,260.00")
 
 
