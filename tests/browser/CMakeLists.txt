@@ -23,7 +23,7 @@ assay_script_test(NAME browser_webkit LABELS extra
   COMMAND python3 -B ../driver/island.py node desk/webkit.js)
 set_tests_properties(browser_desk_full browser_desk_firefox
   PROPERTIES PROCESSORS 2)
-assay_needs(ffmpeg browser_evidence)
+assay_needs(ffmpeg browser_evidence browser_markers)
 assay_needs(heif-enc browser_evidence)
 assay_needs(libheif-dev browser_evidence)
 

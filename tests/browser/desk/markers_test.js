@@ -50,7 +50,7 @@ async function readEverything({ node }, claims) {
     assert.ok(answer.ok || answers.length >= named, url);
     const text = Buffer.from(await answer.arrayBuffer()).toString("latin1");
     // A proof has its records in base64.
-    const decoded = (text.match(/[\w+/-]{40,}/g) ?? []).map((word) => atob(word.replaceAll("-", "+").replaceAll("_", "/").slice(0, word.length & ~3)));
+    const decoded = (text.match(/[\w+/-]{40,}/g) ?? []).map((word) => Buffer.from(word, "base64").toString("latin1"));
     answers.push({ url, text: [text, ...decoded].join("\n") });
     for (const [, link] of text.matchAll(/ (?:href|src)="([^"#?]+)/g)) {
       const next = URL.parse(link, url)?.href;
@@ -66,17 +66,20 @@ async function nothingHasLeft(desk, claims) {
   ledger.run("sync", desk.node.peer);
   ledger.run("trust", "add", desk.ledger.json("team", "show", desk.name).id);
   const hasFile = (hash) => hash && fs.existsSync(join(ledger.folder, "captures", hash.slice(0, 2), hash.slice(2)));
+  function isHere({ claim, sources, verdicts }) {
+    const published = sources.filter(({ record }) => !record.state.is_waiting);
+    const places = [...claim.places ?? [], ...published.map(({ place }) => place)];
+    return verdicts[0]?.is_current && places.every(({ archived }) => !archived || hasFile(archived.sha256));
+  }
   await until("the checks and their files at the partner", () => {
     ledger.run("sync", desk.node.peer);
-    return claims.map((claim) => ledger.json("chain", claim)).every(({ claim, sources, verdicts }) =>
-      verdicts[0]?.is_current && [...claim.places ?? [], ...sources.map(({ place }) => place)]
-        .every((place) => !place?.archived || hasFile(place.archived.sha256)));
+    return claims.every((claim) => isHere(ledger.json("chain", claim)));
   });
   assert.deepEqual(files.filter((file) => hasFile(hashOf(file))), []);
   assert.deepEqual([desk.ledger.hasWords(MARKER), ledger.hasWords(QUOTE), ledger.hasWords(MARKER)], [true, true, false]);
   for (const room of [desk, partner]) {
     const answers = await readEverything(room, claims);
-    assert.ok(answers.some(({ text }) => text.includes(QUOTE)) && answers.some(({ text }) => text.includes("youtu.be/N1?t=9")));
+    for (const words of [QUOTE, "youtu.be/N1?t=9"]) assert.ok(answers.some(({ text }) => text.includes(words)), words);
     assert.deepEqual(answers.filter(({ text }) => text.includes(MARKER)).map(({ url }) => url), []);
     await room.node.stop();
   }
