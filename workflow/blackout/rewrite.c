@@ -73,7 +73,7 @@ static struct assay_bytes bar_address(struct blackout *blackout,
         return blackout_keep(blackout, &out);
     }
     if (is_in_address(blackout, url.host)) {
-        return assay_bytes_of(BARRED_SITE "/");
+        return assay_bytes_of(BARRED_SITE BARRED_PATH);
     }
     assay_buffer_add(&out, url.scheme);
     assay_buffer_add(&out, url.host);

@@ -85,10 +85,26 @@ static bool lists_agree(const struct fmt_check_texts *a,
            !import_list_has_more(b, a, are_addresses);
 }
 
-/* An address has a part of a bar in place of its path. */
+/* A black-out leaves that as the whole path of an address. */
+static bool has_barred_path(struct assay_bytes text)
+{
+    static const char path[] = "/blacked-out";
+
+    for (size_t pos = 0;
+         (pos = assay_ascii_find(text, pos, path)) < text.len;) {
+        pos += strlen(path);
+        if (pos == text.len || assay_ascii_is_space(text.data[pos])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Up to 0.6.0, it left a part of a bar. */
 bool import_text_has_bar(struct assay_bytes text)
 {
     return assay_ascii_find(text, 0, FMT_BAR) < text.len ||
+           has_barred_path(text) ||
            assay_ascii_find(text, 0, "/%e2%96%88") < text.len;
 }
 
