@@ -91,7 +91,8 @@ static enum cli_exit cite(struct cli_ids *cites, const struct sources *sources)
     return code;
 }
 
-/* A desk without drafts publishes at once, so a person gets to stop that. With
+/* Unless verdicts wait, this publishes at once, so a person gets to stop that.
+ * With
  * --publish, the command asks by itself. */
 static enum cli_exit warn(const struct cli_statement *statement)
 {

@@ -8,6 +8,7 @@
 #include "notes.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/publication.h"
+#include "store/chain/withheld.h"
 #include "store/chain/wordings.h"
 #include "store/lists.h"
 #include "store/publish/edited.h"
@@ -97,7 +98,12 @@ static bool choose_kind(struct web_desk_call *call,
         item->is_quiet =
             assay_holding_may_release(waiting->item.validity.authority);
     }
-    /* A new claim waits only for its verdict. */
+    /* A new claim waits only for its verdict, and a source for its claim. */
+    if (row->record.payload.kind == ASSAY_KIND_SOURCE) {
+        return item->kind != WEB_INBOX_PUBLISH ||
+               !store_is_draft(call->view,
+                               assay_record_about(&row->record, ASSAY_REL_ON));
+    }
     return row->record.payload.kind != ASSAY_KIND_CLAIM ||
            wording->is_rewording;
 }

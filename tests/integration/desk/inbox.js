@@ -261,7 +261,7 @@ await check("a request to take down outlasts a new wording", async () => {
 });
 
 await check("a scheduled edit of a draft is ready to publish once that is cancelled", async () => {
-  const { claim, verdict } = await draft(ben, "The zoo is closing.");
+  const { claim, cited, verdict } = await draft(ben, "The zoo is closing.");
   await has(ann, "approval");
   await ann.chain(claim);
   const edit = { claim, rating: "false", rationale: "It stays open.", supersedes: [verdict] };
@@ -272,6 +272,9 @@ await check("a scheduled edit of a draft is ready to publish once that is cancel
   await has(ann, "publish");
   await ann.chain(claim);
   await ann.publish(id);
+  // Her verdict doesn't cite Ben's source.
+  assert.equal((await has(ann, "publish")).subject.id, cited);
+  await ann.publish(cited);
 });
 
 await check("a member who has left is no longer on a check, but their comment stays", async () => {

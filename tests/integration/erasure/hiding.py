@@ -43,7 +43,10 @@ class Check:
 
     def publish(self):
         """A rewording has the name again, also after a black-out."""
-        return self.desk.add_verdict(self.newest, "false", "No.", "--publish", "--publish-blacked-out")
+        cites = [f"--cite={each['id']}" for each in self.desk.json("list", "sources")["records"]
+                 if each["state"]["is_waiting"] and not each["state"]["retraction"]]
+        return self.desk.add_verdict(self.newest, "false", "No.", *cites, "--publish",
+                                     "--publish-blacked-out")
 
     def black_out(self, words=NAME):
         self.newest = self.desk.run("blackout", self.newest, "--words", words).split()[0]

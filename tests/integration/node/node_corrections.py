@@ -132,16 +132,15 @@ def a_correction_brings_only_the_files_of_its_check(folder, start):
 
     def cite(claim, text):
         capture = scene.author.by("author", "capture", scene.author.write("page.txt", text))
-        scene.author.by("author", "source", "add", claim, "--stance", "supports", "--title", "Page",
-                        "--capture", capture.split()[0])
+        return scene.author.by("author", "source", "add", claim, "--stance", "supports",
+                               "--title", "Page", "--capture", capture.split()[0])
 
     other = scene.author.add_claim("The gulls have left.", by="author")
     cite(other, "Unrelated gulls.")
     scene.author.add_verdict(other, "true", "So.", "--publish", by="author")
     until(lambda: files_with(scene.middle, "Unrelated gulls."), "the unrelated file")
-    cite(scene.claim, "The pilot's report.")
     scene.author.by("author", "edit", scene.claim, "--rating", "true", "--correction", "No.",
-                    "--publish")
+                    "--cite", cite(scene.claim, "The pilot's report."), "--publish")
     until(lambda: files_with(scene.far, "The pilot's report."), "the correction's file")
     scene.far.node.end()
     scene.far.run("sync", scene.middle.node.address())

@@ -125,7 +125,7 @@ def found_desks():
     for user, name in ("ann", "Harbor Desk"), ("ida", "Inland Desk"):
         sh(f"assay key new --name {user}", user)
         ids[user] = sh(f"assay team found --name '{name}' "
-                       "--url https://desk.example", user)
+                       "--url https://desk.example --hold no", user)
     ids["page"] = sh(f"echo -n '{PAGE}' >a.html; assay capture a.html", "ann")
     ids[PUBLIC] = claim(PUBLIC, place=f"--capture {ids['page']}")
     sh(f"assay verdict add {ids[PUBLIC]} --rating true --rationale Yes.", "ann")
