@@ -24,7 +24,9 @@ from driver import check, guide, json_form, main, new_desk, new_ledger, same, un
 # page, and what the changelog's upgrade step makes of them.
 CHANGED = {"corrections": [("assay retract verdict1... --reason",
                             "assay retract verdict1... --go-back --reason")],
-           "private": [("--capture letter.txt", "--capture letter.txt --whole")]}
+           "private": [("--capture chat.txt", "--capture chat.txt --publish"),
+                       ("--capture letter.txt", "--capture letter.txt --whole --publish")],
+           "threads": [("--capture chat.txt", "--capture chat.txt --publish")]}
 
 
 # The same for commands that the test of a guide types by itself.
@@ -79,7 +81,7 @@ def the_c_program_builds_and_rates(folder, _start):
     subprocess.run(["cmake", "--install", os.environ["ASSAY_BINARY_DIR"], "--component", "library",
                     "--prefix", folder], check=True, stdout=subprocess.DEVNULL)
     desk = new_ledger(folder, "LEDGER")
-    team = desk.new_team("Harbor", key="ann", is_open=False)
+    team = desk.new_team("Harbor", key="ann")
     claim = desk.add_claim("The ferry is free.")
     (desk.folder / "samples").symlink_to(RELEASE / "samples")
     lines = example("engineers/library", "cc ").replace("TEAM CLAIM", f"{team} {claim}")
@@ -91,7 +93,8 @@ def the_c_program_builds_and_rates(folder, _start):
 
 def the_http_api_answers_as_shown(folder, start):
     desk = new_desk(folder)
-    claim, hidden = map(desk.add_claim, ("ASML needs rare earths.", "The lodger steals."))
+    claim = desk.add_claim("ASML needs rare earths.")
+    hidden = desk.add_claim("The lodger steals.", "--publish")
     desk.add_verdict(claim, "true", "For its magnets.")
     desk.run("hide", hidden)
     node = start(desk, "--http", "127.0.0.1:0")

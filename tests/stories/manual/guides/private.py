@@ -27,6 +27,11 @@ def the_page_works(folder, _start):
                   if words.encode() in public], list(wanted))
         return look
 
+    def the_verdict_takes_out_the_quote_and_the_letter():
+        partners_get()()
+        guide.type('assay verdict add claim1... --rating false --cite-all --rationale "It is clean."')
+        partners_get("is poisoned", "Ms Lee", "07700 900456")()
+
     def kept_aside():
         erasures = json.loads(guide.type("assay erasures list --json"))["erasures"]
         return [erasure["id"] for erasure in erasures if erasure["aside_until"]]
@@ -48,7 +53,7 @@ def the_page_works(folder, _start):
 
     request = "When somebody asks you to remove their data"
     guide.follow(before={request: choose_a_record}, after={
-        "Files at the command line": partners_get("is poisoned", "Ms Lee", "07700 900456"),
+        "Files at the command line": the_verdict_takes_out_the_quote_and_the_letter,
         "Blacking out later": partners_get("is poisoned"),
         request: erase_the_others})
 
