@@ -357,7 +357,8 @@ static struct assay_bytes value_of(const struct reader *reader,
     }
     switch (rules->fields[field]->form) {
     case FMT_TEXT_NAME:
-        return short_text_of(reader, field, ASSAY_NAME_MAX);
+        return import_identity_without_senders(
+            reader->job, short_text_of(reader, field, ASSAY_NAME_MAX));
     case FMT_TEXT_TITLE:
         return import_identity_without_senders(
             reader->job, short_text_of(reader, field, ASSAY_TITLE_MAX));

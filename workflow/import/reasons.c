@@ -7,6 +7,7 @@
 #include "identity.h"
 #include "known_checks.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/record/earlier.h"
 #include "titles.h"
 
 #define ELLIPSIS "\u2026"
@@ -472,6 +473,23 @@ static bool leads_with(const struct import_entry *entry,
            is_first_paragraph(text, entry->body);
 }
 
+/* Whether the held verdict replaces an erased one that was not the first. */
+static bool follows_erased_change(const struct import_job *job)
+{
+    const struct assay_id *id;
+    struct store_row row;
+
+    for (size_t at = 0;
+         (id = assay_next_earlier(&job->held.row.record, &at)) != NULL;) {
+        if (store_view_by_id(job->room.view, id, &row) == ASSAY_OK &&
+            row.record.body.data == NULL &&
+            assay_next_earlier(&row.record, &(size_t){0}) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The source still has the headline at the next import, so all versions count.
  * If one of the row's side has it, somebody has kept it. */
 void import_reasons_find_stale_headline(struct import_job *job,
@@ -482,7 +500,8 @@ void import_reasons_find_stale_headline(struct import_job *job,
     struct import_versions versions = import_known_versions(job);
     struct assay_bytes stale = ASSAY_BYTES_NONE;
     bool is_kept = false;
-    bool may_have_dropped = false;
+    bool has_any = false;
+    bool is_cut = false;
 
     if (rating == 0 || !entry->check.is_verdict) {
         return;
@@ -496,11 +515,11 @@ void import_reasons_find_stale_headline(struct import_job *job,
         } else if (leads) {
             stale = import_job_keep(job, held[FMT_CHECK_HEADLINE]);
         }
-        may_have_dropped = held[FMT_CHECK_HEADLINE].len == 0 &&
-                           job->held.item.verdict.change.cause != 0;
+        has_any |= held[FMT_CHECK_HEADLINE].len > 0;
+        is_cut |= follows_erased_change(job);
     } while (!is_kept && import_known_step_back(job, &versions, &job->held));
     /* A black-out or an erasure has taken the version that would tell. */
-    if (may_have_dropped && stale.len == 0) {
+    if (!has_any && is_cut) {
         stale = entry->headline.len > 0 ? entry->headline : entry->title;
     }
     if (versions.count > 0) {
