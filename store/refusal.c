@@ -151,9 +151,9 @@ static const struct {
     [STORE_REFUSAL_BARRED_WORDS] =
         {"barred", "This has words or a picture that the desk has blacked out. "
                    "Only an editor can publish them again."},
-    [STORE_REFUSAL_SENDER] = {"sender",
-                              "A link in this identifies the person who shared "
-                              "it. Leave it out, or black it out."},
+    [STORE_REFUSAL_SENDER] =
+        {"sender", "A link in this may identify the person who shared "
+                   "it. Leave it out, or black it out."},
     [STORE_REFUSAL_NO_MEMBER] = {"already", "This key is not a member."},
     [STORE_REFUSAL_IS_ROOT] = {"invalid", "This is the team's root key."},
     [STORE_REFUSAL_NEEDS_LAST] = {"invalid", "Name the last good record."},

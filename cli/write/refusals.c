@@ -34,7 +34,8 @@ static const struct row {
      "a record can refer to at most 64 others, and a draft to 63. If it is a "
      "verdict, cite fewer sources, with: assay verdict add"},
     {STORE_REFUSAL_SENDER, CLI_REFUSED, NULL,
-     "nothing was saved. A link in the {kind} identifies the person who shared "
+     "nothing was saved. A link in the {kind} may identify the person who "
+     "shared "
      "it, by: {words}\nLeave that out. If it is in a draft, run: assay "
      "blackout CLAIM --words TEXT"},
     {STORE_REFUSAL_TOO_LONG, CLI_REFUSED, NULL,

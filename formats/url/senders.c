@@ -32,7 +32,7 @@ struct pair {
     size_t begin; /* Of the "?" or "&" before it. */
     struct sign lead;
     struct assay_bytes name;
-    struct assay_bytes value;
+    struct assay_bytes value; /* Its data is NULL without an equals sign. */
     size_t end;
 };
 
@@ -83,6 +83,18 @@ static bool ends_sentence(int byte)
     return strchr(".,;:!?", byte) != NULL;
 }
 
+static bool is_index(struct assay_bytes text, size_t pos)
+{
+    return text.data[pos] == '[' && is_digit(assay_ascii_at(text, pos + 1)) &&
+           assay_ascii_at(text, pos + 2) == ']';
+}
+
+static bool goes_on(struct assay_bytes text, size_t pos)
+{
+    return is_in_link(text.data[pos]) && !assay_ascii_has(text, pos, ",http") &&
+           !assay_ascii_has(text, pos, ";http");
+}
+
 /* A sign that is encoded more often than the pair's own is in the pair. In a
  * text, so is an index as in Facebook's __cft__[0]. */
 static size_t end_of(const struct reading *reading, const struct sign *lead)
@@ -97,9 +109,9 @@ static size_t end_of(const struct reading *reading, const struct sign *lead)
             sign.depth <= lead->depth) {
             return pos;
         }
-        if (assay_ascii_has(bytes, pos, "[0]")) {
+        if (is_index(bytes, pos)) {
             pos += strlen("[0]");
-        } else if (!reading->is_text || is_in_link(bytes.data[pos])) {
+        } else if (!reading->is_text || goes_on(bytes, pos)) {
             pos = sign.end;
         } else {
             break;
@@ -123,9 +135,10 @@ static struct pair pair_at(const struct reading *reading, size_t begin)
         equals++;
     }
     pair.name = assay_ascii_slice(bytes, pair.lead.end, equals);
-    pair.value = assay_ascii_slice(
-        bytes, equals < pair.end ? sign_at(bytes, equals).end : pair.end,
-        pair.end);
+    if (equals < pair.end) {
+        pair.value =
+            assay_ascii_slice(bytes, sign_at(bytes, equals).end, pair.end);
+    }
     return pair;
 }
 
@@ -180,6 +193,17 @@ static void decode_link(const struct reading *reading, const struct pair *pair,
     link_out[len] = '\0';
 }
 
+/* An archive has the address in its path, and needs all of it to find a copy.
+ */
+static bool is_archived(const char *link, const char *host)
+{
+    const char *http = strstr(link, "/http://");
+    const char *https = strstr(link, "/https://");
+
+    return (http != NULL && http + strlen("/http://") == host) ||
+           (https != NULL && https + strlen("/https://") == host);
+}
+
 /* The page is the last address before the last question mark. It borrows from
  * link. */
 static struct fmt_service_page page_of(const struct reading *reading,
@@ -196,10 +220,10 @@ static struct fmt_service_page page_of(const struct reading *reading,
     for (char *scheme; (scheme = strstr(host, "://")) != NULL;) {
         host = scheme + strlen("://");
     }
-    const char *path = host + strcspn(host, "/");
-
     return (struct fmt_service_page){
-        {(const uint8_t *)host, strcspn(host, ":/")}, path};
+        .host = {(const uint8_t *)host, strcspn(host, ":/")},
+        .path = host + strcspn(host, "/"),
+        .has_own_query = query != NULL && !is_archived(link, host)};
 }
 
 static bool names_sender(const struct reading *reading, const struct pair *pair)
@@ -210,7 +234,8 @@ static bool names_sender(const struct reading *reading, const struct pair *pair)
         return false;
     }
     const struct fmt_service_page page = page_of(reading, pair, link);
-    const struct fmt_service_page tiktok = {assay_bytes_of("tiktok.com"), ""};
+    const struct fmt_service_page tiktok = {
+        .host = assay_bytes_of("tiktok.com"), .path = ""};
 
     return fmt_service_names_sender(&page, pair->name) ||
            (reading->is_tiktoks &&
@@ -222,8 +247,11 @@ static bool is_dropped(const struct reading *reading, const struct pair *pair)
     char link[ASSAY_URL_MAX + 1];
     const struct fmt_service_page page = page_of(reading, pair, link);
 
+    /* A text may go on with "AT&T". */
     return names_sender(reading, pair) ||
-           fmt_service_is_beside_post(&page, pair->name);
+           (page.has_own_query &&
+            (!reading->is_text || pair->value.data != NULL) &&
+            fmt_service_is_beside_post(&page, pair->name));
 }
 
 /* The beginning of a value, as far as every encoding spells it alike. */

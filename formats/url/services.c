@@ -7,7 +7,6 @@
 
 #include <pthread.h>
 #include <regex.h>
-#include <strings.h>
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -31,20 +30,21 @@ static const struct row posts[] = {
     {".facebook.com .fb.com",
      "/(posts|videos|photos|permalink|reel|share)/.|"
      "^/(photo|watch|watch/live|video|permalink|story)(\\.php|/)?$",
-     "fbid v story_fbid id set comment_id reply_comment_id t"},
+     "fbid pid v story_fbid id set comment_id reply_comment_id t"},
     {"fb.watch youtu.be dai.ly redd.it vm.tiktok.com vt.tiktok.com", "^/.",
      "t start end lc"},
     {".tiktok.com", "/(video|photo|t|v|embed|player)/.",
      "comment_id share_comment_id image_index"},
     {"t.me telegram.me telegram.dog", "/[0-9]+/?$", "comment thread single t"},
-    {YOUTUBE, "^/(watch/?$|(shorts|live|v|watch)/.)", "v t start end lc"},
+    {YOUTUBE, "^/(watch/?$|(shorts|live|v|watch)/.)",
+     "v t time_continue start end lc"},
     {YOUTUBE, "^/embed/.", "list channel t start end"},
     {".x.com .twitter.com fxtwitter.com vxtwitter.com fixupx.com fixvx.com "
      "nitter.net xcancel.com",
      "/status(es)?/[0-9]", ""},
     {".reddit.com", "/(comments|s|gallery)/.", "context"},
-    {".vk.com .vk.ru .vkontakte.ru", "^/(wall|video|photo|clip)-?[0-9]",
-     "w z reply thread t"},
+    {".vk.com .vk.ru .vkontakte.ru", "^/(wall|video|photo|clip)-?[0-9]+_[0-9]",
+     "w z reply thread list t"},
     {"bsky.app", "/post/.", ""},
     {"truthsocial.com", "/[0-9]+/?$", ""},
     {".linkedin.com", "^/(posts|feed/update|pulse)/.",
@@ -85,14 +85,25 @@ static void compile_all(void)
     compile(senders, COUNT(senders), sender_paths);
 }
 
+/* Markdown may escape an underscore. */
+static bool is_name(struct assay_bytes name, struct assay_bytes word)
+{
+    size_t len = 0;
+
+    for (size_t i = 0; i < name.len; i++) {
+        if (name.data[i] != '\\' &&
+            assay_ascii_lower(name.data[i]) !=
+                assay_ascii_lower(assay_ascii_at(word, len++))) {
+            return false;
+        }
+    }
+    return len == word.len;
+}
+
 static bool has_name(const struct row *row, struct assay_bytes name)
 {
     for (struct assay_bytes rest = assay_bytes_of(row->names); rest.len > 0;) {
-        const struct assay_bytes word = fmt_url_cut(&rest, " ");
-
-        if (word.len == name.len &&
-            strncasecmp((const char *)word.data, (const char *)name.data,
-                        name.len) == 0) {
+        if (is_name(name, fmt_url_cut(&rest, " "))) {
             return true;
         }
     }

@@ -12,6 +12,7 @@
 struct fmt_service_page {
     struct assay_bytes host;
     const char *path;
+    bool has_own_query; /* It has one, and is not in an archive's path. */
 };
 
 bool fmt_service_names_sender(const struct fmt_service_page *page,

@@ -134,7 +134,8 @@ def a_text_loses_its_senders(folder, _):
     check(TOLD in desk.said, desk.said)
     desk.run("verdict", "add", claim, "--rating", "false", "--rationale", "-", "--cite-all", stdin=tip)
     desk.load(claims=[{"key": "c", "text": f"Again: {tip}"}])
-    sheet = desk.write("checks.csv", f'claim,rating,url,rationale\n"Pigs fly? {tip}",false,https://desk.example/1,"{tip}"\n')
+    sheet = desk.write("checks.csv", "claim,rating,url,rationale,speaker\n"
+                       f'"Pigs fly? {tip}",false,https://desk.example/1,"{tip}",a.example/?{CODES}\n')
     desk.run("import", sheet, "--own", "--yes")
     size = os.path.getsize(desk.export())
     desk.run("import", sheet, "--own", "--yes")

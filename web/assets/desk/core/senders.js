@@ -17,19 +17,20 @@ const POSTS = [
   [".facebook.com .fb.com",
     new RegExp("/(posts|videos|photos|permalink|reel|share)/.|" +
       "^/(photo|watch|watch/live|video|permalink|story)(\\.php|/)?$"),
-    "fbid v story_fbid id set comment_id reply_comment_id t"],
+    "fbid pid v story_fbid id set comment_id reply_comment_id t"],
   ["fb.watch youtu.be dai.ly redd.it vm.tiktok.com vt.tiktok.com", /^\/./,
     "t start end lc"],
   [".tiktok.com", /\/(video|photo|t|v|embed|player)\/./,
     "comment_id share_comment_id image_index"],
   ["t.me telegram.me telegram.dog", /\/\d+\/?$/, "comment thread single t"],
-  [YOUTUBE, /^\/(watch\/?$|(shorts|live|v|watch)\/.)/, "v t start end lc"],
+  [YOUTUBE, /^\/(watch\/?$|(shorts|live|v|watch)\/.)/,
+    "v t time_continue start end lc"],
   [YOUTUBE, /^\/embed\/./, "list channel t start end"],
   [".x.com .twitter.com fxtwitter.com vxtwitter.com fixupx.com fixvx.com " +
     "nitter.net xcancel.com", /\/status(es)?\/\d/, ""],
   [".reddit.com", /\/(comments|s|gallery)\/./, "context"],
-  [".vk.com .vk.ru .vkontakte.ru", /^\/(wall|video|photo|clip)-?\d/,
-    "w z reply thread t"],
+  [".vk.com .vk.ru .vkontakte.ru", /^\/(wall|video|photo|clip)-?\d+_\d/,
+    "w z reply thread list t"],
   ["bsky.app", /\/post\/./, ""],
   ["truthsocial.com", /\/\d+\/?$/, ""],
   [".linkedin.com", /^\/(posts|feed\/update|pulse)\/./,
@@ -56,8 +57,8 @@ const SENDERS = [
 // An address inside another has its signs percent-encoded, once or more.
 const LEAD = /([?&]|%(?:25)*(?:3F|26))(?:(?<=&|26)amp;)?/gi;
 const EQUALS = /=|%(?:25)*3D/i;
-const IN_LINK = /^(?:\[0\]|(?!["'<>()[\]`*|])[!-~])*/;
-const LINK_BEFORE = /(?:(?!["'<>()`*|])[^\0- \x7f])*$/;
+const IN_LINK = /^(?:\[\d\]|(?![,;]http|["'<>()[\]`*|])[!-~])*/i;
+const LINK_BEFORE = /(?<=((?:(?!["'<>()`*|])[!-~\x80-\uffff]){0,2047}))/y;
 const URL_MAX = 2048;
 
 /** @type {(sign: string) => number} */
@@ -79,25 +80,33 @@ function pairAt(text, { 0: start, 1: lead, index }, isText) {
   const own = next
     ? link.slice(0, next.index)
     : link.replace(isText ? /[.,;:!?]+$/ : /$/, "");
-  const name = own.split(EQUALS)[0].toLowerCase();
-  return { lead, depth, index, name, next, end: begin + own.length };
+  // Markdown may escape an underscore.
+  const [name, value] = own.replaceAll("\\", "").toLowerCase().split(EQUALS);
+  return { lead, depth, index, name, value, next, end: begin + own.length };
 }
 
 /** @typedef {ReturnType<typeof pairAt>} Pair */
 
 /**
  * The last address before the last question mark up to a parameter.
+ * An archive has it in its path, and needs all of it to find a copy.
  * @type {(text: string, pair: Pair, isText: boolean) =>
- *   {host: string, path: string}}
+ *   {host: string, path: string, hasOwnQuery: boolean}}
  */
 function pageOf(text, { index, lead, depth }, isText) {
-  const before = text.slice(Math.max(0, index - URL_MAX), index);
-  const link = `${isText ? LINK_BEFORE.exec(before)?.[0] : before}${lead}`
+  LINK_BEFORE.lastIndex = index;
+  const before = isText ? LINK_BEFORE.exec(text)?.[1] : text.slice(0, index);
+  const link = `${before}${lead}`
     .replace(/%(?:25)*([\da-f]{2})/gi, (sign, digits) =>
       (depthOf(sign) > depth ? sign : unescape(`%${digits}`)))
-    .replace(/[^\x01-\x7f]/g, ".").toLowerCase();
-  const page = link.replace(/\?[^?]*$/, "").split("://").at(-1) ?? "";
-  return { host: page.split(/[:/]/)[0], path: page.replace(/^[^/]*/, "") };
+    .replace(/\0|\P{ASCII}/gu, ".").toLowerCase();
+  const parts = link.replace(/\?[^?]*$/, "").split("://");
+  const page = parts.at(-1) ?? "";
+  return {
+    host: page.split(/[:/]/)[0],
+    path: page.replace(/^[^/]*/, ""),
+    hasOwnQuery: link.includes("?") && !/\/https?$/.test(parts.at(-2) ?? ""),
+  };
 }
 
 /** @type {(host: string, listed: string) => boolean} */
@@ -111,29 +120,37 @@ const fitting = ({ host, path }) => ([hosts, pattern]) =>
   pattern.test(path);
 
 /**
- * The parameters that are left out, each with whether it names a sender.
+ * TikTok's mirrors are known by its parameters.
  * @param {string} text
- * @param {boolean} isText
- * @param {string} [whole] The text before anything was left out.
  */
-function* droppedPairs(text, isText, whole = text) {
-  // TikTok's mirrors are known by its parameters.
-  const isTikToks = /sec_user_id/i.test(whole) ||
-    (/u_code/i.test(whole) && /user_id/i.test(whole));
-  const host = isTikToks ? "tiktok.com" : "";
+const isTikToks = (text) => /sec_user_id/i.test(text) ||
+  (/u_code/i.test(text) && /user_id/i.test(text));
 
-  for (const found of text.matchAll(LEAD)) {
+/**
+ * The next parameter that is left out, with whether it names a sender.
+ * @param {string} text
+ * @param {number} from
+ * @param {{isText: boolean, mayBeMirror: boolean}} how
+ */
+function nextDropped(text, from, { isText, mayBeMirror }) {
+  const onTikTok = fitting({ host: mayBeMirror ? "tiktok.com" : "", path: "" });
+
+  LEAD.lastIndex = from;
+  for (let found; (found = LEAD.exec(text));) {
     const pair = pairAt(text, found, isText);
     if (!pair.name) continue;
-    const fits = fitting(pageOf(text, pair, isText));
+    const page = pageOf(text, pair, isText);
     /** @param {Row} row */
     const hasName = (row) => row[2].split(" ").includes(pair.name);
     const isSender = SENDERS.filter(hasName)
-      .some((row) => fits(row) || fitting({ host, path: "" })(row));
-    const post = POSTS.find(fits);
+      .some((row) => fitting(page)(row) || onTikTok(row));
+    // A text may go on with "AT&T".
+    const post = page.hasOwnQuery && (!isText || pair.value !== undefined) &&
+      POSTS.find(fitting(page));
 
-    if (isSender || (post && !hasName(post))) yield { ...pair, isSender };
+    if (isSender || (post && !hasName(post))) return { ...pair, isSender };
   }
+  return undefined;
 }
 
 /**
@@ -141,9 +158,10 @@ function* droppedPairs(text, isText, whole = text) {
  * @returns {string}
  */
 export function dropSenders(whole, isText = false) {
-  for (let text = whole; ;) {
-    const [pair] = droppedPairs(text, isText, whole);
-    if (!pair) return text;
+  const how = { isText, mayBeMirror: isTikToks(whole) };
+  let text = whole;
+
+  for (let pair; (pair = nextDropped(text, pair?.index ?? 0, how));) {
     const { lead, index, next, end } = pair;
     // The next parameter moves up behind the question mark.
     const keepsLead = /\?|3F/i.test(lead) &&
@@ -153,8 +171,17 @@ export function dropSenders(whole, isText = false) {
       ? lead + text.slice(end + next[0].length)
       : text.slice(end));
   }
+  return text;
 }
 
-/** Whether a parameter is known to name a sender. @param {string} url */
-export const hasSender = (url) =>
-  droppedPairs(url, false).some(({ isSender }) => isSender);
+/**
+ * Whether a parameter is known to name a sender.
+ * @param {string} url
+ */
+export function hasSender(url) {
+  const how = { isText: false, mayBeMirror: isTikToks(url) };
+  let pair = nextDropped(url, 0, how);
+
+  while (pair && !pair.isSender) pair = nextDropped(url, pair.index + 1, how);
+  return pair !== undefined;
+}
