@@ -140,29 +140,14 @@ enum cli_exit cli_post_describe(const struct cli_posts *posts,
 }
 
 enum cli_exit cli_post_of_excerpt(const struct cli_posts *posts,
-                                  struct assay_bytes words, const char *problem,
+                                  struct assay_bytes words,
                                   struct cli_post *post)
 {
     char title[ASSAY_NAME_MAX];
-    char unchecked[ASSAY_NAME_MAX];
 
     *post = (struct cli_post){.is_private = true,
                               .text = words,
                               .capture = about_private(posts, title)};
-    if (problem != NULL) {
-        const struct assay_bytes typed = post->capture.title;
-
-        /* Readers must learn that, also if the title then has no room. */
-        if (typed.len == 0 ||
-            snprintf(unchecked, sizeof(unchecked),
-                     "%.*s (words typed, unchecked because %s)", (int)typed.len,
-                     typed.data, problem) >= (int)sizeof(unchecked)) {
-            (void)snprintf(unchecked, sizeof(unchecked),
-                           "Words typed from a file, unchecked because %s",
-                           problem);
-        }
-        post->capture.title = assay_bytes_of(unchecked);
-    }
     return finish(post);
 }
 
@@ -176,7 +161,7 @@ enum cli_exit cli_post_of_private(const struct cli_posts *posts,
     if (posts->thread.is_chat) {
         note = "A chat that the desk keeps private";
     }
-    return cli_post_of_excerpt(posts, assay_bytes_of(note), NULL, post);
+    return cli_post_of_excerpt(posts, assay_bytes_of(note), post);
 }
 
 enum cli_exit cli_post_of_capture(const struct assay_capture *capture,

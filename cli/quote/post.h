@@ -17,10 +17,9 @@ enum cli_exit cli_post_describe(const struct cli_posts *posts,
                                 const struct fmt_post *from,
                                 struct cli_post *post);
 
-/* For words that are in no post. Unless problem is NULL, it says why they could
- * not be found in the file, and readers are told so. */
+/* For words that are in no post. */
 enum cli_exit cli_post_of_excerpt(const struct cli_posts *posts,
-                                  struct assay_bytes words, const char *problem,
+                                  struct assay_bytes words,
                                   struct cli_post *post);
 
 /* For a place without a quote in a private file: a note that stands for it. */

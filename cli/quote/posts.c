@@ -322,11 +322,15 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
         cli_quote_settle(page, finding->quoter, &found, &found_words);
 
     if (code == CLI_DONE) {
-        code = cli_post_of_excerpt(posts, cli_place_words(&found).exact,
-                                   page->problem, post);
+        code = page->problem == NULL
+                   ? cli_post_of_excerpt(posts, cli_place_words(&found).exact,
+                                         post)
+                   : cli_post_of_private(posts, post);
     }
     assay_buffer_clear(&found_words);
-    if (code != CLI_DONE) {
+    /* A copy with typed words would confirm them, and so it is no text. */
+    if (code != CLI_DONE || page->problem != NULL) {
+        post->capture.media_type = assay_bytes_of("application/octet-stream");
         return code;
     }
     place->exact = post->text;

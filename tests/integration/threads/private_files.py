@@ -89,12 +89,11 @@ def nothing_leaves_of_a_file_that_is_not_quoted(folder, _):
 
 def readers_learn_that_typed_words_are_unchecked(folder, _):
     desk = open_desk(folder)
-    scan = desk.write("scan.pdf", OTHERS["scan.pdf"])
-    for title, shown in ((), "Words typed from a file"), (("--title", "A letter"), "A letter (words typed"), \
-            (("--title", "ä" * 125), "Words typed from a file"):
-        claim = desk.run(*CLAIM, desk.run("capture", scan, *title))
+    for name in "scan.pdf", "a.bin":
+        claim = desk.run(*CLAIM, desk.run("capture", desk.write(name, OTHERS[name]), "--title", "A letter"))
         check("not checked" in desk.said, desk.said)
-        check(place_of(desk, claim)["archived"]["title"].startswith(shown), shown)
+        place = place_of(desk, claim)
+        same((place["state"], place["quote"], place["archived"]["title"]), ("not-text", QUOTE, "A letter"))
     same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
 
 
