@@ -25,6 +25,10 @@ def the_page_works(folder, start):
     def the_check_is_public():
         same(waiting("claim1", "verdict1", "source1"), [False, False, False])
 
+    def the_check_waits_for_its_hour():
+        [verdict] = ann.json("chain", guide.ids["claim1"])["verdicts"]
+        same([*waiting("claim1"), verdict["record"]["state"]["is_waiting"]], [True, True])
+
     def name_a_server():
         ann.run("desk", "remove", guide.node.id)  # Inviting Ben has added it.
         guide.ids["node1"] = start(new_ledger(folder, "server")).ready()["node"][0]
@@ -36,7 +40,7 @@ def the_page_works(folder, start):
         before={"Desk nodes": name_a_server},
         after={"Writing the reasons": the_draft_arrives,
                "Publish a check": the_check_is_public,
-               "Schedule a publication": lambda: same(waiting("claim1", "verdict1"), [True, True]),
+               "Schedule a publication": the_check_waits_for_its_hour,
                "Desk nodes": the_server_is_listed})
 
 
