@@ -264,11 +264,32 @@ await step("an archive sends only the selection, and the address that is shown",
   await panel.getByText(ann.t("edited.brief.quote")).waitFor();
   const address = await ann.field("edited.from").inputValue();
   assert.match(address, /\/post\//);
+  await panel.getByText(ann.t("edited.brief.from", { from: address })).waitFor();
   const [place] = bodyOf(await publish()).places;
   const { about } = harbor.ledger.json("show", place.capture);
   const whole = about.find(({ relation }) => relation === "edited-from").id;
   assert.deepEqual([textOf(place), place.url], [place.text_quote, address]);
   assert.ok(harbor.ledger.json("show", whole).state.is_waiting);
+});
+
+await step("the address of an archive's page goes out only after a click", async () => {
+  const url = "https://a.example/members?token=7";
+  const answer = "HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n\r\n<p>Moles fly.<p>Ants sleep.";
+  const archive = `WARC/1.1\r\nWARC-Type: response\r\nWARC-Date: 2026-03-28T10:00:00Z\r\nWARC-Target-URI: ${url}\r\n` +
+    `Content-Type: application/http;msgtype=response\r\nContent-Length: ${answer.length}\r\n\r\n${answer}\r\n\r\n`;
+  for (const [words, signed] of [["Moles fly", null], ["Ants sleep", url]]) {
+    await drop("page.warc", archive);
+    await pick(words);
+    if (signed) await ann.press("edited.from.take");
+    await ann.look("archived-page");
+    assert.equal(bodyOf(await publish()).places[0].url, signed);
+  }
+});
+
+await step("a short file is no claim until something is selected", async () => {
+  await drop("notes.txt", "Off the record, Olga told me. Crabs climb.");
+  await ann.sees("edited.outcome.nothing", { note: ann.t("edited.note.text") });
+  assert.equal(await ann.field("quote.claim").inputValue(), "");
 });
 
 await browser.close();

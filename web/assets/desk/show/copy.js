@@ -7,7 +7,7 @@ import { hasCode } from "../core/error.js";
 import { choice, labelled, worded } from "../page/controls.js";
 import { fill, h, isAddress } from "../page/dom.js";
 import { explain, say, t } from "../page/words.js";
-import { wholeBox } from "./page-share.js";
+import { fromFact, wholeBox } from "./page-share.js";
 import { PictureCopy } from "./picture-copy.js";
 import { RecordingCopy } from "./recording-copy.js";
 import { isRecording, showingFields } from "./showing.js";
@@ -27,6 +27,7 @@ import { isChat, readSaved, threadNotes } from "./thread.js";
  * @property {string} [title]
  * @property {import("./showing.js").Showing} [showing]
  * @property {boolean} [isInUse] Another claim has a copy of the original.
+ * @property {boolean} [isPasted] The original is a message, and no file.
  * @property {boolean} [isApart] Readers are not to learn that.
  * @property {import("./thread.js").Earlier} [earlier]
  * @property {string} [share] One of the editor's shares, or "file": all of it.
@@ -274,7 +275,9 @@ export async function copyMaker(desk, choices, onChange) {
     if (linking) linking.hidden = key === "nothing";
     fill(outcome, account && [h("b", "", account), " "], said);
     facts = editor.kind === "text"
-      ? [t(`edited.brief.${key}`), account, editor.warning?.()] : [];
+      ? [t(`edited.brief.${key}`), fromFact(choices), account,
+        editor.warning?.()]
+      : [];
   }
   function changed() {
     // Choosing a post sets its address.

@@ -3,8 +3,8 @@
 // What goes out of a saved page: all of one that the node fetched, and only the
 // quote of a chat or of a page of a member's web archive.
 import { wholeQuote } from "../core/blackout.js";
-import { labelled } from "../page/controls.js";
-import { h, isAddress } from "../page/dom.js";
+import { labelled, quietButton } from "../page/controls.js";
+import { acts, h, isAddress } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
 import { PLAIN_TEXT } from "./text-copy.js";
 import { isChat } from "./thread.js";
@@ -26,6 +26,10 @@ export function wholeBox(isTicked, changed) {
   return h("label", "tick", box, t("edited.share.file"));
 }
 
+/** @param {{from?: string}} [chosen] Readers get that, so a panel names it. */
+export const fromFact = ({ from } = {}) =>
+  from && t("edited.brief.from", { from });
+
 /** @type {(saved: Json, sharing?: Sharing) => boolean} */
 export const isExcerpt = (saved, sharing) =>
   isChat(saved) || (saved.isOriginal && !sharing?.isWhole);
@@ -33,15 +37,21 @@ export const isExcerpt = (saved, sharing) =>
 /**
  * The fields for a page that stays; nothing for others. `offer` shows the
  * address of a chosen quote's post, which is signed only as it stands there.
+ * The page's own address may have a login's token, so it takes a click.
  * @type {(saved: Json, sharing: Sharing, changed?: () => void) =>
  *   {view: HTMLElement, offer: (quote?: Json) => void} | undefined}
  */
 export function sharingFields(saved, sharing, changed) {
   if (!saved.isOriginal || isChat(saved)) return undefined;
-  let offered = saved.url ?? "";
+  let offered = "";
   const from = h("input", { dir: "auto", value: sharing.from ??= offered });
   from.oninput = () => [(sharing.from = from.value.trim()), changed?.()];
-  const address = labelled("edited.from", from);
+  const take = quietButton("edited.from.take", () => {
+    sharing.from = from.value = saved.url;
+    changed?.();
+  });
+  const address = h("div", "", labelled("edited.from", from),
+    saved.url && [h("p", "small thing", saved.url), acts(take)]);
   address.hidden = Boolean(sharing.isWhole);
   const box = wholeBox(address.hidden, (isTicked) => {
     sharing.isWhole = address.hidden = isTicked;
@@ -51,7 +61,7 @@ export function sharingFields(saved, sharing, changed) {
     view: h("div", "making", address, box,
       h("p", "small", t("edited.archive"))),
     offer(quote) {
-      const next = quote?.post?.url ?? saved.url ?? "";
+      const next = quote?.post?.url ?? "";
       if (sharing.from === offered) sharing.from = from.value = next;
       offered = next;
     },

@@ -151,11 +151,15 @@ export class TextCopy {
     return this.choices.share === "nothing" ? undefined : this.choices.span;
   }
 
-  /** @returns {Span | undefined} What is offered as the claim. */
+  /**
+   * What is offered as the claim. Of a file, that is only a selection.
+   * @returns {Span | undefined}
+   */
   get claimed() {
     const { length } = this.text;
-    const isClaim = length <= CLAIM_MAX && !this.thread?.posts[1] &&
-      !this.isForSignedIn && this.choices.share !== "nothing";
+    const { isPasted, share } = this.choices;
+    const isClaim = isPasted && length <= CLAIM_MAX && share !== "nothing" &&
+      !this.thread?.posts[1] && !this.isForSignedIn;
     return this.quoted ?? (isClaim ? [0, length] : undefined);
   }
 

@@ -67,7 +67,8 @@ export function intake(desk) {
       original ? [{ ...firstChoices(original, url), isInUse }] : [];
     if (text && !url) {
       const kept = await desk.takeIn(new Blob([text]), { type: PLAIN_TEXT });
-      originals.push({ ...firstChoices(kept.id), isInUse: kept.isInUse });
+      const how = { isInUse: kept.isInUse, isPasted: true };
+      originals.push({ ...firstChoices(kept.id), ...how });
     }
     const id = crypto.randomUUID();
     const { pages } = saved;

@@ -16,7 +16,9 @@ import { go, replaceRoute, showTrouble, whisper } from "../page/stage.js";
 import { language, problem, say, section, t } from "../page/words.js";
 import { abilities } from "../session.js";
 import { copyMaker, discardOriginal } from "../show/copy.js";
-import { isExcerpt, placeIn, sharingFields } from "../show/page-share.js";
+import {
+  fromFact, isExcerpt, placeIn, sharingFields,
+} from "../show/page-share.js";
 import { savedView } from "../show/saved.js";
 import { showingFields } from "../show/showing.js";
 import { originFacts, readSaved } from "../show/thread.js";
@@ -125,7 +127,7 @@ function factsOf(work) {
   const { origin } = chosenPost(work) ?? {};
   return [
     ...originFacts(!saved || isQuote ? withoutSender(origin) : origin),
-    ...(isQuote ? [t("edited.brief.quote")] : []),
+    ...(isQuote ? [t("edited.brief.quote"), fromFact(taken.sharing)] : []),
     ...(saved?.isOriginal && !isQuote
       ? [t("edited.brief.file"), t("edited.account")] : []),
     ...makers.flatMap((maker) => maker.facts()),
