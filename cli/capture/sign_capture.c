@@ -5,6 +5,7 @@
 #include "../render/stale.h"
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "../write/choices.h"
 #include "../write/originals.h"
 #include "../write/sign_post.h"
 #include "formats/text/display.h"
@@ -155,6 +156,11 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
     struct store_batch *batch = NULL;
     enum cli_exit code = cli_context_batch(context, &batch);
 
+    if (code != CLI_DONE) {
+        return code;
+    }
+    const uint64_t before_lsn = store_view_last_lsn(store_batch_view(batch));
+
     for (size_t part = 0; code == CLI_DONE && part < CAPTURE_PART_COUNT;
          part++) {
         if (!saved->has[part]) {
@@ -168,6 +174,10 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
             code = cli_signer_put(context, batch, run->signer,
                                   &run->builder.store, &run->ids[part]);
         }
+    }
+    if (code == CLI_DONE && !run->is_live) {
+        code = cli_choices_guard(context, &(struct store_act){.batch = batch},
+                                 before_lsn);
     }
     code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {

@@ -106,7 +106,8 @@ enum assay_err blackout_plan(struct blackout *blackout,
                              struct store_view *view);
 
 /* Carries out an allowed plan of this batch. Also the errors of signing and of
- * files, and ASSAY_E_LIMIT if a copy is too large for a record. */
+ * files, and ASSAY_E_LIMIT if a copy is too large for a record. It sets the
+ * refusal if only an editor may cancel a schedule; drop the batch then. */
 ASSAY_MUST_CHECK
 enum assay_err blackout_write(struct blackout *blackout,
                               struct store_batch *batch);

@@ -17,6 +17,7 @@ struct guard {
     struct store_act *act;
     struct blackout_known known;
     const struct blackout_outgoing *outgoing;
+    const struct assay_buffer *only; /* Phrases; NULL for all. */
     struct assay_buffer ranges;
     bool is_undecided;
     bool is_refused;
@@ -136,6 +137,20 @@ static void search_file(struct guard *guard, const struct assay_id *id)
     assay_buffer_clear_for(&text, &guard->ranges);
 }
 
+static void keep_only(struct assay_buffer *phrases,
+                      const struct assay_buffer *only)
+{
+    struct fmt_phrase *all = system_array_items(phrases);
+    size_t count = 0;
+
+    for (size_t i = 0; i < phrases->len / sizeof(*all); i++) {
+        if (blackout_phrases_have(only, all[i])) {
+            all[count++] = all[i];
+        }
+    }
+    phrases->len = count * sizeof(*all);
+}
+
 static bool search_record(void *context, struct blackout_outgoing *outgoing)
 {
     struct guard *guard = context;
@@ -143,8 +158,16 @@ static bool search_record(void *context, struct blackout_outgoing *outgoing)
 
     guard->outgoing = outgoing;
     blackout_known_load(&guard->known, &outgoing->team, &outgoing->row);
+    if (guard->only != nullptr) {
+        keep_only(&guard->known.phrases, guard->only);
+        keep_only(&guard->known.all, guard->only);
+    }
     if (guard->known.phrases.len == 0 &&
         (!guard->known.is_private || guard->known.all.len == 0)) {
+        return true;
+    }
+    if (outgoing->body.kind == ASSAY_KIND_CAPTURE) {
+        search_file(guard, &outgoing->row.record.id);
         return true;
     }
     blackout_body_each(&outgoing->body, search_text, guard);
@@ -155,6 +178,27 @@ static bool search_record(void *context, struct blackout_outgoing *outgoing)
         }
     }
     return true;
+}
+
+static void end(struct guard *guard)
+{
+    blackout_known_clear_for(&guard->known, &guard->ranges);
+    (void)store_act_ok(guard->act, assay_buffer_err(&guard->ranges));
+    assay_buffer_clear(&guard->ranges);
+}
+
+bool blackout_guard_stops(struct store_act *act,
+                          const struct assay_record *schedule,
+                          const struct assay_buffer *phrases)
+{
+    struct store_view *view = store_act_view(act);
+    struct guard guard = {.act = act,
+                          .known = {.view = view, .wants_material = true},
+                          .only = phrases};
+
+    blackout_outgoing_planned(view, &act->by, schedule, search_record, &guard);
+    end(&guard);
+    return guard.is_undecided;
 }
 
 void blackout_guard(struct store_act *act, uint64_t after_lsn)
@@ -169,9 +213,7 @@ void blackout_guard(struct store_act *act, uint64_t after_lsn)
     (void)store_act_ok(act, blackout_outgoing_each(store_view_ledger(view),
                                                    view, after_lsn,
                                                    search_record, &guard));
-    blackout_known_clear_for(&guard.known, &guard.ranges);
-    (void)store_act_ok(act, assay_buffer_err(&guard.ranges));
-    assay_buffer_clear(&guard.ranges);
+    end(&guard);
     (void)store_act_need(act, !guard.is_refused, STORE_REFUSAL_BARRED_WORDS,
                          nullptr);
     (void)store_act_need_field(act, !guard.is_undecided,

@@ -18,4 +18,10 @@
  * also asks senders.h. */
 void blackout_guard(struct store_act *act, uint64_t after_lsn);
 
+/* Whether it would refuse what a schedule publishes, for one of these phrases.
+ * The act has no answers. */
+bool blackout_guard_stops(struct store_act *act,
+                          const struct assay_record *schedule,
+                          const struct assay_buffer *phrases);
+
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "known.h"
 
+#include "../capture/file_kind.h"
 #include "notes.h"
 #include "store/chain/withheld.h"
 #include "store/refs.h"
@@ -32,31 +33,49 @@ static void load_from_same_file(struct blackout_known *known,
     }
 }
 
+static bool is_local(struct store_view *view, const struct assay_id *id)
+{
+    struct assay_capture file;
+    struct store_row row;
+
+    return store_view_by_id(view, id, &row) == ASSAY_OK &&
+           capture_file_is(&row.record, &file) && capture_file_is_local(&file);
+}
+
 /* What was blacked out when a message was taken in is noted on its original.
  * Checks that only cite the same web page have nothing to do with each other.
  */
+static void load_from_file(struct blackout_known *known,
+                           const struct store_row *file)
+{
+    const struct assay_id *original =
+        assay_record_about(&file->record, ASSAY_REL_EDITED_FROM);
+    const struct assay_id *whole = blackout_taken_from(&file->record);
+
+    blackout_notes_load(known->view, &known->team, original, &known->phrases);
+    if (!known->wants_material) {
+        return;
+    }
+    const bool is_private =
+        (original != NULL && store_is_draft(known->view, original)) ||
+        is_local(known->view, whole != NULL ? whole : &file->record.id);
+
+    known->is_private |= is_private;
+    if (is_private || whole != NULL) {
+        load_from_same_file(known, file);
+    }
+}
+
 static void load_from_originals(struct blackout_known *known,
                                 const struct assay_payload *payload)
 {
-    struct store_row copy;
+    struct store_row file;
 
     for (size_t i = 0; i < payload->about_count; i++) {
-        if (payload->about[i].relation != ASSAY_REL_CAPTURE ||
-            store_view_by_id(known->view, &payload->about[i].id, &copy) !=
+        if (payload->about[i].relation == ASSAY_REL_CAPTURE &&
+            store_view_by_id(known->view, &payload->about[i].id, &file) ==
                 ASSAY_OK) {
-            continue;
-        }
-        const struct assay_id *original =
-            assay_record_about(&copy.record, ASSAY_REL_EDITED_FROM);
-
-        blackout_notes_load(known->view, &known->team, original,
-                            &known->phrases);
-        if (known->wants_material &&
-            (original != NULL ||
-             assay_record_about(&copy.record, ASSAY_REL_POST_OF) != NULL)) {
-            known->is_private |=
-                original != NULL && store_is_draft(known->view, original);
-            load_from_same_file(known, &copy);
+            load_from_file(known, &file);
         }
     }
 }
@@ -117,6 +136,10 @@ void blackout_known_load(struct blackout_known *known,
     }
     for (size_t i = 0; i < all->count; i++) {
         load_from_wording(known, &all->claims[i].id);
+    }
+    if (known->wants_material &&
+        row->record.payload.kind == ASSAY_KIND_CAPTURE) {
+        load_from_file(known, row);
     }
     fmt_phrases_drop_repeats(&known->phrases);
     if (known->is_private && !known->has_all) {

@@ -19,15 +19,15 @@ struct blackout_known {
     struct assay_id team;
     struct store_wordings wordings;
     struct assay_buffer phrases; /* Of the check, and of the same files. */
-    /* The check quotes private material. No hash tells a later export of a chat
-     * from another chat, so all the team's phrases count. */
+    /* The check has private material or a local file. No hash tells a later
+     * export of a chat from another chat, so all the team's phrases count. */
     bool is_private;
     bool has_all;
     struct assay_buffer all;
     struct blackout_same_file same;
 };
 
-/* Loads the phrases for the check that a record is part of. */
+/* Loads the phrases for a file, or for the check that a record is part of. */
 void blackout_known_load(struct blackout_known *known,
                          const struct assay_id *team,
                          const struct store_row *row);

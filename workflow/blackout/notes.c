@@ -133,10 +133,9 @@ struct fmt_phrase blackout_phrase_of_file(const struct assay_capture *file)
     return phrase;
 }
 
-bool blackout_phrases_have_file(const struct assay_buffer *phrases,
-                                const struct assay_capture *file)
+bool blackout_phrases_have(const struct assay_buffer *phrases,
+                           struct fmt_phrase wanted)
 {
-    const struct fmt_phrase wanted = blackout_phrase_of_file(file);
     const struct fmt_phrase *all = system_array_items(phrases);
 
     for (size_t i = 0; i < phrases->len / sizeof(*all); i++) {
@@ -145,6 +144,12 @@ bool blackout_phrases_have_file(const struct assay_buffer *phrases,
         }
     }
     return false;
+}
+
+bool blackout_phrases_have_file(const struct assay_buffer *phrases,
+                                const struct assay_capture *file)
+{
+    return blackout_phrases_have(phrases, blackout_phrase_of_file(file));
 }
 
 void blackout_note_write_phrases(const struct assay_buffer *phrases,

@@ -27,6 +27,8 @@ bool blackout_note_repeat(struct assay_bytes note, struct assay_bytes author,
 /* A file is remembered as a phrase without a length, which no text has. */
 struct fmt_phrase blackout_phrase_of_file(const struct assay_capture *file);
 
+bool blackout_phrases_have(const struct assay_buffer *phrases,
+                           struct fmt_phrase wanted);
 bool blackout_phrases_have_file(const struct assay_buffer *phrases,
                                 const struct assay_capture *file);
 

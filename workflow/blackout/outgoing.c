@@ -4,10 +4,12 @@
 #include "formats/quote/phrases.h"
 #include "notes.h"
 #include "protocol/kind_row.h"
+#include "protocol/kinds/plan.h"
 #include "protocol/reading/reading.h"
 #include "protocol/record/earlier.h"
 #include "store/chain/withheld.h"
 #include "store/desk/gate.h"
+#include "store/handle.h"
 #include "store/log.h"
 #include "store/public/cover.h"
 
@@ -15,6 +17,7 @@ struct visiting {
     struct blackout_outgoing outgoing;
     blackout_outgoing_fn visit;
     void *context;
+    bool is_planned;
     bool has_stopped;
 };
 
@@ -32,10 +35,29 @@ static void offer(struct visiting *visiting, const struct store_row *row)
 
     outgoing->row = *row;
     if (!visiting->has_stopped && is_for_readers(row->record.payload.kind) &&
-        store_gate_shows(outgoing->view, STORE_ANYBODY, &row->record,
-                         &is_public) == ASSAY_OK &&
-        is_public && blackout_body_read(&row->record, &outgoing->body)) {
+        (visiting->is_planned ||
+         (store_gate_shows(outgoing->view, STORE_ANYBODY, &row->record,
+                           &is_public) == ASSAY_OK &&
+          is_public)) &&
+        blackout_body_read(&row->record, &outgoing->body)) {
         visiting->has_stopped = !visiting->visit(visiting->context, outgoing);
+    }
+}
+
+static void offer_with_released(struct visiting *visiting,
+                                const struct store_row *row)
+{
+    struct store_view *view = visiting->outgoing.view;
+    struct store_row released;
+
+    offer(visiting, row);
+    for (size_t i = 0; i < row->record.payload.about_count; i++) {
+        const struct assay_about *about = &row->record.payload.about[i];
+
+        if (about->relation == ASSAY_REL_RELEASES &&
+            store_view_by_id(view, &about->id, &released) == ASSAY_OK) {
+            offer(visiting, &released);
+        }
     }
 }
 
@@ -48,7 +70,6 @@ enum assay_err blackout_outgoing_each(struct store_ledger *ledger,
                                 .visit = visit,
                                 .context = context};
     struct store_row row = {.lsn = after_lsn};
-    struct store_row released;
     struct store_log log;
     enum assay_err err = ASSAY_OK;
 
@@ -58,17 +79,33 @@ enum assay_err blackout_outgoing_each(struct store_ledger *ledger,
                ASSAY_OK) {
         visiting.outgoing.team = log.team;
         visiting.outgoing.grant = log.grant;
-        offer(&visiting, &row);
-        for (size_t i = 0; i < row.record.payload.about_count; i++) {
-            const struct assay_about *about = &row.record.payload.about[i];
-
-            if (about->relation == ASSAY_REL_RELEASES &&
-                store_view_by_id(view, &about->id, &released) == ASSAY_OK) {
-                offer(&visiting, &released);
-            }
-        }
+        offer_with_released(&visiting, &row);
     }
     return assay_allow_not_found(err);
+}
+
+void blackout_outgoing_planned(struct store_view *view,
+                               const struct assay_authority *by,
+                               const struct assay_record *schedule,
+                               blackout_outgoing_fn visit, void *context)
+{
+    struct visiting visiting = {.outgoing = {.ledger = store_view_ledger(view),
+                                             .view = view,
+                                             .team = by->team,
+                                             .grant = by->grant},
+                                .visit = visit,
+                                .context = context,
+                                .is_planned = true};
+    struct store_row row = {};
+    struct assay_plan plan;
+
+    for (size_t i = 0; assay_plan_read(schedule, &plan) && i < plan.count;
+         i++) {
+        if (assay_record_parse(plan.items[i].envelope, plan.items[i].body,
+                               &row.record, NULL) == ASSAY_OK) {
+            offer_with_released(&visiting, &row);
+        }
+    }
 }
 
 bool blackout_outgoing_file(const struct blackout_outgoing *outgoing,

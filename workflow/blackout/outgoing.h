@@ -32,6 +32,12 @@ enum assay_err blackout_outgoing_each(struct store_ledger *ledger,
                                       blackout_outgoing_fn visit,
                                       void *context);
 
+/* Visits those that a schedule of the member's team would publish. */
+void blackout_outgoing_planned(struct store_view *view,
+                               const struct assay_authority *by,
+                               const struct assay_record *schedule,
+                               blackout_outgoing_fn visit, void *context);
+
 /* False unless the id is that of a capture of the team, which can be read. */
 bool blackout_outgoing_file(const struct blackout_outgoing *outgoing,
                             const struct assay_id *id,

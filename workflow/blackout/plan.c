@@ -214,6 +214,27 @@ static void decide_file(const struct step *step)
     }
 }
 
+/* A verdict's reasons may show a picture whose source it doesn't cite. */
+static bool shows_copied(const struct step *step)
+{
+    const struct assay_bytes body = step->record->body;
+    char name[ASSAY_ID_TEXT_MAX];
+
+    for (size_t i = 0; i < step->blackout->part_count; i++) {
+        const struct blackout_part *other = &step->blackout->parts[i];
+
+        if (other->is_copied && (other->kind == ASSAY_KIND_CAPTURE ||
+                                 other->kind == ASSAY_KIND_SOURCE)) {
+            assay_id_format(assay_id_type_of_kind(other->kind), other->id.hash,
+                            name);
+            if (assay_ascii_find(body, 0, name) < body.len) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static bool names_copied(const struct step *step)
 {
     const struct assay_payload *payload = &step->record->payload;
@@ -232,7 +253,7 @@ static bool names_copied(const struct step *step)
             return true;
         }
     }
-    return false;
+    return payload->kind == ASSAY_KIND_VERDICT && shows_copied(step);
 }
 
 /* The ledger erases notes with what they are on, and unfinished verdicts with

@@ -17,7 +17,7 @@ struct finding {
     struct blackout_same_file *same;
 };
 
-static const struct assay_id *taken_from(const struct assay_record *file)
+const struct assay_id *blackout_taken_from(const struct assay_record *file)
 {
     const struct assay_id *original =
         assay_record_about(file, ASSAY_REL_EDITED_FROM);
@@ -75,7 +75,7 @@ static void add_same_bytes(struct extension *extension, const uint8_t *sha256)
 static void add_related(struct extension *extension,
                         const struct assay_record *file)
 {
-    const struct assay_id *whole = taken_from(file);
+    const struct assay_id *whole = blackout_taken_from(file);
     struct store_walk *walk = &extension->walk;
     struct assay_capture about = {};
     struct store_row row;
@@ -92,7 +92,7 @@ static void add_related(struct extension *extension,
     }
     while (store_walk_next(walk, &file->id, ASSAY_KIND_CAPTURE, &lsn, &row)) {
         if (extension->only_twins ? store_parts_is_unedited_copy(&row.record)
-                                  : taken_from(&row.record) != NULL) {
+                                  : blackout_taken_from(&row.record) != NULL) {
             add_file(extension, &row);
         }
     }

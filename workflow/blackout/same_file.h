@@ -26,6 +26,9 @@ struct blackout_same_file {
     struct assay_buffer phrases;
 };
 
+/* The original of a copy, the thread of a post, or NULL. */
+const struct assay_id *blackout_taken_from(const struct assay_record *file);
+
 /* Adds to a set of captures their originals, posts and copies, and the captures
  * of the same bytes, as far as a team may know of them. The view's errors;
  * ASSAY_E_NOMEM. */

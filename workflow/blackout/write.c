@@ -2,12 +2,14 @@
 /* Makes the records of a black-out: copies, then retractions, then notes. */
 #include "parts.h"
 
+#include "guard.h"
 #include "notes.h"
 #include "protocol/rules/article.h"
 #include "store/chain/chain.h"
 #include "store/desk/schedule.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
+#include "store/lists.h"
 #include "store/public/file_cover.h"
 #include "store/public/removal.h"
 #include "store/view_rules.h"
@@ -409,19 +411,65 @@ static void erase_all(struct blackout *blackout, struct store_batch *batch,
     }
 }
 
-static void note_phrases(struct blackout *blackout, size_t check_index)
+static void note_phrases(struct blackout *blackout, size_t check_index,
+                         const struct assay_buffer *phrases)
 {
-    struct assay_buffer phrases = {};
     struct assay_buffer note = {0};
     struct store_draft record = reply(
         blackout, ASSAY_KIND_NOTE,
         blackout_new_id(blackout, &blackout->checks[check_index].claim), true);
 
+    blackout_note_write_phrases(phrases, check_index > 0, &note);
+    sign_text(blackout, &record, blackout_keep(blackout, &note));
+}
+
+/* No guard is asked at a schedule's hour. So this cancels those of other checks
+ * that it would refuse, now that the phrases are noted. */
+static void cancel_others(struct blackout *blackout, struct store_batch *batch,
+                          const struct assay_buffer *phrases)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_SCHEDULE};
+    struct store_act act = {.batch = batch, .by = blackout->by};
+    struct store_schedule schedule;
+    struct store_target target;
+    uint64_t lsn = 0;
+
+    while (store_act_found(&act, store_list_next(store_batch_view(batch),
+                                                 &query, &lsn, &target.row))) {
+        const struct assay_record *record = &target.row.record;
+        struct store_view *view = store_batch_view(batch);
+
+        if (!blackout_is_of_team(view, record, &act.by.team) ||
+            !store_act_found(&act,
+                             store_schedule_of(view, &target.row, &schedule)) ||
+            schedule.state == STORE_SCHEDULE_OVER ||
+            !blackout_guard_stops(&act, record, phrases) ||
+            !store_act_find(&act, &schedule.id, 0, &target)) {
+            continue;
+        }
+        if (!store_act_may_retract(&act, &target.item)) {
+            blackout->refusal = BLACKOUT_NEEDS_EDITOR;
+            break;
+        }
+        cancel(blackout, batch,
+               &(struct blackout_part){.id = schedule.id, .lsn = lsn});
+    }
+    blackout_is_ok(blackout, act.err);
+}
+
+static void remember(struct blackout *blackout, struct store_batch *batch)
+{
+    struct assay_buffer phrases = {};
+
     blackout_list_remembered(blackout, &phrases);
     fmt_phrases_drop_repeats(&phrases);
-    blackout_note_write_phrases(&phrases, check_index > 0, &note);
-    assay_buffer_clear_for(&phrases, &note);
-    sign_text(blackout, &record, blackout_keep(blackout, &note));
+    blackout_is_ok(blackout, assay_buffer_err(&phrases));
+    for (size_t i = 0; i < blackout->check_count; i++) {
+        note_phrases(blackout, i, &phrases);
+    }
+    cancel_others(blackout, batch, &phrases);
+    assay_buffer_clear(&phrases);
 }
 
 enum assay_err blackout_write(struct blackout *blackout,
@@ -434,9 +482,7 @@ enum assay_err blackout_write(struct blackout *blackout,
     erase_all(blackout, batch, true);
     /* An erasure spares the notes that its author writes after it. */
     copy_all(blackout, batch, true);
-    for (size_t i = 0; i < blackout->check_count; i++) {
-        note_phrases(blackout, i);
-    }
+    remember(blackout, batch);
     blackout->claim = blackout_new_id(blackout, &blackout->claim);
     return blackout->err;
 }

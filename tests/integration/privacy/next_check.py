@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A chat stays private, and its next check can't publish what was blacked out."""
 
+import itertools
 import json
 import re
 import zipfile
@@ -132,6 +133,54 @@ def without_drafts_each_command_is_refused(folder, _):
     same(found_in(desk.export(), {NAME}), set())
 
 
+NOTES = f"{NAME} poisoned the tap water. {NAME} also stole the bike.\n"
+BIKE = f"{NAME} also stole the bike."
+
+
+def publish_notes(desk, *options):
+    claim = desk.run(*quoting(desk.write("n1.txt", NOTES), f"{NAME} poisoned the tap water."), *options)
+    desk.add_verdict(claim, "false", "No.")
+    return claim
+
+
+def a_whole_file_is_refused(folder, _):
+    for number, (is_open, first) in enumerate(itertools.product((False, True), ((), ("--whole",)))):
+        desk = new_desk(folder, f"desk{number}", is_open=is_open).keep_files()
+        desk.run("blackout", publish_notes(desk, *first), "--words", NAME)
+        for file in desk.folder / "n1.txt", desk.write("n2.txt", NOTES + "It rains."):
+            for words in (quoting(file, BIKE), quoting(file, "the bike"), ("capture", file)):
+                desk.refuses(NAME, *words, "--whole", *(() if is_open else ("--publish",)), code=3)
+            original = desk.run("capture", file)
+            desk.refuses(NAME, "publish", original, code=3)
+        desk.run("capture", desk.write("other.txt", "The pool is shut."), "--whole", "--publish")
+        same(found_in(desk.export(), {NAME, "pool is shut"}), {"pool is shut"})
+        desk.run("publish", original, "--publish-blacked-out")
+        same(found_in(desk.export(), {NAME}), {NAME})
+
+
+def a_blackout_cancels_the_schedules_that_have_its_words(folder, _):
+    desk = staffed_desk(folder, ("--signoffs", "0", "--hold", "yes")).keep_files()
+
+    def schedule(name, quote, *options):
+        claim = desk.by("cyd", *quoting(desk.write(name, f"{name}\n{NOTES}"), quote))
+        return desk.by("cyd", "verdict", "add", claim, "--rating", "false", "--rationale", "No.",
+                       "--at", "2099-01-01T00:00Z", *options)
+
+    def cancelled(*words):
+        return [each["id"] for each in desk.json(*words, "--dry-run", by="cyd")["schedules"]]
+
+    first = desk.by("ben", *quoting(desk.write("n1.txt", NOTES), f"{NAME} poisoned the tap water."))
+    named = schedule("n2.txt", BIKE)
+    schedule("n3.txt", "the tap water")
+    blackout = "blackout", first, "--words", NAME
+    desk.refuses("Ask an editor", *blackout, by="ben", code=3)
+    same(cancelled(*blackout), [named])
+    first = desk.by("cyd", *blackout)
+    check(desk.state(named)["retraction"], "the schedule is still set")
+    schedule("n4.txt", BIKE, "--publish-blacked-out")
+    same(cancelled("blackout", first, "--words", "poisoned"), [])
+
+
 def the_markdown_of_whatsapp_web_is_a_chat(folder, _):
     desk = new_desk(folder)
     with zipfile.ZipFile(desk.write("chat.zip", ""), "w") as export:
@@ -157,5 +206,7 @@ main([
     only_an_editor_lets_the_words_out,
     a_longer_word_in_the_last_version_lets_nothing_out,
     without_drafts_each_command_is_refused,
+    a_whole_file_is_refused,
+    a_blackout_cancels_the_schedules_that_have_its_words,
     the_markdown_of_whatsapp_web_is_a_chat,
 ])

@@ -147,7 +147,7 @@ def an_erased_picture_is_not_published_again(folder, _):
     claim, photo = new_check(desk, "--capture", screenshot, "--show", "picture")
     claim = desk.run("blackout", claim, "--file", screenshot)
     again = ("source", "add", claim, "--stance", "context", "--show", "picture",
-             "--capture", picture(desk, "white", "--title", "Again"))
+             "--capture", desk.folder / "white.png")
     desk.refuses("blacked this out before", *again, code=3)
     same(shown(desk, claim), {photo})
     desk.run(*again, "--publish-blacked-out")
@@ -184,6 +184,21 @@ def a_covered_picture_takes_the_old_ones_place(folder, _):
              [1, "erased", "erased"])
         same(found_in(ledger.path / "captures", {"Wombat"}), set())
         ledger.run("check", "--complete")
+
+
+def a_cover_reaches_reasons_that_cite_no_source(folder, _):
+    desk = new_desk(folder, is_open=False).keep_files()
+    claim = desk.add_claim("It fell.")
+    show(desk, claim, picture(desk, "white"))
+    old = desk.json("chain", claim)["sources"][0]["place"]["capture"]
+    desk.run("verdict", "add", claim, "--rating", "false", "--markdown", "--rationale", f"![p]({old})")
+    claim = desk.run("blackout", claim, "--file", old, "--cover", covered(desk))
+    new, = shown(desk, claim) - {old}
+    same([each["rationale"] for each in desk.json("chain", claim)["verdicts"] if each["is_current"]],
+         [f"![p]({new})"])
+    for words in ("capture",), ("claim", "add", "--text", "Again.", "--capture"):
+        desk.refuses("blacked this out before", *words, desk.folder / "white.png", "--whole", "--publish",
+                     code=3)
 
 
 def a_cover_must_fit(folder, _):
@@ -320,5 +335,5 @@ main([pictures_stay_if_a_hidden_wording_has_quoted_a_text, pictures_stay_if_a_hi
       files_that_may_have_the_name_in_a_picture_are_listed,
       a_page_with_a_screenshot_is_listed_and_goes_with_it,
       other_checks_of_the_same_material_are_named,
-      a_covered_picture_takes_the_old_ones_place, a_cover_must_fit,
+      a_covered_picture_takes_the_old_ones_place, a_cover_reaches_reasons_that_cite_no_source, a_cover_must_fit,
       an_erased_picture_is_not_published_again, a_private_originals_copies_go_together, another_check_of_a_chat_is_named])
