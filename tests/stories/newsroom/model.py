@@ -28,7 +28,6 @@ class Text:
         self.is_hidden = False
         self.mends = None  # The text of which it is a minor edit.
         self.reason = None  # The marker in the public reason for withdrawing a source.
-        self.edit = None  # The draft of a correction to which a new source belongs.
 
     @property
     def id(self):
@@ -49,8 +48,7 @@ class Verdict(Text):
         self.label = None  # The word of its desk, sheet or article.
         self.own_day = None  # On which it became public.
         self.stated_day = None  # Of an import.
-        self.known = []  # The check's sources when it was written,
-        self.cited = []  # and those of them that it cites.
+        self.cited = []  # The sources that it cites.
         self.repeats = None  # The published verdict whose rating it was written with.
 
     @property
@@ -144,22 +142,16 @@ class Check:
         return (not wording.is_public and wording is not self.wordings[-1] or
                 bool(verdict.repeats and verdict.repeats.is_withdrawn))
 
-    def stays(self, source, approver):
-        """A new source stays out of a colleague's correction that has replaced its own without
-        citing it, or that came before it and lacks its author's approval (records.md, 12.12)."""
-        verdict = self.pending
-        if not (self.verdicts and verdict) or source in verdict.cited:
-            return False
-        if source.edit:
-            return source.edit.author != verdict.author
-        return source not in verdict.known and source.author not in (verdict.author, approver)
-
-    def going_with(self, wording, approver=None):
-        """A wording's sources, and all others if it is the newest."""
+    def going_with(self, wording, verdict=None):
+        """A wording, and the sources that go out with it or its verdict (records.md, 12.1)."""
+        cited = verdict.cited if verdict else []
+        is_first = not (cited or self.verdicts if verdict else
+                        any(each.is_public for each in self.wordings))
         return [wording, *(source for source in self.sources
                            if not (source.is_withdrawn or source.is_wiped) and
-                           not self.stays(source, approver) and
-                           wording in (source.wording, self.wordings[-1]))]
+                           (source in cited or
+                            is_first and source.author == (verdict or wording).author and
+                            wording in (source.wording, self.wordings[-1])))]
 
     def publish(self, texts, day):
         for text in texts:

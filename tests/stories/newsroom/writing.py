@@ -124,15 +124,12 @@ def judge(turn, check):
             ["verdict", {"claim": on, "rating": verdict.rating, "rationale": why,
                          "publish": publishes}],
             turn.is_smuggling() and [forged.verdict(on, why, [it.id for it in check.verdicts])]):
-        verdict.known = list(check.sources)
-        verdict.cited = verdict.known if cites and turn.way != "desk" else []
-        for each in check.sources:
-            if check.verdicts and not each.is_public and each.author == verdict.author:
-                each.edit = each.edit or verdict
+        if cites and turn.way != "desk":
+            verdict.cited = [each for each in check.sources if not each.is_hidden]
         check.drafts.append(verdict)
         check.pending, check.planned = verdict, []
         if publishes:
-            check.publish([verdict, *check.going_with(verdict.wording)], turn.world.today())
+            check.publish([verdict, *check.going_with(verdict.wording, verdict)], turn.world.today())
 
 
 @action(3, WRITERS, any_check, "claim correct")
@@ -174,8 +171,7 @@ def publish(turn, check):
 def sign_off(turn, check, at_s=None):
     """Gives what goes out. A draft that the root key signed only needs publishing."""
     verdict = check.pending
-    approver = turn.is_editor and turn.world.people[turn.who].key
-    going = [verdict, *check.going_with(verdict.wording, approver)]
+    going = [verdict, *check.going_with(verdict.wording, verdict)]
     is_roots = verdict.author == turn.world.people["root"].key
     may = (turn.is_editor and not check.is_stale(verdict) and
            (is_roots or not turn.has_written(verdict)))
