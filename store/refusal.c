@@ -53,7 +53,8 @@ static const struct {
                                          "Publishing can't be undone."},
     [STORE_REFUSAL_STAYS_INSIDE] = {"forbidden",
                                     "This record stays in the desk."},
-    [STORE_REFUSAL_ON_A_DRAFT] = {"invalid", "Publish the claim first."},
+    [STORE_REFUSAL_ON_A_DRAFT] = {"invalid",
+                                  "Publish the claim or source first."},
     [STORE_REFUSAL_NEEDS_SIGNOFF] = {"needs-signoff",
                                      "The verdict needs another approval."},
     [STORE_REFUSAL_REPLACES_PUBLIC] =

@@ -163,6 +163,9 @@ static const struct row {
     {STORE_REFUSAL_STAYS_INSIDE, CLI_REFUSED, NULL,
      "{id} is a note for colleagues, which stays in the desk. See: assay list "
      "waiting"},
+    {STORE_REFUSAL_ON_A_DRAFT, CLI_REFUSED, "verdict",
+     "the verdict cites or shows {id}, which would stay a draft. Have it "
+     "published first. If it is your team's, add: --cite {id}"},
     {STORE_REFUSAL_ON_A_DRAFT, CLI_REFUSED, NULL,
      "{id} has to be published first. See: assay list waiting"},
     {STORE_REFUSAL_NEEDS_SIGNOFF, CLI_REFUSED, NULL,

@@ -83,6 +83,23 @@ static bool is_authors(struct store_walk *walk, const struct store_row *source)
            (gathering->kept == nullptr || was_planned(walk, &source->record));
 }
 
+/* An edit of a draft source takes its place in the verdicts that cite it. */
+static bool follows_cited(struct store_view *view,
+                          const struct assay_record *source,
+                          const struct assay_record *subject)
+{
+    for (size_t i = 0; i < source->payload.about_count; i++) {
+        const struct assay_about *about = &source->payload.about[i];
+
+        if (about->relation == ASSAY_REL_EDIT_OF &&
+            assay_record_names(subject, ASSAY_REL_CITES, &about->id) &&
+            store_is_draft(view, &about->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_chosen(struct store_walk *walk, const struct assay_record *claim,
                       struct store_row *source)
 {
@@ -91,6 +108,7 @@ static bool is_chosen(struct store_walk *walk, const struct assay_record *claim,
 
     (void)claim;
     if (is_authors(walk, source) ||
+        follows_cited(walk->view, &source->record, subject) ||
         store_edited_goes_with(walk->view, &source->record, subject)) {
         take(walk, source);
     }

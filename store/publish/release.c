@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "release.h"
 
+#include "../chain/withheld.h"
 #include "../desk/stale_draft.h"
 #include "../fact_check/whole.h"
+#include "../refs.h"
 #include "bundle.h"
 #include "edited.h"
 #include "protocol/kinds/plan.h"
+#include "protocol/kinds/verdict.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
 #include "protocol/rules/holding.h"
 #include "same_verdict.h"
@@ -15,6 +19,9 @@
 /* Ids in one publish record. A neighbour may get each of these records twice,
  * and 64 repeats in a row count against the sender. */
 #define RELEASES_MAX 60
+
+/* "capture1", 52 characters of data and 6 of the checksum. */
+#define CAPTURE_ID_LEN 66
 
 static void check_kept(struct store_release *plan,
                        const struct assay_record *record,
@@ -153,6 +160,94 @@ static void check_whole(struct store_view *view,
     plan->is_incomplete |= lacks_record || lacks_text;
 }
 
+/* Whether readers will have a claim or source that names a record. */
+static bool is_named_outside(struct store_view *view,
+                             const struct store_release *plan,
+                             const struct assay_id *id, enum assay_kind kind)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(view, id, kind, &lsn, &row) == ASSAY_OK) {
+        if (store_lsn_set_has(&plan->records, lsn) ||
+            !store_is_draft(view, &row.record.id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Readers get each cited source, or its next version. */
+static void check_cited(struct store_view *view,
+                        const struct assay_record *record,
+                        struct store_release *plan)
+{
+    struct store_stage stage;
+    struct store_row row;
+
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        if (about->relation == ASSAY_REL_CITES &&
+            store_stage_find(view, &about->id, &row, &stage) == ASSAY_OK &&
+            stage.waits && !store_lsn_set_has(&plan->records, row.lsn)) {
+            store_release_refuse_if(
+                plan,
+                !is_named_outside(view, plan, &about->id, ASSAY_KIND_SOURCE),
+                stage.is_dropped ? STORE_REFUSAL_DROPPED
+                                 : STORE_REFUSAL_ON_A_DRAFT,
+                &row.record);
+        }
+    }
+}
+
+static void check_picture(struct store_view *view,
+                          const struct assay_id *capture,
+                          struct store_release *plan)
+{
+    struct store_stage stage;
+    struct store_row row;
+    uint64_t lsn = 0;
+    const bool is_left =
+        !is_named_outside(view, plan, capture, ASSAY_KIND_CLAIM) &&
+        !is_named_outside(view, plan, capture, ASSAY_KIND_SOURCE);
+
+    while (is_left &&
+           store_refs_next(view, capture, ASSAY_KIND_SOURCE, &lsn, &row) ==
+               ASSAY_OK &&
+           store_stage_of(view, &row, &stage) == ASSAY_OK) {
+        store_release_refuse_if(plan, !stage.is_dropped,
+                                STORE_REFUSAL_ON_A_DRAFT, &row.record);
+    }
+}
+
+/* The reasons show a picture only if its source goes out, too. */
+static void check_pictures(struct store_view *view,
+                           const struct assay_record *record,
+                           struct store_release *plan)
+{
+    struct assay_verdict verdict;
+    struct assay_id_prefix prefix;
+    struct assay_id capture;
+
+    if (record->payload.kind != ASSAY_KIND_VERDICT ||
+        record->body.data == NULL ||
+        assay_verdict_read(record->body, &verdict, NULL) != ASSAY_OK ||
+        !verdict.is_commonmark) {
+        return;
+    }
+    const struct assay_bytes reasons = verdict.rationale;
+
+    for (size_t at = 0;
+         (at = assay_ascii_find(reasons, at, "capture1")) < reasons.len; at++) {
+        if (assay_id_parse(assay_ascii_slice(reasons, at, at + CAPTURE_ID_LEN),
+                           &prefix, NULL) == ASSAY_OK) {
+            memcpy(capture.hash, prefix.bytes, sizeof(capture.hash));
+            check_picture(view, &capture, plan);
+        }
+    }
+}
+
 /* A stale part makes the whole edit wait. A discarded draft is only that. */
 static enum assay_err gather(struct store_view *view,
                              const struct assay_id *team,
@@ -223,6 +318,8 @@ enum assay_err store_release_plan(struct store_view *view,
         err = store_view_by_lsn(view, plan->records.list[i], &row);
         if (err == ASSAY_OK) {
             check_whole(view, &row.record, plan);
+            check_cited(view, &row.record, plan);
+            check_pictures(view, &row.record, plan);
             check_part(view, &by->team, &row.record, plan);
         }
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Which stored records a batch changes, and which parts of the subject stay. */
 #include "../json/record.h"
+#include "../json/waiting.h"
 #include "../room/reports.h"
 #include "comparison.h"
 #include "store/fact_check/wordings.h"
@@ -8,11 +9,11 @@
 #include "store/public/cover.h"
 #include "store/public/late_list.h"
 #include "store/publish/edited.h"
+#include "store/publish/release.h"
 #include "store/refs.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "workflow/blackout/blackout.h"
-#include "workflow/capture/file_kind.h"
 
 /* An answer to an objection to a verdict on a claim is three steps deep. */
 #define DEPTH_MAX 4
@@ -336,14 +337,23 @@ static bool is_discarded_now(const struct web_comparison *comparison,
                                       &item->row->record);
 }
 
-/* A local file is meant to stay, so it is no draft that was left behind. */
-static bool is_original(const struct store_item *item, const char *reason)
+/* Whether a draft can still go out by itself, if only after its sign-offs. */
+static bool can_follow(const struct web_comparison *comparison,
+                       const struct store_item *draft)
 {
-    struct assay_capture capture;
+    struct store_view *view = comparison->after.view;
+    const struct assay_authority *by = NULL;
+    struct store_release plan = {};
+    const bool can =
+        draft->row->record.payload.kind != ASSAY_KIND_SCHEDULE &&
+        web_waiting_is_alive(view, draft->row) &&
+        store_view_authority(view, &comparison->publisher, &by) == ASSAY_OK &&
+        store_release_plan(view, by, &draft->id, &plan) == ASSAY_OK &&
+        (plan.reason == STORE_ALLOWED ||
+         plan.reason == STORE_REFUSAL_NEEDS_SIGNOFF);
 
-    return strcmp(reason, "draft") == 0 &&
-           capture_file_is(&item->row->record, &capture) &&
-           capture_file_is_local(&capture);
+    store_lsn_set_clear(&plan.records);
+    return can;
 }
 
 static enum assay_err list_left(struct web_comparison *comparison,
@@ -359,7 +369,7 @@ static enum assay_err list_left(struct web_comparison *comparison,
         err = item_at(view, parts->list[i], &row, &item);
         if (err == ASSAY_OK && is_left(comparison, &item) &&
             !is_discarded_now(comparison, &item) &&
-            !is_original(&item, reason)) {
+            (strcmp(reason, "draft") != 0 || can_follow(comparison, &item))) {
             web_effect_list(comparison, "stays", reason, view, &item);
         }
     }
@@ -517,7 +527,9 @@ static enum assay_err list_sources_on(struct web_comparison *comparison,
            (err = store_refs_next(view, claim, ASSAY_KIND_SOURCE, &cursor,
                                   &row)) == ASSAY_OK) {
         err = store_item_fill(view, &row, false, &item);
+        /* A new record has another id each time that the batch is tried. */
         if (err == ASSAY_OK &&
+            row.lsn <= store_view_last_lsn(comparison->before.view) &&
             (publishes ? stays_draft(comparison, &item)
                        : is_discarded_now(comparison, &item))) {
             web_effect_list(comparison, "stays",

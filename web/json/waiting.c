@@ -17,6 +17,7 @@
 #include "store/rows.h"
 #include "store/view_rules.h"
 #include "system/array.h"
+#include "workflow/capture/file_kind.h"
 
 struct walk {
     struct store_view *view;
@@ -140,6 +141,14 @@ static enum assay_err cover(struct store_view *view, struct web_waiting *entry,
     return err;
 }
 
+/* A local file is meant to stay, so it waits for nothing. */
+static bool is_original(const struct assay_record *record)
+{
+    struct assay_capture capture;
+
+    return capture_file_is(record, &capture) && capture_file_is_local(&capture);
+}
+
 /* The original of an edited copy waits for nothing: it stays in the desk. */
 static bool has_edited_copy(struct store_view *view, const struct assay_id *id)
 {
@@ -207,9 +216,7 @@ static bool is_discarded_file(struct store_view *view,
     return is_discarded;
 }
 
-/* Whether a record may still go out: nothing does that is on a dropped draft.
- * What is on a reworded one is still somebody's work. */
-static bool is_alive(struct store_view *view, const struct store_row *row)
+bool web_waiting_is_alive(struct store_view *view, const struct store_row *row)
 {
     const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
     struct store_schedule schedule;
@@ -217,7 +224,8 @@ static bool is_alive(struct store_view *view, const struct store_row *row)
     struct store_row target;
 
     if (row->record.payload.kind == ASSAY_KIND_CAPTURE) {
-        return !has_edited_copy(view, &row->record.id) &&
+        return !is_original(&row->record) &&
+               !has_edited_copy(view, &row->record.id) &&
                !is_discarded_file(view, &row->record);
     }
     if (row->record.payload.kind == ASSAY_KIND_SCHEDULE) {
@@ -267,7 +275,7 @@ static enum assay_err add(const struct walk *walk, struct store_row *row,
     enum assay_err err = store_stage_of(walk->view, row, &stage);
 
     if (err != ASSAY_OK || !stage.waits || stage.is_dropped ||
-        !is_alive(walk->view, row)) {
+        !web_waiting_is_alive(walk->view, row)) {
         return err;
     }
     err = store_item_fill(walk->view, row, false, &entry.item);
@@ -381,7 +389,7 @@ static enum assay_err weigh(struct store_view *view,
     enum assay_err err = store_stage_of(view, row, &stage);
 
     if (err != ASSAY_OK || !stage.waits || stage.is_dropped ||
-        row->record.body.data == NULL || !is_alive(view, row)) {
+        row->record.body.data == NULL || !web_waiting_is_alive(view, row)) {
         return err;
     }
     entry->record_count++;

@@ -44,6 +44,10 @@ enum assay_err web_waiting_on(struct store_view *view,
                               const struct store_wordings *wordings,
                               web_waiting_fn visit, void *context);
 
+/* Whether a record may still go out: nothing does that is on a dropped draft.
+ * What is on a reworded one is still somebody's work. */
+bool web_waiting_is_alive(struct store_view *view, const struct store_row *row);
+
 /* Puts the members that assay-waiting/1 adds to a whole record. */
 void web_waiting_put(struct fmt_doc *doc, json_t *record,
                      const struct web_waiting *entry);

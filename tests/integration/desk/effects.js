@@ -163,6 +163,15 @@ await check("an edit of a source has the same effect a second later", async () =
   assert.doesNotMatch(await pageOf(claim), /withdrawn/i);
 });
 
+await check("a verdict takes the edit of a draft source that it cites", async () => {
+  const { claim, cited, verdict } = await draft(ben, "Trams float.");
+  const next = await ben.editSource(cited, { stance: "refutes", note: "See item 9.", waits: true });
+  await ann.chain(claim);
+  await ann.approve(verdict);
+  assert.equal((await stateOf(next)).is_waiting, false);
+  assert.match(await pageOf(claim), /See item 9/);
+});
+
 await check("an interview is edited, and keeps its file and page", async () => {
   const claim = await eve.claim({ text: "The ministry wrote back." });
   const type = "text/plain";

@@ -3,9 +3,11 @@
 only the sources that it has chosen."""
 
 import os
+import re
 
 from driver import Ledger, check, found_in, main, new_desk, new_ledger, same, web
 from driver.guide import html
+from integration.privacy.pictures_support import picture
 from integration.publishing.drafts import ratings_of, staffed_desk, waiting_in
 
 LATER = "--at=2099-01-01T00:00:00Z"
@@ -200,7 +202,52 @@ def a_first_verdict_that_cites_none_takes_its_authors_sources(folder, _):
     same(public(desk, later=later, theirs=theirs), set())
 
 
-main([a_new_desk_keeps_its_work_until_the_verdict, publish_lets_work_out_as_it_is_entered,
+def readers_get_each_cited_source_in_its_current_version(folder, _):
+    desk = default_desk(folder)
+    claim = desk.add_claim("It sank.", by="desk")
+    old, gone = (add_source(desk, claim, note) for note in ("Numbat", "Wombat"))
+    newer = desk.by("desk", "edit", claim, "--source", old, "--note=Quoll")
+    desk.by("desk", "edit", claim, "--source", newer, "--note=Bilby")
+    desk.by("desk", "retract", gone, "--reason=No.")
+    rate(desk, claim, "--cite", old, "--cite", gone, code=3)
+    check(gone[:14] in desk.said and "can't be published" in " ".join(desk.said.split()), desk.said)
+    same(public(desk, claim=claim), set())
+    verdict = rate(desk, claim, "--cite", old)
+    desk.by("ben", "challenge", verdict, "--reason=See this.", "--cite", gone, code=3)
+    same(at_partner(desk, "Numbat", "Wombat", "Quoll", "Bilby"), {"Bilby"})
+    check("Bilby" in Ledger(folder, "partner").run("chain", claim, "--full"), "the source is lost")
+
+
+def a_picture_in_the_reasons_needs_its_source(folder, _):
+    desk = new_desk(folder, is_open=False).keep_files()
+    claim = desk.add_claim("It sank.")
+    shown = add_source(desk, claim, "Photo", "--capture", picture(desk, "green"), "--show=picture", by=None)
+    copy = next(it["id"] for it in desk.json("show", shown)["about"] if it["relation"] == "capture")
+    other = "--markdown", "--cite", add_source(desk, claim, "Report", by=None)
+    rate(desk, claim, *other, why=f"![The ship]({copy})", by=None, code=3)
+    check(f"--cite {shown[:14]}" in " ".join(desk.said.split()), desk.said)
+    rate(desk, claim, *other, "--cite", shown, why=f"![The ship]({copy})", by=None)
+    same(public(desk, shown=shown, copy=copy), {"shown", "copy"})
+
+
+def replaced_drafts_are_not_named_as_staying(folder, _):
+    desk = default_desk(folder)
+    first = desk.add_claim("A Numbat did it.", by="desk")
+    claim = desk.by("desk", "claim", "correct", first, "--text=Somebody did it.")
+    cite = "--cite", add_source(desk, claim, "Cited")
+    spare = add_source(desk, claim, "Spare")
+    rate(desk, claim, *cite, LATER)
+    for why in "Never.", "Not at all.":
+        rate(desk, claim, *cite, why=why)
+        named = re.findall(r"(?m)^\s*([a-z]+1\w{7})\w* · ", desk.said.split("stay in the desk")[-1])
+        same(named, [spare[:14]])
+    edit = "--as=desk", "edit", claim, "--source", spare, "--note=New", "--headline=No", "--publish", "--dry-run"
+    same(desk.json(*edit)["digest"], desk.json(*edit)["digest"])
+
+
+main([readers_get_each_cited_source_in_its_current_version, a_picture_in_the_reasons_needs_its_source,
+      replaced_drafts_are_not_named_as_staying,
+      a_new_desk_keeps_its_work_until_the_verdict, publish_lets_work_out_as_it_is_entered,
       an_embargo_holds_the_whole_check_also_after_a_new_verdict,
       the_rule_stays_when_nobody_needs_a_signoff, links_and_wordings_wait_with_a_new_claim,
       edits_publish_and_leave_draft_sources, a_manifest_and_an_import_are_finished,

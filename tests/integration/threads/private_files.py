@@ -164,6 +164,13 @@ def publishing_at_once_sends_no_file(folder, _):
     same(partner_gets(desk, SECRET), [SECRET])
 
 
+def an_original_is_not_offered_for_publishing(folder, _):
+    desk = new_desk(folder, is_open=False).keep_files()
+    desk.run("capture", desk.write("letter.txt", LETTER))
+    desk.run("capture", "--warc", desk.write("a.warc", archive_of("https://a.example/8", "text/html", PAGE.encode())))
+    same(desk.json("list", "waiting", code=1)["records"], [])
+
+
 def an_erasure_takes_the_original_and_no_other_note(folder, _):
     desk, cite = open_desk(folder), ("claim", "add", "--text", "It sank.", "--capture")
     archive = desk.write("a.warc", archive_of("https://a.example/8", "text/html", PAGE.encode()))
@@ -262,6 +269,7 @@ main([only_the_quote_leaves_however_a_file_comes_in,
       a_transcript_gives_its_speaker,
       one_option_publishes_the_whole_file,
       publishing_at_once_sends_no_file,
+      an_original_is_not_offered_for_publishing,
       an_erasure_takes_the_original_and_no_other_note,
       a_withdrawn_choice_is_not_remembered,
       a_chat_goes_out_only_by_its_own_id,

@@ -47,7 +47,13 @@ export function sourcesWith(check, { record, cites }) {
   const { sources, allSources } = check;
 
   for (const it of sources) {
-    if (isFirst && it.record.key === record.key) ids.add(it.record.id);
+    const earlier = named(recordOf(it.record), RELATION.editOf);
+    const isCited = cites?.some((/** @type {string} */ id) =>
+      earlier.includes(hex(id)));
+
+    if (isCited || (isFirst && it.record.key === record.key)) {
+      ids.add(it.record.id);
+    }
   }
   // The set grows while it is read.
   for (const id of cites ? ids : []) {
