@@ -175,7 +175,7 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
                                   &run->builder.store, &run->ids[part]);
         }
     }
-    if (code == CLI_DONE && !run->is_live) {
+    if (code == CLI_DONE) {
         code = cli_choices_guard(context, &(struct store_act){.batch = batch},
                                  before_lsn);
     }

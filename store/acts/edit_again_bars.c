@@ -6,9 +6,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/rules/trace.h"
 
-/* What a black-out leaves of an address, and what it left up to 0.6.0. The
- * search needs them in lower case. */
-#define BARRED_PATH "/blacked-out"
+/* What a black-out left of an address up to 0.6.0, in lower case. */
 #define OLD_BARRED_PATH "/%e2%96%88"
 
 /* Reads a version's body into the arena if it is a black-out's copy. */
@@ -82,7 +80,8 @@ static void bar_place(struct store_act *act, struct store_again *again,
         has_words(act, again, draft->url) ||
         has_words(act, again, assay_trace_quote(draft)) ||
         (copy != NULL && !again->knows_words &&
-         (has(copy->url, BARRED_PATH) || has(copy->url, OLD_BARRED_PATH))) ||
+         (has(copy->url, STORE_BARRED_PATH) ||
+          has(copy->url, OLD_BARRED_PATH))) ||
         (draft->has_capture &&
          store_act_found(act,
                          store_item_find(store_act_view(act), &draft->capture,

@@ -13,6 +13,10 @@
 /* The bars of a black-out are made of this character. */
 #define STORE_BAR "█"
 
+/* What a black-out leaves behind the host of an address. A bar would be
+ * percent-encoded. */
+#define STORE_BARRED_PATH "/blacked-out"
+
 /* Any record may be asked about. Errors are the view's and ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_copy_is_stale(struct store_view *view,

@@ -2,8 +2,11 @@
 #include "known.h"
 
 #include "../capture/file_kind.h"
+#include "formats/url/split.h"
 #include "notes.h"
+#include "store/chain/stale_copy.h"
 #include "store/chain/withheld.h"
+#include "store/lists.h"
 #include "store/refs.h"
 
 /* An answer to an objection to a verdict on a claim is three steps deep. */
@@ -42,9 +45,43 @@ static bool is_local(struct store_view *view, const struct assay_id *id)
            capture_file_is(&row.record, &file) && capture_file_is_local(&file);
 }
 
-/* What was blacked out when a message was taken in is noted on its original.
- * Checks that only cite the same web page have nothing to do with each other.
+static void load_from_copies_at(struct blackout_known *known,
+                                struct assay_bytes url)
+{
+    const struct store_list_query query = {.list = STORE_LIST_URL, .text = url};
+    struct store_row copy;
+    uint64_t lsn = 0;
+
+    while (store_list_next(known->view, &query, &lsn, &copy) == ASSAY_OK) {
+        if (assay_record_about(&copy.record, ASSAY_REL_EDITED_FROM) != NULL) {
+            load_from_same_file(known, &copy);
+        }
+    }
+}
+
+/* Checks that cite one web page have nothing to do with each other, unless a
+ * black-out has changed that page. Its copy has the address, or only the host.
  */
+static void load_from_same_page(struct blackout_known *known,
+                                const struct store_row *file)
+{
+    struct assay_buffer barred = {};
+    struct assay_capture page;
+
+    if (!capture_file_is(&file->record, &page) || page.url.len == 0) {
+        return;
+    }
+    const struct fmt_url url = fmt_url_split(page.url);
+
+    assay_buffer_add(&barred, url.scheme);
+    assay_buffer_add(&barred, url.host);
+    assay_buffer_add(&barred, assay_bytes_of(STORE_BARRED_PATH));
+    load_from_copies_at(known, page.url);
+    load_from_copies_at(known, assay_buffer_bytes(&barred));
+    assay_buffer_clear_for(&barred, &known->phrases);
+}
+
+/* What was blacked out when a message was taken in is noted on its original. */
 static void load_from_file(struct blackout_known *known,
                            const struct store_row *file)
 {
@@ -63,6 +100,8 @@ static void load_from_file(struct blackout_known *known,
     known->is_private |= is_private;
     if (is_private || whole != NULL) {
         load_from_same_file(known, file);
+    } else {
+        load_from_same_page(known, file);
     }
 }
 

@@ -3,6 +3,7 @@
 #include "parts.h"
 
 #include "../capture/difference.h"
+#include "../capture/file_kind.h"
 #include "notes.h"
 #include "protocol/kinds/erased_article.h"
 #include "protocol/reading/ascii.h"
@@ -95,6 +96,16 @@ static bool has_id(const struct assay_buffer *ids, const struct assay_id *id)
                                ids->len / ASSAY_ID_SIZE, id);
 }
 
+/* A local file is an original also before any copy is made of it. */
+static bool is_unused_original(const struct step *step)
+{
+    struct assay_capture file;
+
+    return step->part->is_draft && step->part->is_live &&
+           has_id(&step->blackout->twins, &step->part->id) &&
+           capture_file_is(step->record, &file) && capture_file_is_local(&file);
+}
+
 static void find_words(const struct step *step)
 {
     struct blackout_part *part = step->part;
@@ -110,6 +121,7 @@ static void find_words(const struct step *step)
         blackout_read_file(step->blackout, step->record, part);
         part->file_has_words |= has_id(&step->blackout->files, &part->id) ||
                                 has_id(&step->blackout->twins, &part->id);
+        part->is_original |= is_unused_original(step);
         part->is_picture = is_picture(step->record);
         part->is_attached =
             assay_record_about(step->record, ASSAY_REL_BELONGS_TO) != nullptr;

@@ -9,10 +9,9 @@
 #include "notes.h"
 #include "protocol/kinds/plan.h"
 #include "protocol/utf8.h"
+#include "store/chain/stale_copy.h"
 #include "system/array.h"
 
-/* In place of all behind the host. A bar would be percent-encoded. */
-#define BARRED_PATH "/blacked-out"
 #define BARRED_SITE "https://blacked-out.invalid"
 
 struct walk {
@@ -73,11 +72,11 @@ static struct assay_bytes bar_address(struct blackout *blackout,
         return blackout_keep(blackout, &out);
     }
     if (is_in_address(blackout, url.host)) {
-        return assay_bytes_of(BARRED_SITE BARRED_PATH);
+        return assay_bytes_of(BARRED_SITE STORE_BARRED_PATH);
     }
     assay_buffer_add(&out, url.scheme);
     assay_buffer_add(&out, url.host);
-    assay_buffer_add(&out, assay_bytes_of(BARRED_PATH));
+    assay_buffer_add(&out, assay_bytes_of(STORE_BARRED_PATH));
     return blackout_keep(blackout, &out);
 }
 

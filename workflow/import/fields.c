@@ -6,6 +6,7 @@
 #include "identity.h"
 #include "protocol/reading/ascii.h"
 #include "reasons.h"
+#include "store/chain/stale_copy.h"
 
 #include <string.h>
 
@@ -88,7 +89,7 @@ static bool lists_agree(const struct fmt_check_texts *a,
 /* A black-out leaves that as the whole path of an address. */
 static bool has_barred_path(struct assay_bytes text)
 {
-    static const char path[] = "/blacked-out";
+    static const char path[] = STORE_BARRED_PATH;
 
     for (size_t pos = 0;
          (pos = assay_ascii_find(text, pos, path)) < text.len;) {

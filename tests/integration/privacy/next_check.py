@@ -7,6 +7,7 @@ import re
 import zipfile
 
 from driver import check, found_in, main, new_desk, new_ledger, same
+from driver.web import Web, answer
 from integration.publishing.drafts import staffed_desk
 
 NAME = "Zora Quill"
@@ -158,6 +159,32 @@ def a_whole_file_is_refused(folder, _):
         same(found_in(desk.export(), {NAME}), {NAME})
 
 
+def a_page_that_is_fetched_again_is_refused(folder, _):
+    paths = "/news", "/zora-quill"
+    for number, (is_open, path) in enumerate(itertools.product((False, True), paths)):
+        desk = new_desk(folder, f"desk{number}", is_open=is_open)
+        web = Web({})
+
+        def cite(path, words, web=web):
+            web.answers[path] = answer(f"<p>{words} {NOTES}<p>{'More words. ' * 60}".encode(), Content_Type="text/html")
+            return ("claim", "add", "--text", "So.", "--url", web.url(path), "--save", "--allow-private",
+                    "--quote", words, "--publish")
+
+        desk.run("blackout", desk.run(*cite(path, "The well is clean.")), "--words", NAME, "--with-forms")
+        desk.refuses(NAME, *cite(path, "The pump is new."), code=3)
+        same(found_in(desk.export(), {NAME}), set())
+        desk.run(*cite(path, "The pump is old."), "--publish-blacked-out")
+
+
+def an_unused_original_outlasts_a_black_out(folder, _):
+    desk = new_desk(folder, is_open=False).keep_files()
+    claim = publish_notes(desk)
+    unused = desk.run("capture", desk.folder / "n1.txt", "--title", "To keep")
+    desk.run("blackout", claim, "--words", NAME)
+    check(NAME in desk.run("capture", "--text", unused), "the original is erased")
+    same(found_in(desk.export(), {NAME}), set())
+
+
 def a_blackout_cancels_the_schedules_that_have_its_words(folder, _):
     desk = staffed_desk(folder, ("--signoffs", "0", "--hold", "yes")).keep_files()
 
@@ -207,6 +234,8 @@ main([
     a_longer_word_in_the_last_version_lets_nothing_out,
     without_drafts_each_command_is_refused,
     a_whole_file_is_refused,
+    a_page_that_is_fetched_again_is_refused,
+    an_unused_original_outlasts_a_black_out,
     a_blackout_cancels_the_schedules_that_have_its_words,
     the_markdown_of_whatsapp_web_is_a_chat,
 ])
