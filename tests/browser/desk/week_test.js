@@ -172,11 +172,14 @@ await step("a private name went out: the check is taken down, and returns withou
   await lookAt(ann, "taken-down", "show-again.do");
   assert.doesNotMatch(await publicPage(ferry), /35 minutes/);
   await ann.press("blackout.open");
-  await ann.fill({ "blackout.words": "Tily Vane" });
+  await ann.fill({ "blackout.words": "Tom Reed" });
   await ann.press("blackout.do");
   await ann.sees("error.blackout.not-found");
-  await ann.fill({ "blackout.words": "Tilly Vane" });
+  await ann.fill({ "blackout.words": "Tily Vane" });
   await ann.press("blackout.do");
+  await ann.sees("error.blackout.undecided");
+  await ann.reads("Tilly Vane");
+  await ann.press("choice.form.take", "blackout.do");
   await ann.sees("blackout.confirm");
   await ann.confirm("blackout.confirm");
   await ann.sees("blackout.confirm.done");

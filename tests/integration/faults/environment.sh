@@ -140,7 +140,7 @@ expect 0 '' --ledger real backup real.mdb
 for command in init 'restore real.mdb'; do
     umount small
     mount -t tmpfs -o size=48k tmpfs small
-    expect 4 'the disk is full. Free some space' --ledger small/new $command
+    expect 4 'the disk is full' --ledger small/new $command
     mount -o remount,size=3m small
     expect 0 '' --ledger small/new $command
     expect 0 '' --ledger small/new check

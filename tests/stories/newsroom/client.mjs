@@ -100,6 +100,8 @@ const screens = (desk, signer) => ({
     return desk.blackOut(what, plan, plan.needsRoot && rootFile && signerOf(rootFile));
   },
   asRoot: (name, ...given) => desk[name](signer, ...given),
+  // As `--last` does, it goes on without a laptop that is closed.
+  revoke: (key) => desk.answering([{ sort: "unreached", is_kept: false }]).revoke(signer, key),
 });
 
 async function answer({ name, given, reads, ...person }) {

@@ -35,7 +35,7 @@ def revoke(turn):
     world.value_of("editor", "call", "version")
     kept = last_good(world) if may else ["--nothing-good"]
     key = world.people["editor"].key
-    if turn.attempt(may, ["team", "revoke", key, *kept], ["asRoot", "revoke", key],
+    if turn.attempt(may, ["team", "revoke", key, *kept], ["revoke", key],
                     is_foreseen=True):
         replace_editor(world)
 
