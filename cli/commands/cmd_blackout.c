@@ -50,6 +50,12 @@ static enum cli_exit read_cover(struct request *request, const char *path)
     cover->size = request->cover.len;
     assay_hash(assay_buffer_bytes(&request->cover), cover->sha256);
     request->blackout.cover_bytes = assay_buffer_bytes(&request->cover);
+    if (err == ASSAY_E_MALFORMED) {
+        cli_report(
+            "%s is no picture that Assay can read. Save it as JPEG or PNG.",
+            path);
+        return CLI_REFUSED;
+    }
     return err == ASSAY_OK ? code : cli_report_err(path, err, nullptr);
 }
 
@@ -112,7 +118,10 @@ static enum cli_exit run(struct cli_context *context,
     const char *cover = cli_args_value(args, "cover");
 
     if (!cli_args_has(args, "words") && !cli_args_has(args, "file")) {
-        cli_report("say what to black out, as in: --words \"Ann Lee\"");
+        cli_report(cover != nullptr
+                       ? "--cover needs one picture of the check as its "
+                         "--file. To list them: assay chain CLAIM"
+                       : "say what to black out, as in: --words \"Ann Lee\"");
         return CLI_USAGE;
     }
     enum cli_exit code = cli_signer_choose(context, false, &request.signer);

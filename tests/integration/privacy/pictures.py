@@ -208,7 +208,8 @@ def a_cover_must_fit(folder, _):
     cover = "--cover", covered(desk)
     for options in (NAME, ("--file", page), ("--file", photo, *NAME), ("--file", photo, "--file", page)):
         desk.refuses("--cover needs one picture", "blackout", claim, *options, *cover, code=3)
-    desk.refuses("post.txt", "blackout", claim, "--file", photo, "--cover", desk.folder / "post.txt", code=3)
+    desk.refuses("--cover needs one picture", "blackout", claim, *cover, code=2)
+    desk.refuses("post.txt is no picture", "blackout", claim, "--file", photo, "--cover", desk.folder / "post.txt", code=3)
     desk.refuses("missing.png", "blackout", claim, "--file", photo, "--cover", "missing.png", code=4)
     same(shown(desk, claim), {photo})
 

@@ -250,9 +250,9 @@ await check("black-outs keep the date, the feed's id and what others said", asyn
   }
   const text = await shows(claim, "False (Harbor) – Claim: █ █");
   await screenshot(page, "time-blacked-out");
-  assert.match(text, /blacked out words in this check on 7 January[^]*Repeats the check by Far[^]*5 January 2024 ·[^]*Too short/);
+  assert.match(text, /blacked out a part of this check on 7 January[^]*Repeats the check by Far[^]*5 January 2024 ·[^]*Too short/);
   assert.doesNotMatch(text, /retracted|withdr[ae]w|corrected|reworded|Changed|Tim /);
-  assert.equal(text.match(/Far blacked out words$/gm).length, 2);
+  assert.equal(text.match(/Far blacked out a part$/gm).length, 2);
   const entries = (await get("feed.atom")).split("<entry>").filter((each) => each.includes("the dam"));
   assert.equal(entries.length, 1);
   assert.match(entries[0], new RegExp(`Words blacked out[^]*assay:${claim}[^]*<published>${ourDay}`));
@@ -386,7 +386,7 @@ await check("the command's black-out of a corrected check passes", async () => {
   harbor.run("site", "site");
   assert.match(fs.readFileSync(join(scratch, `site/claim/${claim}/index.html`), "utf8"), /<title>False.*the ship/);
   assert.doesNotMatch(text, /retracted|withdr[ae]w|Tim /);
-  assert.equal(text.match(/Harbor (blacked out words|corrected the claim|recorded the claim)$/gm).length, 3);
+  assert.equal(text.match(/Harbor (blacked out a part|corrected the claim|recorded the claim)$/gm).length, 3);
   assert.ok((await get("feed.atom")).includes(`<id>assay:${claim}<`));
   assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
 });
