@@ -126,8 +126,8 @@ def found_desks():
         sh(f"assay key new --name {user}", user)
         ids[user] = sh(f"assay team found --name '{name}' "
                        "--url https://desk.example --hold no", user)
-    ids["page"] = sh(f"echo -n '{PAGE}' >a.html; assay capture a.html", "ann")
-    ids[PUBLIC] = claim(PUBLIC, place=f"--capture {ids['page']}")
+    ids["page"] = sh(f"echo -n '{PAGE}' >a.html; assay capture a.html --whole", "ann")
+    ids[PUBLIC] = claim(PUBLIC, place=f"--capture {ids['page']} --whole")
     sh(f"assay verdict add {ids[PUBLIC]} --rating true --rationale Yes.", "ann")
     ids.update({text: claim(text) for text in (HIDDEN, ERASED)})
     with running(block("http", "assay open"), "ann") as printed:
