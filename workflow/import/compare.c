@@ -151,13 +151,18 @@ static unsigned take_reasons(struct import_job *job, struct import_entry *entry,
         import_reasons_keep(job, entry);
         return 0;
     }
-    if (parts == IMPORT_TITLE &&
-        assay_rating_side(entry->check.rating) ==
-            assay_rating_side(job->held.check.rating) &&
+    const bool keeps_side = assay_rating_side(entry->check.rating) ==
+                            assay_rating_side(job->held.check.rating);
+    /* A headline that went with its rating returns with it. */
+    const bool keeps_headline =
+        keeps_side || job->held.check.texts[FMT_CHECK_HEADLINE].len > 0;
+
+    if (parts == IMPORT_TITLE && keeps_side &&
         ((kept_back & IMPORT_BODY) != 0 || change->copy != NULL ||
          (entry->body.len == 0 && !entry->states_headline))) {
         import_reasons_retitle(job, entry, change->title);
-    } else if (parts == IMPORT_BODY && (kept_back & IMPORT_TITLE) != 0) {
+    } else if (parts == IMPORT_BODY && (kept_back & IMPORT_TITLE) != 0 &&
+               keeps_headline) {
         import_reasons_keep_headline(job, entry);
     }
     import_reasons_merge(job, entry);
