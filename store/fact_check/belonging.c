@@ -42,7 +42,7 @@ static const enum cell table[STORE_BOND_COUNT][STORE_PURPOSE_COUNT] = {
     [STORE_BOND_NEW_WORDINGS]  = {NO,  NO,   NO,   YES,  YES,  YES,  NO,  YES},
     [STORE_BOND_EARLIER_EDITS] = {NO,  YES,  YES,  YES,  YES,  YES,  YES, NO},
     [STORE_BOND_LATER_EDITS]   = {NO,  YES,  NO,   NO,   NO,   YES,  NO,  NO},
-    [STORE_BOND_PARTS]         = {NO,  YES,  NO,   NO,   YES,  YES,  NO,  NO},
+    [STORE_BOND_PARTS]         = {NO,  YES,  NO,   NO,   YES,  YES,  YES, NO},
     [STORE_BOND_SAME_BYTES]    = {NO,  NO,   NO,   NO,   YES,  YES,  NO,  NO},
     [STORE_BOND_SAME_ADDRESS]  = {NO,  NO,   NO,   ALL,  NO,   NO,   YES, NO},
 };

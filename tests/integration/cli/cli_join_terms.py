@@ -306,7 +306,7 @@ def endorse_shows_what_a_verdict_rests_on(folder, start):
     source = desk.by("cy", "source", "add", claim, "--url", "https://port.example/plan", "--stance", "refutes")
     desk.add_verdict(claim, "false", "No.", "--cite", source, "--rests-on", basis, by="cy")
     desk.by("harbor", "retract", source, "--reason", "It is forged.")
-    seen = desk.on_terminal("--as=harbor", "endorse", "The pier is long.", typed=b"n\n", code=1)
+    seen = desk.on_terminal("--as=harbor", "endorse", "The pier is long.", code=3)
     check("withdrawn" in seen and "rests on" in seen and basis[:16] in seen, seen)
 
 

@@ -78,7 +78,7 @@ def a_cited_photo_goes_out_as_a_copy(folder, _):
         claim, copy, file, _ = show(desk, original, *options)
         check(copy["derived"] == "converted" and b"Exif" not in file.read_bytes(), copy)
         same((copy["author"], desk.json("chain", claim)["claim"]["speaker"]), ("The port", None))
-    same(show(desk, original, "--quote", "No entry")[2].read_bytes(), b"No entry")
+    same(show(desk, original, "--quote", "No entry")[2].read_bytes(), b"A file that the desk keeps private")
     same(show(desk, original, "--show", "picture", "--whole")[1]["record"]["id"], original)
 
 
@@ -87,7 +87,7 @@ def nothing_of_a_recording_leaves_unless_it_is_shown(folder, _):
     claim, _, file, _ = show(desk, path, "--moment", "1")
     same(file.read_bytes(), b"A file that the desk keeps private")
     same(desk.json("chain", claim)["claim"]["places"][0]["moment_s"], 1)
-    same(show(desk, path, "--quote", "It is red")[2].read_bytes(), b"It is red")
+    same(show(desk, path, "--quote", "It is red")[2].read_bytes(), b"A file that the desk keeps private")
     same(show(desk, path, "--moment", "1", "--show", "picture")[1]["derived"], "still")
     same(show(desk, path, "--show", "player")[1]["derived"], "converted")
     check(recorded()["mp4"] not in pathlib.Path(desk.export()).read_bytes(), "the video has left")

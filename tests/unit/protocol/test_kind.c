@@ -137,7 +137,7 @@ static void every_relation_has_its_word_and_its_number(void **state)
 /* Old nodes keep what newer ones say, under this word. */
 static void other_numbers_are_called_unknown(void **state)
 {
-    static const uint64_t numbers[] = {0, 44, 63, 99, 1ULL << 32, UINT64_MAX};
+    static const uint64_t numbers[] = {0, 45, 63, 99, 1ULL << 32, UINT64_MAX};
     (void)state;
 
     assert_string_equal(assay_kind_name(15), "unknown");
