@@ -247,7 +247,8 @@ static enum cli_exit convert_option(struct cli_values *values,
                                                   : form_of(option->value),
                 value);
 
-    if (code == CLI_DONE && (strcmp(option->value, "TEXT") == 0 || strcmp(option->value, "TITLE") == 0)) {
+    if (code == CLI_DONE && (strcmp(option->value, "TEXT") == 0 ||
+                             strcmp(option->value, "TITLE") == 0)) {
         drop_senders(option->name, values->items[values->count - 1]);
     }
     return code;
