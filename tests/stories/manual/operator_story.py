@@ -220,7 +220,7 @@ def erase():
     def in_files(start, **values):
         sh(f"cd {FILES}\n" + block("backup", start, **values))
 
-    sh(f"assay backup {FILES}/march.mdb")
+    sh(block("backup", "assay backup /mnt/safe/").replace("/mnt/safe", FILES))
     in_files("assay erase ", claim=ids[ERASED])
     sh(f"assay backup {FILES}/june.mdb")
     assert holds(FILES, ERASED)
