@@ -217,6 +217,8 @@ def search_and_lists_tell_the_same(folder, start):
                           f"--url={it.url}/{number}", f"--note=Says {note}.")
                    for number, note in enumerate(notes)]
         it.judge("false", "--cite", sources[-1])
+        for source in sources[:-1]:
+            it.run("publish", source)
         check(it.name in story.desk.node.get(f"/search/?q=%22{notes[-1]}%22")[1].decode(),
               "a source's words find its claim")
         check("blacked out" not in it.hits().lower(), it.hits())
