@@ -173,6 +173,8 @@ await step("other desks get a picture that is not shown, so it is warned of", as
   await ann.sees("publish.files");
   await ann.control("cover.open", warning(ann, "900789")).click();
   await ann.sees("cover.text");
+  // Later, that write would come between the black-out's plan and its signature.
+  assert.ok(await ann.page.getByText(ann.t("draft.local")).count() === 0);
   await cover(ann);
   await warning(ann).waitFor({ state: "detached" });
   await ann.press("publish.open");

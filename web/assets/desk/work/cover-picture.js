@@ -11,7 +11,7 @@ import { PictureCopy } from "../show/picture-copy.js";
 import { openContacts } from "../show/picture-text.js";
 import { confirmBlackout } from "./blackout.js";
 import { loadCheck } from "./check.js";
-import { startDraft } from "./draft.js";
+import { shareNow, startDraft } from "./draft.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk, Session } from "../session.js" */
@@ -67,6 +67,7 @@ async function keepTyped(session, { claim, files = [], cover }, next, typed) {
  */
 export async function coverPicture(session, claim, capture, words) {
   const { desk } = session;
+  await shareNow(openForm());
   const editor = await markedCopy(desk, await desk.captureText(capture), words);
   /** @type {Blackout} */
   const what = { claim, words: [], files: [capture], lang: language };

@@ -114,6 +114,18 @@ function valuesIn({ wordings, chain }, { values = {}, wording } = {}) {
 const isAhead = (local, shared) =>
   !shared?.values?.rationale || local.typedAt >= (shared.typedAt ?? 0);
 
+/** @type {WeakMap<HTMLFormElement, Draft>} */
+const drafts = new WeakMap();
+
+/**
+ * Shares now what is due later, when it would outdate a planned write.
+ * @param {HTMLFormElement | null} form
+ */
+export async function shareNow(form) {
+  const draft = form && drafts.get(form);
+  if (draft?.timer) await draft.send();
+}
+
 export class Draft {
   status = h("p", "small");
   timer = 0;
@@ -154,6 +166,7 @@ export class Draft {
       this.keep();
     }
     form.addEventListener("input", () => this.keep());
+    drafts.set(form, this);
   }
 
   /** Unchanged fields of the claim are left out, or they could undo an edit. */
