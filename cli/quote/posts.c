@@ -8,6 +8,7 @@
 
 #include "../render/chain_words.h"
 #include "../report.h"
+#include "formats/quote/cut.h"
 #include "formats/url/split.h"
 #include "post.h"
 #include "protocol/reading/ascii.h"
@@ -232,30 +233,50 @@ static enum cli_exit refuse_absent(struct finding *finding)
     return CLI_REFUSED;
 }
 
-/* The copy then has only the quoted words, and is quoted whole. */
-static void cut_to_quote(struct finding *finding, struct fmt_post *message)
+static bool is_inside_letter(struct assay_bytes text, size_t pos)
 {
+    return pos < text.len && (text.data[pos] & 0xc0) == 0x80;
+}
+
+/* A copy has all of a word or number that its quote cuts, so that readers are
+ * told. Gives the words as they were typed if the text lacks them. */
+static struct assay_bytes words_to_copy(const struct fmt_folded *folded,
+                                        const struct assay_place *quote)
+{
+    const struct assay_bytes text = folded->original;
     struct fmt_matches matches = {.count = 0};
 
-    fmt_fold(&finding->scratch, message->text);
-    if (fmt_matches_find(&finding->scratch, finding->place, &matches) ==
-            ASSAY_OK &&
-        matches.count > 0) {
-        const struct fmt_range exact = matches.list[0].exact;
-
-        cli_advice_if_cut(finding->quoter, message->text, exact);
-        message->text =
-            assay_ascii_slice(message->text, exact.begin, exact.end);
-    } else {
-        message->text = finding->place->exact;
+    if (fmt_matches_find(folded, quote, &matches) != ASSAY_OK ||
+        matches.count == 0) {
+        return quote->exact;
     }
+    struct fmt_range range = matches.list[0].exact;
+
+    while (
+        range.begin > 0 &&
+        (is_inside_letter(text, range.begin) ||
+         fmt_quote_is_cut(text, (struct fmt_range){range.begin, text.len}))) {
+        range.begin--;
+    }
+    while (range.end < text.len &&
+           (is_inside_letter(text, range.end) ||
+            fmt_quote_is_cut(text, (struct fmt_range){0, range.end}))) {
+        range.end++;
+    }
+    return assay_ascii_slice(text, range.begin, range.end);
+}
+
+static void cut_to_quote(struct finding *finding, struct fmt_post *message)
+{
+    fmt_fold(&finding->scratch, message->text);
+    message->text = words_to_copy(&finding->scratch, finding->place);
     finding->place->prefix = ASSAY_BYTES_NONE;
     finding->place->suffix = ASSAY_BYTES_NONE;
 }
 
 /* Settles the quote in the capture that post describes. */
 static enum cli_exit settle_in_copy(struct finding *finding,
-                                    struct assay_buffer *words,
+                                    struct assay_buffer *words, bool has_told,
                                     struct cli_post *post)
 {
     struct cli_quotable page = {.text = &finding->scratch};
@@ -275,6 +296,7 @@ static enum cli_exit settle_in_copy(struct finding *finding,
                             .text = post->text};
     assay_reading_root(post->text, page.saved.page.root);
     fmt_fold(&finding->scratch, post->text);
+    quoter.is_trial |= has_told;
     quoter.is_in_source = false; /* A copy has no source but its text. */
     return cli_quote_settle(&page, &quoter, place, words);
 }
@@ -305,7 +327,8 @@ static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
     const enum cli_exit code = cli_post_describe(finding->posts, &from, post);
 
     tell_of_author(finding, &from);
-    return code == CLI_DONE ? settle_in_copy(finding, words, post) : code;
+    return code == CLI_DONE ? settle_in_copy(finding, words, false, post)
+                            : code;
 }
 
 /* For a private file without posts. The quote is first settled in the file. */
@@ -320,11 +343,14 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
     struct assay_buffer found_words = {0};
     enum cli_exit code =
         cli_quote_settle(page, finding->quoter, &found, &found_words);
+    const struct assay_place quote = {.exact = cli_place_words(&found).exact,
+                                      .prefix = cli_place_words(&found).prefix,
+                                      .suffix = cli_place_words(&found).suffix};
 
     if (code == CLI_DONE) {
         code = page->problem == NULL
-                   ? cli_post_of_excerpt(posts, cli_place_words(&found).exact,
-                                         post)
+                   ? cli_post_of_excerpt(
+                         posts, words_to_copy(page->text, &quote), post)
                    : cli_post_of_private(posts, post);
     }
     assay_buffer_clear(&found_words);
@@ -333,11 +359,13 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
         post->capture.media_type = assay_bytes_of("application/octet-stream");
         return code;
     }
-    place->exact = post->text;
+    if (post->text.len == quote.exact.len) {
+        place->exact = post->text;
+    }
     place->prefix = ASSAY_BYTES_NONE;
     place->suffix = ASSAY_BYTES_NONE;
     place->page = found.page;
-    return settle_in_copy(finding, words, post);
+    return settle_in_copy(finding, words, true, post);
 }
 
 /* Words that a transcript has once, or that no turn has, are quoted from the

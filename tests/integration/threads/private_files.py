@@ -97,6 +97,17 @@ def readers_learn_that_typed_words_are_unchecked(folder, _):
     same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
 
 
+def readers_learn_that_a_quote_cuts_a_number(folder, _):
+    desk, text = open_desk(folder), f"My {SECRET} cost 25 million Rübel."
+    files = {"a.txt": text.encode(), "a.pdf": pdf(text.replace("ü", "u")),
+             "chat.txt": f"27/03/2026, 21:20 - Ann: {text}\n27/03/2026, 21:21 - Cy: No.\n".encode()}
+    for name, data in files.items():
+        claim = desk.add_claim("It was cheap.", "--capture", desk.write(name, data), "--quote", "5 million R")
+        same(" ".join(desk.said.split()).count("cuts a word or number"), 1)
+        check("cuts" in desk.run("chain", claim, "--full"), name)
+    same(partner_gets(desk, SECRET, "cost", "25 million Rübel"), ["25 million Rübel"])
+
+
 def a_copy_has_what_was_typed_about_its_file(folder, _):
     desk = open_desk(folder)
     capture = desk.run("capture", desk.write("letter.txt", LETTER), "--title", "A letter",
@@ -264,6 +275,7 @@ def the_pages_of_a_web_archive_stay(folder, _):
 main([only_the_quote_leaves_however_a_file_comes_in,
       nothing_leaves_of_a_file_that_is_not_quoted,
       readers_learn_that_typed_words_are_unchecked,
+      readers_learn_that_a_quote_cuts_a_number,
       a_copy_has_what_was_typed_about_its_file,
       a_saved_forum_gives_only_the_day,
       a_transcript_gives_its_speaker,
