@@ -8,9 +8,11 @@
 
 #include "../lists.h"
 #include "chain_walk.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/reading/lines.h"
 #include "protocol/reading/reading.h"
 #include "protocol/rules/trace.h"
+#include "stale_copy.h"
 #include "system/array.h"
 
 /* Of one address. A page that is saved daily must not slow every check that
@@ -354,12 +356,13 @@ enum assay_err store_copies_doubt(struct store_chain_walk *walk,
     struct listing listing = {.walk = walk, .source = source};
     enum store_quote_fate fate = STORE_QUOTE_UNKNOWN;
     struct store_row row;
+    const struct assay_bytes quote = assay_trace_quote(&place->place);
 
-    /* The quote of an edited copy may have bars that the page never had. */
-    if (walk->captures_of == NULL ||
-        assay_trace_quote(&place->place).len == 0 ||
-        assay_record_about(&place->capture->row->record,
-                           ASSAY_REL_EDITED_FROM) != NULL) {
+    /* The page never had the bars of an edited copy. */
+    if (walk->captures_of == NULL || quote.len == 0 ||
+        (assay_record_about(&place->capture->row->record,
+                            ASSAY_REL_EDITED_FROM) != NULL &&
+         assay_ascii_find(quote, 0, STORE_BAR) < quote.len)) {
         return ASSAY_OK;
     }
     enum assay_err err = list_newer(&listing);

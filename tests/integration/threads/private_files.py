@@ -108,6 +108,18 @@ def readers_learn_that_a_quote_cuts_a_number(folder, _):
     same(partner_gets(desk, SECRET, "cost", "25 million Rübel"), ["25 million Rübel"])
 
 
+def a_newer_file_without_the_quote_makes_a_verdict_stale(folder, _):
+    desk, url = open_desk(folder), ("--url", "https://a.example/report")
+    claim = desk.add_claim("It sank.")
+    desk.run("source", "add", claim, "--stance", "supports", "--quote", QUOTE,
+             "--capture", desk.run("capture", desk.write("a.html", PAGE), *url))
+    verdict = desk.add_verdict(claim, "true", "It did.", "--cite-all")
+    for page, stale in (PAGE + "<p>More.", []), (PAGE.replace("twice", "once"), [verdict]):
+        desk.run("capture", desk.write("a.html", page), *url)
+        same([each["id"] for each in desk.json("list", "stale", code=(0, 1))["records"]], stale)
+    same(partner_gets(desk, "heron", "sank once"), [])
+
+
 def a_copy_has_what_was_typed_about_its_file(folder, _):
     desk = open_desk(folder)
     capture = desk.run("capture", desk.write("letter.txt", LETTER), "--title", "A letter",
@@ -276,6 +288,7 @@ main([only_the_quote_leaves_however_a_file_comes_in,
       nothing_leaves_of_a_file_that_is_not_quoted,
       readers_learn_that_typed_words_are_unchecked,
       readers_learn_that_a_quote_cuts_a_number,
+      a_newer_file_without_the_quote_makes_a_verdict_stale,
       a_copy_has_what_was_typed_about_its_file,
       a_saved_forum_gives_only_the_day,
       a_transcript_gives_its_speaker,
