@@ -13,6 +13,7 @@
 #include "post.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
+#include "protocol/utf8.h"
 #include "system/array.h"
 
 #include <stdio.h>
@@ -233,11 +234,6 @@ static enum cli_exit refuse_absent(struct finding *finding)
     return CLI_REFUSED;
 }
 
-static bool is_inside_letter(struct assay_bytes text, size_t pos)
-{
-    return pos < text.len && (text.data[pos] & 0xc0) == 0x80;
-}
-
 /* A copy has all of a word or number that its quote cuts, so that readers are
  * told. Gives the words as they were typed if the text lacks them. */
 static struct assay_bytes words_to_copy(const struct fmt_folded *folded,
@@ -254,12 +250,12 @@ static struct assay_bytes words_to_copy(const struct fmt_folded *folded,
 
     while (
         range.begin > 0 &&
-        (is_inside_letter(text, range.begin) ||
+        (assay_utf8_is_inside(text, range.begin) ||
          fmt_quote_is_cut(text, (struct fmt_range){range.begin, text.len}))) {
         range.begin--;
     }
     while (range.end < text.len &&
-           (is_inside_letter(text, range.end) ||
+           (assay_utf8_is_inside(text, range.end) ||
             fmt_quote_is_cut(text, (struct fmt_range){0, range.end}))) {
         range.end++;
     }
@@ -343,9 +339,9 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
     struct assay_buffer found_words = {0};
     enum cli_exit code =
         cli_quote_settle(page, finding->quoter, &found, &found_words);
-    const struct assay_place quote = {.exact = cli_place_words(&found).exact,
-                                      .prefix = cli_place_words(&found).prefix,
-                                      .suffix = cli_place_words(&found).suffix};
+    const struct assay_text_quote seen = cli_place_words(&found);
+    const struct assay_place quote = {
+        .exact = seen.exact, .prefix = seen.prefix, .suffix = seen.suffix};
 
     if (code == CLI_DONE) {
         code = page->problem == NULL
@@ -354,7 +350,8 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
                    : cli_post_of_private(posts, post);
     }
     assay_buffer_clear(&found_words);
-    /* A copy with typed words would confirm them, and so it is no text. */
+    /* Typed words were not checked. The note that stands for the file is not
+     * signed as text, so that nobody looks for them in it. */
     if (code != CLI_DONE || page->problem != NULL) {
         post->capture.media_type = assay_bytes_of("application/octet-stream");
         return code;

@@ -92,8 +92,7 @@ static enum cli_exit cite(struct cli_ids *cites, const struct sources *sources)
 }
 
 /* Unless verdicts wait, this publishes at once, so a person gets to stop that.
- * With
- * --publish, the command asks by itself. */
+ * With --publish, the command asks by itself. */
 static enum cli_exit warn(const struct cli_statement *statement)
 {
     const struct cli_effect *effect = &statement->context->effect;

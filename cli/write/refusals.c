@@ -35,9 +35,8 @@ static const struct row {
      "verdict, cite fewer sources, with: assay verdict add"},
     {STORE_REFUSAL_SENDER, CLI_REFUSED, NULL,
      "nothing was saved. A link in the {kind} may identify the person who "
-     "shared "
-     "it, by: {words}\nLeave that out. If it is in a draft, run: assay "
-     "blackout CLAIM --words TEXT"},
+     "shared it, by: {words}\nLeave that out. If it is in a draft, run: "
+     "assay blackout CLAIM --words TEXT"},
     {STORE_REFUSAL_TOO_LONG, CLI_REFUSED, NULL,
      "all texts of a record together can have at most 32768 bytes"},
     {STORE_REFUSAL_RECORD_MISSING, CLI_REFUSED, NULL,

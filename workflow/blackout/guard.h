@@ -13,9 +13,9 @@
 
 #include "store/acts/planner.h"
 
-/* Refuses the act if the records after an LSN publish any of that. Each passage
- * or picture is noted as a choice, also for a member who is no editor. It
- * also asks senders.h. */
+/* Refuses the act if the records after an LSN publish any of that, or a link
+ * that identifies its sender (senders.h). Each blacked-out passage or picture
+ * is listed as a choice, even if the member may not decide it. */
 void blackout_guard(struct store_act *act, uint64_t after_lsn);
 
 /* Whether it would refuse what a schedule publishes, for one of these phrases.
