@@ -9,7 +9,7 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "store/chain/chain.h"
-#include "store/check/check.h"
+#include "store/integrity/integrity.h"
 #include "store/contents.h"
 #include "store/desk/files.h"
 #include "store/handle.h"
@@ -60,7 +60,7 @@ static enum assay_err print_owners(struct store_ledger *ledger)
 }
 
 static enum assay_err print_contents(struct store_ledger *ledger,
-                                     const struct store_check_report *report)
+                                     const struct store_integrity_report *report)
 {
     const bool has_bucket = faccessat(store_ledger_dir_fd(ledger),
                                       STORE_PATH_BUCKET_SETTINGS, F_OK, 0) == 0;
@@ -88,19 +88,19 @@ static enum assay_err print_contents(struct store_ledger *ledger,
 
 enum cli_exit cli_rehearsal_check(const char *folder, bool is_whole)
 {
-    struct store_check_report report = {0};
+    struct store_integrity_report report = {0};
     struct assay_fault fault = {0, NULL};
     struct store_ledger *ledger = NULL;
     struct cli_watch watch;
 
     cli_watch_begin(&watch, "records checked");
-    const struct store_check_hooks hooks = {.context = watch.store.context,
+    const struct store_integrity_hooks hooks = {.context = watch.store.context,
                                             .problem = print_problem,
                                             .progress = watch.store.goes_on};
     enum assay_err err = store_ledger_open(folder, STORE_READ, &ledger, &fault);
 
     if (err == ASSAY_OK) {
-        err = store_check(ledger, &hooks, &report);
+        err = store_integrity_test(ledger, &hooks, &report);
     }
     cli_watch_end(&watch);
     if (err == ASSAY_OK && report.problems == 0) {

@@ -15,7 +15,7 @@
 #include "../report.h"
 #include "../service_user.h"
 #include "formats/text/shell.h"
-#include "store/check/damage.h"
+#include "store/integrity/damage.h"
 #include "store/desk/files.h"
 #include "store/transfer/last_backup.h"
 #include "store/transfer/whole.h"

@@ -14,8 +14,8 @@
 #include "../terminal/lines.h"
 #include "../terminal/progress.h"
 #include "store/captures/upload.h"
-#include "store/check/damage.h"
-#include "store/check/unlisted.h"
+#include "store/integrity/damage.h"
+#include "store/integrity/unlisted.h"
 #include "store/desk/files.h"
 #include "store/guard.h"
 #include "workflow/bucket/owner.h"
@@ -153,7 +153,7 @@ static bool show_progress(void *context, uint64_t done, uint64_t total)
     return !cli_interrupt_has_come();
 }
 
-static void summarise(const struct store_check_report *report, bool repaired,
+static void summarise(const struct store_integrity_report *report, bool repaired,
                       const struct store_files_missing *missing)
 {
     (void)printf("%" PRIu64 " record%s verified, %" PRIu64
@@ -174,7 +174,7 @@ static void summarise(const struct store_check_report *report, bool repaired,
     say_missing(missing->others, "that other teams cite");
 }
 
-static enum cli_exit print_json(const struct store_check_report *report,
+static enum cli_exit print_json(const struct store_integrity_report *report,
                                 bool repaired, struct told *told)
 {
     struct fmt_doc *doc = &told->doc;
@@ -196,7 +196,7 @@ static enum cli_exit print_json(const struct store_check_report *report,
 }
 
 /* Prints the report on a ledger that was checked or repaired. */
-static enum cli_exit print(const struct store_check_report *report,
+static enum cli_exit print(const struct store_integrity_report *report,
                            bool repaired, struct told *told)
 {
     const enum cli_exit code = report->problems == 0 ? CLI_DONE : CLI_NO;
@@ -238,10 +238,10 @@ static void advise(const struct told *told, bool is_sound)
 }
 
 static enum cli_exit check(struct cli_context *context,
-                           const struct store_check_hooks *hooks,
+                           const struct store_integrity_hooks *hooks,
                            struct told *told)
 {
-    struct store_check_report report = {0};
+    struct store_integrity_report report = {0};
     enum cli_exit code;
     enum assay_err err;
 
@@ -288,7 +288,7 @@ static enum cli_exit check(struct cli_context *context,
 
 static enum cli_exit repair(struct cli_context *context,
                             const struct cli_args *args,
-                            const struct store_check_hooks *hooks,
+                            const struct store_integrity_hooks *hooks,
                             struct told *told)
 {
     struct cli_repaired repaired = {.is_in_place = false};
@@ -333,7 +333,7 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct told told = {.downloads = cli_args_has(args, "download")};
-    struct store_check_hooks hooks = {
+    struct store_integrity_hooks hooks = {
         .context = &told, .problem = say_problem, .progress = show_progress};
     const bool is_repair = cli_args_has(args, "repair");
     enum cli_exit code;

@@ -2,7 +2,7 @@
 #include "background.h"
 
 #include "../report.h"
-#include "store/check/damage.h"
+#include "store/integrity/damage.h"
 #include "store/guard.h"
 
 #include <inttypes.h>
@@ -43,8 +43,8 @@ static bool rest(void *context, uint64_t done, uint64_t total)
 enum cli_exit cli_background_check(struct cli_context *context)
 {
     int64_t rested_at_ms = work_ms();
-    const struct store_check_hooks hooks = {&rested_at_ms, NULL, rest};
-    struct store_check_report report = {0};
+    const struct store_integrity_hooks hooks = {&rested_at_ms, NULL, rest};
+    struct store_integrity_report report = {0};
 
     (void)signal(SIGINT, SIG_DFL); /* The node may have inherited SIG_IGN. */
     (void)setpriority(PRIO_PROCESS, 0, LOWEST_PRIORITY);

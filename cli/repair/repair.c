@@ -11,7 +11,7 @@
 #include "formats/text/shell.h"
 #include "local_node.h"
 #include "search/index/index.h"
-#include "store/check/losses.h"
+#include "store/integrity/losses.h"
 #include "store/teams/lost.h"
 
 /* A running node gets three seconds to store the texts that a sync has asked
@@ -28,7 +28,7 @@ struct problem {
 
 struct repair {
     struct cli_local_node node;
-    const struct store_check_hooks *hooks;
+    const struct store_integrity_hooks *hooks;
     struct cli_progress progress;
     struct store_repaired repaired; /* losses: those that are not back. */
     struct problem *problems;
@@ -117,7 +117,7 @@ static enum cli_exit report_repair(const char *folder, enum assay_err err,
 /* The ledger is not opened: LMDB would follow damaged pointers. */
 static enum cli_exit copy(struct repair *repair)
 {
-    const struct store_check_hooks hooks = {repair, hold_problem,
+    const struct store_integrity_hooks hooks = {repair, hold_problem,
                                             show_progress};
     const uint64_t latest_s = cli_args_has(repair->node.args, "reset-times")
                                   ? repair->node.context->now_s
@@ -230,7 +230,7 @@ static bool is_address(const char *text)
 
 enum cli_exit cli_repair(struct cli_context *context,
                          const struct cli_args *args, const char *folder,
-                         const struct store_check_hooks *hooks,
+                         const struct store_integrity_hooks *hooks,
                          struct cli_repaired *repaired_out)
 {
     const char *from = cli_args_value(args, "from");

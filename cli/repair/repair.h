@@ -7,11 +7,11 @@
 #define ASSAY_CLI_REPAIR_REPAIR_H
 
 #include "../context.h"
-#include "store/check/check.h"
+#include "store/integrity/integrity.h"
 
 struct cli_repaired {
     bool is_in_place;                 /* The ledger has the new database. */
-    struct store_check_report report; /* problems: what is still lost. */
+    struct store_integrity_report report; /* problems: what is still lost. */
     uint64_t recovered; /* Lost records and texts that other nodes had. */
     char old_name[STORE_REPAIR_NAME_MAX];
 };
@@ -21,7 +21,7 @@ struct cli_repaired {
  * was said; the new database may be in place all the same. */
 enum cli_exit cli_repair(struct cli_context *context,
                          const struct cli_args *args, const char *folder,
-                         const struct store_check_hooks *hooks,
+                         const struct store_integrity_hooks *hooks,
                          struct cli_repaired *repaired_out);
 
 #endif

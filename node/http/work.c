@@ -2,7 +2,7 @@
 #include "work.h"
 
 #include "exchange.h"
-#include "store/check/damage.h"
+#include "store/integrity/damage.h"
 #include "web/problem.h"
 
 #include <inttypes.h>

@@ -3,7 +3,7 @@
 #include "backups.h"
 
 #include "../process/clock.h"
-#include "store/check/damage.h"
+#include "store/integrity/damage.h"
 #include "store/teams/restored.h"
 #include "store/transfer/last_backup.h"
 #include "workflow/bucket/backup.h"

@@ -2,7 +2,7 @@
 #include "integrity.h"
 
 #include "../process/clock.h"
-#include "store/check/damage.h"
+#include "store/integrity/damage.h"
 #include "store/memo.h"
 #include "system/reason.h"
 

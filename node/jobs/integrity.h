@@ -5,7 +5,7 @@
  * A damaged page can crash whoever reads it, and a node must go on serving its
  * other checks. So the check has a process of its own, which also keeps the
  * whole database out of the node's memory. It leaves a note of damage
- * (store/check/damage.h), which the job monitor watches from then on.
+ * (store/integrity/damage.h), which the job monitor watches from then on.
  */
 #ifndef ASSAY_NODE_JOBS_INTEGRITY_H
 #define ASSAY_NODE_JOBS_INTEGRITY_H

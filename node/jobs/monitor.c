@@ -4,7 +4,7 @@
 #include "../process/clock.h"
 #include "formats/text/display.h"
 #include "monitor_network.h"
-#include "store/check/damage.h"
+#include "store/integrity/damage.h"
 #include "store/contents.h"
 #include "store/keys/node_key.h"
 #include "store/transfer/last_backup.h"

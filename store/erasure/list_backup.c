@@ -2,7 +2,7 @@
 /* The erasures in a backup, which is read without LMDB: it may be any file. */
 #include "list.h"
 
-#include "../check/page_reader.h"
+#include "../integrity/page_reader.h"
 #include "../rows.h"
 #include "../write/batch_internal.h"
 #include "notes.h"

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "../check/check.h"
+#include "../integrity/integrity.h"
 #include "../contents.h"
 #include "../desk/move.h"
 #include "../erasure/tidy.h"

@@ -5,9 +5,9 @@
 
 #include "../captures/capture_stage.h"
 #include "../captures/remote_marks.h"
-#include "../check/damage.h"
-#include "../check/swap.h"
-#include "../check/unlisted.h"
+#include "../integrity/damage.h"
+#include "../integrity/swap.h"
+#include "../integrity/unlisted.h"
 #include "../keys/keyring.h"
 #include "../lists.h"
 #include "../local.h"

@@ -3,7 +3,7 @@
 
 #include "protocol/check.h"
 #include "protocol/kinds/claim.h"
-#include "store/check/check.h"
+#include "store/integrity/integrity.h"
 #include "store/transfer/whole.h"
 #include "store/write/author.h"
 #include "testing.h"
@@ -52,7 +52,7 @@ void test_ledger_reopen(struct test_ledger *test, enum store_mode mode)
 
 uint64_t test_ledger_repair(struct test_ledger *test)
 {
-    const struct store_check_hooks hooks = {};
+    const struct store_integrity_hooks hooks = {};
     struct store_repaired repaired;
 
     store_ledger_close(test->ledger);
@@ -170,10 +170,10 @@ static void on_problem(void *context, uint64_t lsn, const char *sentence)
 
 void test_ledger_check(struct test_ledger *test)
 {
-    const struct store_check_hooks hooks = {.problem = on_problem};
-    struct store_check_report report;
+    const struct store_integrity_hooks hooks = {.problem = on_problem};
+    struct store_integrity_report report;
 
-    assert_int_equal(store_check(test->ledger, &hooks, &report), ASSAY_OK);
+    assert_int_equal(store_integrity_test(test->ledger, &hooks, &report), ASSAY_OK);
     assert_int_equal(report.problems, 0);
     assert_int_equal(report.records, test_ledger_count(test));
 }

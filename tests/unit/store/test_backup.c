@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "store/check/check.h"
+#include "store/integrity/integrity.h"
 
 #include "raw_table.h"
 #include "test_ledger.h"
@@ -48,15 +48,15 @@ static void in_folder(char path[TEST_PATH_MAX], const char *name)
 static uint64_t count_restored(const char *path)
 {
     struct test_ledger restored;
-    struct store_check_report report;
-    const struct store_check_hooks hooks = {.context = NULL};
+    struct store_integrity_report report;
+    const struct store_integrity_hooks hooks = {.context = NULL};
 
     test_folder_make(restored.folder);
     test_path(restored.dir, restored.folder, "ledger");
     restored.ledger = NULL;
     assert_int_equal(test_restore(path, restored.dir, NULL), ASSAY_OK);
     test_ledger_reopen(&restored, STORE_WRITE);
-    assert_int_equal(store_check(restored.ledger, &hooks, &report), ASSAY_OK);
+    assert_int_equal(store_integrity_test(restored.ledger, &hooks, &report), ASSAY_OK);
     assert_int_equal(report.problems, 0);
     for (size_t index = 0; index < report.records; index++) {
         assert_true(test_ledger_has(&restored, history, index));

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "store/check/check.h"
+#include "store/integrity/integrity.h"
 
 #include "raw_table.h"
 #include "store/captures/captures.h"
-#include "store/check/check_database.h"
+#include "store/integrity/database.h"
 #include "store/rows.h"
 #include "store/teams/trust.h"
 #include "store/transfer/transfer.h"
@@ -39,21 +39,21 @@ static void on_problem(void *context, uint64_t lsn, const char *sentence)
     (void)snprintf(last_sentence, sizeof(last_sentence), "%s", sentence);
 }
 
-static const struct store_check_hooks hooks = {.problem = on_problem};
+static const struct store_integrity_hooks hooks = {.problem = on_problem};
 
-static struct store_check_report check(void)
+static struct store_integrity_report check(void)
 {
-    struct store_check_report report;
+    struct store_integrity_report report;
 
-    assert_int_equal(store_check(test.ledger, &hooks, &report), ASSAY_OK);
+    assert_int_equal(store_integrity_test(test.ledger, &hooks, &report), ASSAY_OK);
     return report;
 }
 
-static uint64_t problems_in_slices(const struct store_check_hooks *own_hooks)
+static uint64_t problems_in_slices(const struct store_integrity_hooks *own_hooks)
 {
-    struct store_check_report report;
+    struct store_integrity_report report;
 
-    assert_int_equal(store_check_in_slices(test.ledger, own_hooks, &report),
+    assert_int_equal(store_integrity_in_slices(test.ledger, own_hooks, &report),
                      ASSAY_OK);
     return report.problems;
 }
@@ -136,7 +136,7 @@ static void a_sound_ledger_has_no_problems(void **state)
         test_ledger_remove(&test);
         test_ledger_make(&test);
         fill(seed, 200);
-        struct store_check_report report = check();
+        struct store_integrity_report report = check();
         if (report.problems > 0) {
             print_message("seed %d: %s\n", (int)seed, last_sentence);
         }
@@ -580,7 +580,7 @@ static void what_does_not_verify_is_left_out(void **state)
     spoil_record(history, claim);
     assert_true(check().problems > 0);
     repair();
-    struct store_check_report report = check();
+    struct store_integrity_report report = check();
     assert_int_equal(report.problems, 0);
     assert_int_equal(report.records, 2);
     assert_true(test_ledger_has(&test, history, editor));
@@ -601,7 +601,7 @@ static void what_does_not_verify_is_left_out(void **state)
 static void a_damaged_body_goes_alone(void **state)
 {
     struct history *history = history_new(63);
-    struct store_check_report report;
+    struct store_integrity_report report;
     size_t root = history_found(history);
     size_t claim = history_claim(history, root);
     const struct history_item *item = NULL;
@@ -683,13 +683,13 @@ static bool stop_at_once(void *context, uint64_t done, uint64_t total)
 
 static void a_check_can_be_stopped(void **state)
 {
-    struct store_check_hooks stopping = {.problem = on_problem,
+    struct store_integrity_hooks stopping = {.problem = on_problem,
                                          .progress = stop_at_once};
-    struct store_check_report report = {.records = 77};
+    struct store_integrity_report report = {.records = 77};
     (void)state;
 
     fill(42, 1000);
-    assert_int_equal(store_check(test.ledger, &stopping, &report),
+    assert_int_equal(store_integrity_test(test.ledger, &stopping, &report),
                      ASSAY_E_STOPPED);
     assert_int_equal(report.records, 77);
 }
@@ -710,7 +710,7 @@ static bool write_meanwhile(void *context, uint64_t done, uint64_t total)
 static void writes_between_slices_are_no_damage(void **state)
 {
     uint64_t pauses = 0;
-    const struct store_check_hooks writing = {&pauses, on_problem,
+    const struct store_integrity_hooks writing = {&pauses, on_problem,
                                               write_meanwhile};
     (void)state;
 

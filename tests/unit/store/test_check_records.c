@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "store/check/check_records.h"
+#include "store/integrity/records.h"
 
 #include "history.h"
 #include "testing.h"
@@ -25,7 +25,7 @@ static void on_problem(void *context, uint64_t lsn, const char *sentence)
     told_count++;
 }
 
-static const struct store_check_hooks hooks = {.problem = on_problem};
+static const struct store_integrity_hooks hooks = {.problem = on_problem};
 
 static int begin(void **state)
 {
@@ -63,18 +63,18 @@ static void make_row(uint64_t lsn, bool is_bad, struct store_row *row)
  * workers come to it. */
 static void every_bad_signature_is_told_once(void **state)
 {
-    struct store_checking checking = {.hooks = &hooks};
-    struct store_check_pool *pool = NULL;
+    struct store_inspection checking = {.hooks = &hooks};
+    struct store_integrity_pool *pool = NULL;
     struct store_row row;
     (void)state;
 
-    assert_int_equal(store_check_pool_new(&checking, &pool), ASSAY_OK);
+    assert_int_equal(store_integrity_pool_new(&checking, &pool), ASSAY_OK);
     for (uint64_t lsn = 1; lsn <= ROWS; lsn++) {
         make_row(lsn, lsn % BAD_ONCE_IN == 0, &row);
-        store_check_pool_add(pool, &row);
+        store_integrity_pool_add(pool, &row);
     }
-    store_check_pool_finish(pool);
-    store_check_pool_free(pool);
+    store_integrity_pool_finish(pool);
+    store_integrity_pool_free(pool);
     assert_int_equal(told_count, ROWS / BAD_ONCE_IN);
     assert_int_equal(checking.report.problems, ROWS / BAD_ONCE_IN);
     for (uint64_t lsn = 1; lsn <= ROWS; lsn++) {
@@ -85,37 +85,37 @@ static void every_bad_signature_is_told_once(void **state)
 /* Few rows fill no unit; none is as good. */
 static void a_few_rows_are_checked_too(void **state)
 {
-    struct store_checking checking = {.hooks = &hooks};
-    struct store_check_pool *pool = NULL;
+    struct store_inspection checking = {.hooks = &hooks};
+    struct store_integrity_pool *pool = NULL;
     struct store_row row;
     (void)state;
 
-    assert_int_equal(store_check_pool_new(&checking, &pool), ASSAY_OK);
-    store_check_pool_finish(pool);
+    assert_int_equal(store_integrity_pool_new(&checking, &pool), ASSAY_OK);
+    store_integrity_pool_finish(pool);
     make_row(7, true, &row);
-    store_check_pool_add(pool, &row);
-    store_check_pool_finish(pool);
+    store_integrity_pool_add(pool, &row);
+    store_integrity_pool_finish(pool);
     assert_int_equal(told_count, 1);
-    store_check_pool_finish(pool);
+    store_integrity_pool_finish(pool);
     assert_int_equal(told_count, 1);
-    store_check_pool_free(pool);
+    store_integrity_pool_free(pool);
 }
 
 /* Ctrl-C does not wait for what is left. */
 static void what_is_left_need_not_be_finished(void **state)
 {
-    struct store_checking checking = {.hooks = &hooks};
-    struct store_check_pool *pool = NULL;
+    struct store_inspection checking = {.hooks = &hooks};
+    struct store_integrity_pool *pool = NULL;
     struct store_row row;
     (void)state;
 
-    assert_int_equal(store_check_pool_new(&checking, &pool), ASSAY_OK);
+    assert_int_equal(store_integrity_pool_new(&checking, &pool), ASSAY_OK);
     for (uint64_t lsn = 1; lsn <= 500; lsn++) {
         make_row(lsn, false, &row);
-        store_check_pool_add(pool, &row);
+        store_integrity_pool_add(pool, &row);
     }
-    store_check_pool_free(pool);
-    store_check_pool_free(NULL);
+    store_integrity_pool_free(pool);
+    store_integrity_pool_free(NULL);
     assert_int_equal(told_count, 0);
 }
 

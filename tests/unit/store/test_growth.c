@@ -4,7 +4,7 @@
  * write and copy the ledger, and when all of it is written anew.
  */
 #include "child.h"
-#include "store/check/check.h"
+#include "store/integrity/integrity.h"
 #include "store/internal.h"
 #include "test_ledger.h"
 #include "testing.h"

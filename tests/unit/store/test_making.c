@@ -3,7 +3,7 @@
  * A ledger that is made where an earlier try was cut short, where another
  * process makes one, and where there is one already.
  */
-#include "store/check/check.h"
+#include "store/integrity/integrity.h"
 
 #include "child.h"
 #include "test_ledger.h"

@@ -6,7 +6,7 @@
  *
  *   test_repair [FLIPS [SEED]]
  */
-#include "store/check/check.h"
+#include "store/integrity/integrity.h"
 #include "store/teams/trust.h"
 #include "store/transfer/transfer.h"
 #include "test_ledger.h"
@@ -40,7 +40,7 @@ static void on_problem(void *context, uint64_t lsn, const char *sentence)
     (void)snprintf(last_sentence, sizeof(last_sentence), "%s", sentence);
 }
 
-static const struct store_check_hooks hooks = {.problem = on_problem};
+static const struct store_integrity_hooks hooks = {.problem = on_problem};
 
 static void close_ledger(void)
 {

@@ -1,20 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * check.h - checks a whole ledger, and repairs a damaged one.
+ * integrity.h - checks a whole ledger, and repairs a damaged one.
  */
-#ifndef ASSAY_STORE_CHECK_CHECK_H
-#define ASSAY_STORE_CHECK_CHECK_H
+#ifndef ASSAY_STORE_INTEGRITY_INTEGRITY_H
+#define ASSAY_STORE_INTEGRITY_INTEGRITY_H
 
 #include "../watch.h"
 
-struct store_check_report {
+struct store_integrity_report {
     uint64_t records;       /* Re-opened, re-verified, hash and id. */
     uint64_t index_entries; /* Confirmed both ways. */
     uint64_t captures;      /* Files hashed again. */
     uint64_t problems;
 };
 
-struct store_check_hooks {
+struct store_integrity_hooks {
     void *context;
     /* One problem: a sentence and, where it is about a record, its LSN. */
     void (*problem)(void *context, uint64_t lsn, const char *sentence);
@@ -27,9 +27,9 @@ struct store_check_hooks {
  * thread. ASSAY_OK also where there are problems: the report counts them.
  * ASSAY_E_STOPPED, ASSAY_E_BUSY (no thread can be had), ASSAY_E_IO. */
 ASSAY_MUST_CHECK
-enum assay_err store_check(struct store_ledger *ledger,
-                           const struct store_check_hooks *hooks,
-                           struct store_check_report *report_out);
+enum assay_err store_integrity_test(struct store_ledger *ledger,
+                           const struct store_integrity_hooks *hooks,
+                           struct store_integrity_report *report_out);
 
 #define STORE_REPAIR_NAME_MAX 32
 
@@ -41,7 +41,7 @@ struct store_loss {
 };
 
 struct store_repaired {
-    struct store_check_report report; /* Of the new database. problems counts
+    struct store_integrity_report report; /* Of the new database. problems counts
                                          what the old one has lost. */
     uint64_t lost;                    /* Records that were not copied. */
     char old_name[STORE_REPAIR_NAME_MAX]; /* Of the old database, in DIR. */
@@ -61,14 +61,14 @@ struct store_repaired {
  */
 ASSAY_MUST_CHECK
 enum assay_err store_repair_folder(const char *dir,
-                                   const struct store_check_hooks *hooks,
+                                   const struct store_integrity_hooks *hooks,
                                    struct store_repaired *repaired_out,
                                    struct assay_fault *fault_out);
 
 /* The same, and each time of arrival after latest_s becomes latest_s. */
 ASSAY_MUST_CHECK
 enum assay_err store_repair_times(const char *dir, uint64_t latest_s,
-                                  const struct store_check_hooks *hooks,
+                                  const struct store_integrity_hooks *hooks,
                                   struct store_repaired *repaired_out,
                                   struct assay_fault *fault_out);
 

@@ -6,8 +6,8 @@
  * This reader copies one page at a time, stays within it, and goes on behind
  * what makes no sense. It reads what LMDB 0.9 writes on 64-bit machines.
  */
-#ifndef ASSAY_STORE_CHECK_PAGE_READER_H
-#define ASSAY_STORE_CHECK_PAGE_READER_H
+#ifndef ASSAY_STORE_INTEGRITY_PAGE_READER_H
+#define ASSAY_STORE_INTEGRITY_PAGE_READER_H
 
 #include <stdbool.h>
 

@@ -6,11 +6,11 @@
  * Until then, nobody else has the old database open: every process with a
  * ledger open holds LMDB's lock on lock.mdb. Whoever opens it meanwhile waits.
  */
-#ifndef ASSAY_STORE_CHECK_SWAP_H
-#define ASSAY_STORE_CHECK_SWAP_H
+#ifndef ASSAY_STORE_INTEGRITY_SWAP_H
+#define ASSAY_STORE_INTEGRITY_SWAP_H
 
 #include "../ledger.h"
-#include "check.h"
+#include "integrity.h"
 
 #define STORE_SWAP_PATH_MAX 4096
 

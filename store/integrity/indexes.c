@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "check_indexes.h"
+#include "indexes.h"
 
 #include <sodium.h>
 #include <string.h>
@@ -19,7 +19,7 @@ struct search {
     bool is_found;
 };
 
-void store_check_indexes_begin(struct store_checking *checking)
+void store_integrity_indexes_begin(struct store_inspection *checking)
 {
     _Static_assert(sizeof(checking->sum_key) ==
                        crypto_shorthash_siphashx24_KEYBYTES,
@@ -30,8 +30,8 @@ void store_check_indexes_begin(struct store_checking *checking)
 }
 
 /* Adds an entry to a sum. The order of adding makes no difference. */
-static void add(const struct store_checking *checking,
-                const struct store_entry *entry, struct store_check_sum *sum)
+static void add(const struct store_inspection *checking,
+                const struct store_entry *entry, struct store_integrity_sum *sum)
 {
     uint8_t bytes[3 + STORE_ENTRY_KEY_MAX + STORE_ENTRY_VALUE_MAX];
     uint8_t hash[crypto_shorthash_siphashx24_BYTES];
@@ -50,29 +50,29 @@ static void add(const struct store_checking *checking,
     sum->halves[1] += store_get_u64(hash + sizeof(uint64_t));
 }
 
-static enum assay_err look_up(struct store_checking *checking,
+static enum assay_err look_up(struct store_inspection *checking,
                               const struct store_entry *entry)
 {
     const enum assay_err err = store_index_has(checking->view, entry);
 
     if (err == ASSAY_E_NOT_FOUND) {
-        store_check_say(checking, store_entry_lsn(entry),
+        store_integrity_say(checking, store_entry_lsn(entry),
                         "an entry of the index %s is missing",
-                        store_check_table_name(entry->table));
+                        store_integrity_table_name(entry->table));
     }
     return assay_allow_not_found(err);
 }
 
 static enum assay_err call_for(void *context, const struct store_entry *entry)
 {
-    struct store_checking *checking = context;
+    struct store_inspection *checking = context;
 
     checking->report.index_entries++;
     add(checking, entry, &checking->called[entry->table]);
     return checking->is_sliced ? look_up(checking, entry) : ASSAY_OK;
 }
 
-enum assay_err store_check_indexes_row(struct store_checking *checking,
+enum assay_err store_integrity_indexes_row(struct store_inspection *checking,
                                        const struct store_row *row,
                                        uint64_t team_lsn)
 {
@@ -94,9 +94,9 @@ static bool take(const MDB_val *key, const MDB_val *val,
     return true;
 }
 
-static bool goes_on(const struct store_checking *checking, uint64_t done)
+static bool goes_on(const struct store_inspection *checking, uint64_t done)
 {
-    const struct store_check_hooks *hooks = checking->hooks;
+    const struct store_integrity_hooks *hooks = checking->hooks;
 
     return done % PROGRESS_EVERY != 0 || hooks->progress == NULL ||
            hooks->progress(hooks->context, checking->last, checking->last);
@@ -104,8 +104,8 @@ static bool goes_on(const struct store_checking *checking, uint64_t done)
 
 /* Calls visit for every entry that an index holds. */
 static enum assay_err
-each_held(struct store_checking *checking, enum store_table table,
-          enum assay_err (*visit)(struct store_checking *checking,
+each_held(struct store_inspection *checking, enum store_table table,
+          enum assay_err (*visit)(struct store_inspection *checking,
                                   const struct store_entry *entry))
 {
     struct store_view *view = checking->view;
@@ -124,9 +124,9 @@ each_held(struct store_checking *checking, enum store_table table,
         if (take(&key, &val, &entry)) {
             err = visit(checking, &entry);
         } else {
-            store_check_say(checking, 0,
+            store_integrity_say(checking, 0,
                             "an entry of the index %s is malformed",
-                            store_check_table_name(table));
+                            store_integrity_table_name(table));
         }
         if (err == ASSAY_OK && !goes_on(checking, ++done)) {
             err = ASSAY_E_STOPPED;
@@ -140,7 +140,7 @@ each_held(struct store_checking *checking, enum store_table table,
     return err;
 }
 
-static enum assay_err hold(struct store_checking *checking,
+static enum assay_err hold(struct store_inspection *checking,
                            const struct store_entry *entry)
 {
     add(checking, entry, &checking->held);
@@ -164,7 +164,7 @@ static enum assay_err compare(void *context, const struct store_entry *entry)
 /* Calls visit for every entry that the record with an LSN calls for; for none
  * where there is no such record. */
 static enum assay_err each_called(
-    struct store_checking *checking, uint64_t lsn,
+    struct store_inspection *checking, uint64_t lsn,
     enum assay_err (*visit)(void *context, const struct store_entry *entry),
     void *context)
 {
@@ -173,7 +173,7 @@ static enum assay_err each_called(
     enum assay_err err = store_view_by_lsn(checking->view, lsn, &row);
 
     if (err == ASSAY_OK) {
-        err = store_check_team(checking->view, &row, &team_lsn);
+        err = store_integrity_team(checking->view, &row, &team_lsn);
         /* Its team is 0 then, as in the first pass, which told of it. */
         if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND ||
             err == ASSAY_E_CORRUPT) {
@@ -185,7 +185,7 @@ static enum assay_err each_called(
 }
 
 /* Tells of an entry that the record it ends in does not call for. */
-static enum assay_err justify(struct store_checking *checking,
+static enum assay_err justify(struct store_inspection *checking,
                               const struct store_entry *entry)
 {
     const uint64_t lsn = store_entry_lsn(entry);
@@ -193,23 +193,23 @@ static enum assay_err justify(struct store_checking *checking,
     enum assay_err err = each_called(checking, lsn, compare, &search);
 
     if (err == ASSAY_OK && !search.is_found) {
-        store_check_say(checking, lsn,
+        store_integrity_say(checking, lsn,
                         "an entry of the index %s belongs to no record",
-                        store_check_table_name(entry->table));
+                        store_integrity_table_name(entry->table));
     }
     return err;
 }
 
 static enum assay_err find(void *context, const struct store_entry *entry)
 {
-    struct store_checking *checking = context;
+    struct store_inspection *checking = context;
 
     return entry->table == checking->named ? look_up(checking, entry)
                                            : ASSAY_OK;
 }
 
 /* Tells of entries that records call for and an index lacks. */
-static enum assay_err find_missing(struct store_checking *checking,
+static enum assay_err find_missing(struct store_inspection *checking,
                                    enum store_table table)
 {
     enum assay_err err = ASSAY_OK;
@@ -224,20 +224,20 @@ static enum assay_err find_missing(struct store_checking *checking,
     return err;
 }
 
-static bool is_same(const struct store_check_sum *a,
-                    const struct store_check_sum *b)
+static bool is_same(const struct store_integrity_sum *a,
+                    const struct store_integrity_sum *b)
 {
     return a->count == b->count && a->halves[0] == b->halves[0] &&
            a->halves[1] == b->halves[1];
 }
 
-static enum assay_err check_index(struct store_checking *checking,
+static enum assay_err check_index(struct store_inspection *checking,
                                   enum store_table table)
 {
     const uint64_t before = checking->report.problems;
     enum assay_err err;
 
-    checking->held = (struct store_check_sum){0};
+    checking->held = (struct store_integrity_sum){0};
     err = each_held(checking, table, hold);
     if (err != ASSAY_OK || is_same(&checking->held, &checking->called[table])) {
         return err;
@@ -248,13 +248,13 @@ static enum assay_err check_index(struct store_checking *checking,
     }
     /* A sum that differs is told, whatever the second look makes of it. */
     if (err == ASSAY_OK && checking->report.problems == before) {
-        store_check_say(checking, 0, "the index %s does not match the records",
-                        store_check_table_name(table));
+        store_integrity_say(checking, 0, "the index %s does not match the records",
+                        store_integrity_table_name(table));
     }
     return err;
 }
 
-enum assay_err store_check_indexes_end(struct store_checking *checking)
+enum assay_err store_integrity_indexes_end(struct store_inspection *checking)
 {
     enum assay_err err = ASSAY_OK;
 

@@ -3,11 +3,11 @@
  * losses.h - what a repair could not save, kept so that it can be fetched and
  * recognised. Not installed.
  */
-#ifndef ASSAY_STORE_CHECK_LOSSES_H
-#define ASSAY_STORE_CHECK_LOSSES_H
+#ifndef ASSAY_STORE_INTEGRITY_LOSSES_H
+#define ASSAY_STORE_INTEGRITY_LOSSES_H
 
 #include "../view.h"
-#include "check.h"
+#include "integrity.h"
 #include "page_reader.h"
 
 /* Adds a loss to the list of a repair. ASSAY_E_NOMEM. */

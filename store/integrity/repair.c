@@ -13,7 +13,7 @@
 #include "../teams/lost.h"
 #include "../teams/partners.h"
 #include "../write/batch_internal.h"
-#include "check_internal.h"
+#include "internal.h"
 #include "losses.h"
 #include "protocol/check.h"
 #include "salvage.h"
@@ -29,7 +29,7 @@
 #define SEE_LISTS "See: assay trust list, assay room list, assay partner list"
 
 struct repairing {
-    struct store_checking checking;
+    struct store_inspection checking;
     struct store_reader *reader;
     struct store_salvage salvage;
     struct store_ledger *ledger; /* The new one. */
@@ -61,7 +61,7 @@ static enum assay_err read_meta(void *context,
 static enum assay_err find_meta(struct repairing *repair)
 {
     const struct store_reader_visitor visitor = {repair, read_meta};
-    const char *name = store_check_table_name(STORE_META);
+    const char *name = store_integrity_table_name(STORE_META);
     bool is_whole = false;
     enum assay_err err = store_reader_table(repair->reader, STORE_READER_NOW,
                                             name, &visitor, &is_whole);
@@ -137,7 +137,7 @@ static enum assay_err copy_note(void *context,
         return ASSAY_OK;
     }
     if (sort == NULL || !is_readable(sort, key, entry->value)) {
-        store_check_say(&repair->checking, 0,
+        store_integrity_say(&repair->checking, 0,
                         "a note on what is trusted, hidden, erased or hosted "
                         "cannot be read. " SEE_LISTS);
         return ASSAY_OK;
@@ -157,7 +157,7 @@ static enum assay_err copy_note(void *context,
 static enum assay_err copy_notes(struct repairing *repair)
 {
     const struct store_reader_visitor visitor = {repair, copy_note};
-    const char *name = store_check_table_name(STORE_LOCAL);
+    const char *name = store_integrity_table_name(STORE_LOCAL);
     bool is_whole = false;
     enum assay_err err = store_reader_table(repair->reader, STORE_READER_NOW,
                                             name, &visitor, &is_whole);
@@ -167,7 +167,7 @@ static enum assay_err copy_notes(struct repairing *repair)
         return err;
     }
     if (!repair->takes_late_notes) {
-        store_check_say(&repair->checking, 0,
+        store_integrity_say(&repair->checking, 0,
                         "the lists of trusted teams, partners, hosted desks, "
                         "and hidden and erased texts may not be complete, so "
                         "readers may see what was hidden last. " SEE_LISTS);
@@ -188,7 +188,7 @@ static enum assay_err note_loss(struct repairing *repair,
 static enum assay_err say_lost(struct repairing *repair,
                                const struct store_find *find)
 {
-    store_check_say(&repair->checking, find->lsn, "it is lost");
+    store_integrity_say(&repair->checking, find->lsn, "it is lost");
     return note_loss(repair, find, false);
 }
 
@@ -212,13 +212,13 @@ static enum assay_err say_left_out(struct repairing *repair,
     assay_id_format(assay_id_type_of_kind(record->payload.kind),
                     record->id.hash, text);
     if (err == ASSAY_E_NOT_FOUND) {
-        store_check_say(&repair->checking, find->lsn, "%s was left out: %s",
+        store_integrity_say(&repair->checking, find->lsn, "%s was left out: %s",
                         text, assay_err_phrase(why));
         return ASSAY_OK;
     }
     if (err == ASSAY_OK) {
         assay_id_format(assay_id_type_of_kind(0), lacks.hash, lacks_text);
-        store_check_say(&repair->checking, find->lsn,
+        store_integrity_say(&repair->checking, find->lsn,
                         "%s was left out, since it builds on %s, which is lost",
                         text, lacks_text);
     }
@@ -311,14 +311,14 @@ static enum assay_err copy_record(struct repairing *repair,
         store_salvage_read(&repair->salvage, find, &record) != ASSAY_OK) {
         return say_lost(repair, find);
     }
-    err = store_check_has_note(&repair->batch->view, find->lsn, &is_erased);
+    err = store_integrity_has_note(&repair->batch->view, find->lsn, &is_erased);
     if (err != ASSAY_OK) {
         return err;
     }
     if (is_erased) {
         record.body = ASSAY_BYTES_NONE;
     } else if (find->state == STORE_FIND_NO_TEXT) {
-        store_check_say(&repair->checking, find->lsn, "its text is lost");
+        store_integrity_say(&repair->checking, find->lsn, "its text is lost");
         err = note_loss(repair, find, true);
     }
     return err == ASSAY_OK ? put_record(repair, find, &record, is_erased) : err;
@@ -326,7 +326,7 @@ static enum assay_err copy_record(struct repairing *repair,
 
 static bool goes_on(struct repairing *repair, size_t done)
 {
-    const struct store_check_hooks *hooks = repair->checking.hooks;
+    const struct store_integrity_hooks *hooks = repair->checking.hooks;
 
     return done % PROGRESS_EVERY != 0 || hooks->progress == NULL ||
            hooks->progress(hooks->context, done, repair->salvage.count);
@@ -383,11 +383,11 @@ static void say_incomplete(struct repairing *repair)
     }
     if (noted > held && noted <= repair->noted.last_lsn) {
         repair->result.lost += noted - held;
-        store_check_say(&repair->checking, 0,
+        store_integrity_say(&repair->checking, 0,
                         "%llu more records were not found in the old database",
                         (unsigned long long)(noted - held));
     } else {
-        store_check_say(&repair->checking, 0,
+        store_integrity_say(&repair->checking, 0,
                         "both lists of records are damaged, so some records "
                         "may be missing, and deleted ones may be back");
     }
@@ -421,10 +421,10 @@ static enum assay_err copy_all(struct repairing *repair)
 
 /* A new database must have no problem at all before it is used. */
 static enum assay_err check_new(struct repairing *repair,
-                                struct store_check_report *report_out)
+                                struct store_integrity_report *report_out)
 {
     enum assay_err err =
-        store_check(repair->ledger, repair->checking.hooks, report_out);
+        store_integrity_test(repair->ledger, repair->checking.hooks, report_out);
 
     if (err == ASSAY_OK && report_out->problems > 0) {
         err = ASSAY_E_CORRUPT;
@@ -434,7 +434,7 @@ static enum assay_err check_new(struct repairing *repair,
 }
 
 static enum assay_err build(struct repairing *repair,
-                            struct store_check_report *report_out)
+                            struct store_integrity_report *report_out)
 {
     enum assay_err err = find_meta(repair);
 
@@ -455,7 +455,7 @@ static enum assay_err build(struct repairing *repair,
 }
 
 enum assay_err store_repair_times(const char *dir, uint64_t latest_s,
-                                  const struct store_check_hooks *hooks,
+                                  const struct store_integrity_hooks *hooks,
                                   struct store_repaired *repaired_out,
                                   struct assay_fault *fault_out)
 {
@@ -491,7 +491,7 @@ enum assay_err store_repair_times(const char *dir, uint64_t latest_s,
 }
 
 enum assay_err store_repair_folder(const char *dir,
-                                   const struct store_check_hooks *hooks,
+                                   const struct store_integrity_hooks *hooks,
                                    struct store_repaired *repaired_out,
                                    struct assay_fault *fault_out)
 {

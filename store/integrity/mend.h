@@ -6,8 +6,8 @@
  * The hashes and the signature of a record show which bit it was: with any
  * other bit changed, they still don't match.
  */
-#ifndef ASSAY_STORE_CHECK_MEND_H
-#define ASSAY_STORE_CHECK_MEND_H
+#ifndef ASSAY_STORE_INTEGRITY_MEND_H
+#define ASSAY_STORE_INTEGRITY_MEND_H
 
 #include <stdbool.h>
 

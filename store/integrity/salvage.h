@@ -7,10 +7,10 @@
  * are. What one of the two has lost is taken from the other, and from old
  * copies of pages, which LMDB leaves in the file.
  */
-#ifndef ASSAY_STORE_CHECK_SALVAGE_H
-#define ASSAY_STORE_CHECK_SALVAGE_H
+#ifndef ASSAY_STORE_INTEGRITY_SALVAGE_H
+#define ASSAY_STORE_INTEGRITY_SALVAGE_H
 
-#include "check_internal.h"
+#include "internal.h"
 #include "mend.h"
 #include "page_reader.h"
 
@@ -33,7 +33,7 @@ struct store_find {
 };
 
 struct store_salvage {
-    struct store_checking *checking; /* Its hooks hear of the progress. */
+    struct store_inspection *checking; /* Its hooks hear of the progress. */
     struct store_reader *reader;
     struct store_find *finds; /* In the order of their LSNs. */
     size_t count;
@@ -46,7 +46,7 @@ struct store_salvage {
 
 /* Finds every record. The reader is lent. ASSAY_E_STOPPED, ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err store_salvage_begin(struct store_checking *checking,
+enum assay_err store_salvage_begin(struct store_inspection *checking,
                                    struct store_reader *reader,
                                    struct store_salvage *salvage_out);
 void store_salvage_end(struct store_salvage *salvage);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "check_records.h"
+#include "records.h"
 
 #include "../workers.h"
 #include "protocol/check.h"
@@ -20,8 +20,8 @@ struct unit {
     bool is_checked;
 };
 
-struct store_check_pool {
-    struct store_checking *checking;
+struct store_integrity_pool {
+    struct store_inspection *checking;
     struct unit units[UNITS];
     uint64_t told; /* Units that the caller is done with. */
 
@@ -37,41 +37,41 @@ struct store_check_pool {
     size_t thread_count;
 };
 
-static void lock(struct store_check_pool *pool)
+static void lock(struct store_integrity_pool *pool)
 {
     int status = pthread_mutex_lock(&pool->lock);
 
     ASSAY_CHECK(status == 0);
 }
 
-static void unlock(struct store_check_pool *pool)
+static void unlock(struct store_integrity_pool *pool)
 {
     int status = pthread_mutex_unlock(&pool->lock);
 
     ASSAY_CHECK(status == 0);
 }
 
-static void wait_for_change(struct store_check_pool *pool)
+static void wait_for_change(struct store_integrity_pool *pool)
 {
     int status = pthread_cond_wait(&pool->is_changed, &pool->lock);
 
     ASSAY_CHECK(status == 0);
 }
 
-static void tell_change(struct store_check_pool *pool)
+static void tell_change(struct store_integrity_pool *pool)
 {
     int status = pthread_cond_broadcast(&pool->is_changed);
 
     ASSAY_CHECK(status == 0);
 }
 
-static struct unit *unit_at(struct store_check_pool *pool, uint64_t number)
+static struct unit *unit_at(struct store_integrity_pool *pool, uint64_t number)
 {
     return &pool->units[number % UNITS];
 }
 
 /* A filled unit for a worker; NULL when there will be no more. */
-static struct unit *wait_to_check(struct store_check_pool *pool)
+static struct unit *wait_to_check(struct store_integrity_pool *pool)
 {
     struct unit *unit = NULL;
 
@@ -88,7 +88,7 @@ static struct unit *wait_to_check(struct store_check_pool *pool)
 
 static void *run_worker(void *context)
 {
-    struct store_check_pool *pool = context;
+    struct store_integrity_pool *pool = context;
     struct unit *unit = wait_to_check(pool);
 
     while (unit != NULL) {
@@ -104,10 +104,10 @@ static void *run_worker(void *context)
     return NULL;
 }
 
-enum assay_err store_check_pool_new(struct store_checking *checking,
-                                    struct store_check_pool **pool_out)
+enum assay_err store_integrity_pool_new(struct store_inspection *checking,
+                                    struct store_integrity_pool **pool_out)
 {
-    struct store_check_pool *pool = calloc(1, sizeof(*pool));
+    struct store_integrity_pool *pool = calloc(1, sizeof(*pool));
     enum assay_err err;
 
     if (pool == NULL) {
@@ -123,24 +123,24 @@ enum assay_err store_check_pool_new(struct store_checking *checking,
                               pool, &pool->thread_count);
     /* One is enough, though slower. */
     if (pool->thread_count == 0) {
-        store_check_pool_free(pool);
+        store_integrity_pool_free(pool);
         return err;
     }
     *pool_out = pool;
     return ASSAY_OK;
 }
 
-static void tell(struct store_checking *checking, const struct store_row *row,
+static void tell(struct store_inspection *checking, const struct store_row *row,
                  enum assay_err err)
 {
     if (err != ASSAY_OK) {
-        store_check_say(checking, row->lsn, "it is not valid: %s",
+        store_integrity_say(checking, row->lsn, "it is not valid: %s",
                         assay_err_phrase(err));
     }
 }
 
 /* Waits until the oldest unit is checked, and tells of it. */
-static void tell_oldest(struct store_check_pool *pool)
+static void tell_oldest(struct store_integrity_pool *pool)
 {
     struct unit *unit = unit_at(pool, pool->told);
 
@@ -157,7 +157,7 @@ static void tell_oldest(struct store_check_pool *pool)
     pool->told++;
 }
 
-static void hand_over(struct store_check_pool *pool)
+static void hand_over(struct store_integrity_pool *pool)
 {
     lock(pool);
     pool->filled++;
@@ -168,7 +168,7 @@ static void hand_over(struct store_check_pool *pool)
     }
 }
 
-void store_check_pool_add(struct store_check_pool *pool,
+void store_integrity_pool_add(struct store_integrity_pool *pool,
                           const struct store_row *row)
 {
     struct unit *unit = unit_at(pool, pool->filled);
@@ -180,7 +180,7 @@ void store_check_pool_add(struct store_check_pool *pool,
     }
 }
 
-void store_check_pool_finish(struct store_check_pool *pool)
+void store_integrity_pool_finish(struct store_integrity_pool *pool)
 {
     if (unit_at(pool, pool->filled)->count > 0) {
         hand_over(pool);
@@ -190,7 +190,7 @@ void store_check_pool_finish(struct store_check_pool *pool)
     }
 }
 
-void store_check_pool_free(struct store_check_pool *pool)
+void store_integrity_pool_free(struct store_integrity_pool *pool)
 {
     if (pool == NULL) {
         return;
@@ -205,7 +205,7 @@ void store_check_pool_free(struct store_check_pool *pool)
     free(pool);
 }
 
-void store_check_record(struct store_checking *checking,
+void store_integrity_record(struct store_inspection *checking,
                         const struct store_row *row)
 {
     tell(checking, row, assay_record_check(&row->record));

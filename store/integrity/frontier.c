@@ -3,7 +3,7 @@
 #include "../frontier.h"
 #include "../rows.h"
 #include "../write/batch_internal.h"
-#include "check_internal.h"
+#include "internal.h"
 
 /* A log is walked in one view. A sliced check keeps none for longer. */
 #define SLICED_LOG_MAX 10000
@@ -68,7 +68,7 @@ static enum assay_err expect_log(struct store_view *view, uint64_t log_lsn,
                : ASSAY_E_NOT_FOUND;
 }
 
-enum assay_err store_check_grants(struct store_checking *checking,
+enum assay_err store_integrity_grants(struct store_inspection *checking,
                                   const struct store_row *row)
 {
     const uint64_t kind = row->record.payload.kind;
@@ -82,7 +82,7 @@ enum assay_err store_check_grants(struct store_checking *checking,
     if (err == ASSAY_OK) {
         err = store_frontier_get(checking->view, row->lsn, &log);
         if (err == ASSAY_E_NOT_FOUND) {
-            store_check_say(
+            store_integrity_say(
                 checking, row->lsn,
                 "the log that it grants is missing from the index frontier");
         }
@@ -93,14 +93,14 @@ enum assay_err store_check_grants(struct store_checking *checking,
 
 /* Who speaks in a log: what its grant says, since this is what a batch asks
  * before it takes a record. */
-static enum assay_err check_grant(struct store_checking *checking,
+static enum assay_err check_grant(struct store_inspection *checking,
                                   const struct store_log *held)
 {
     struct store_log want;
     enum assay_err err = expect_log(checking->view, held->log_lsn, &want);
 
     if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
-        store_check_say(checking, held->log_lsn,
+        store_integrity_say(checking, held->log_lsn,
                         "the grant of its log is missing");
         return ASSAY_OK;
     }
@@ -109,14 +109,14 @@ static enum assay_err check_grant(struct store_checking *checking,
          !assay_id_equal(&want.team, &held->team) ||
          !assay_key_equal(&want.key, &held->key) || want.role != held->role ||
          want.signoffs != held->signoffs || want.is_root != held->is_root)) {
-        store_check_say(checking, held->log_lsn,
+        store_integrity_say(checking, held->log_lsn,
                         "its log does not match its grant");
     }
     return err;
 }
 
 /* One log: its heads and count are those that its records give. */
-static enum assay_err check_frontier_row(struct store_checking *checking,
+static enum assay_err check_frontier_row(struct store_inspection *checking,
                                          const struct store_log *held)
 {
     struct store_log walked = *held;
@@ -127,19 +127,19 @@ static enum assay_err check_frontier_row(struct store_checking *checking,
     enum assay_err err = store_log_rewind(checking->view, &walked);
 
     if (err != ASSAY_OK) {
-        store_check_say(checking, held->log_lsn,
+        store_integrity_say(checking, held->log_lsn,
                         "the records of its log cannot be read: %s",
                         assay_err_phrase(err));
         return err == ASSAY_E_IO || err == ASSAY_E_NOMEM ? err : ASSAY_OK;
     }
     if (!is_same_heads(&walked, held)) {
-        store_check_say(checking, held->log_lsn,
+        store_integrity_say(checking, held->log_lsn,
                         "the noted heads of its log do not match its records");
     }
     return ASSAY_OK;
 }
 
-enum assay_err store_check_frontier(struct store_checking *checking)
+enum assay_err store_integrity_frontier(struct store_inspection *checking)
 {
     struct store_log log;
     uint64_t after = 0;
@@ -148,7 +148,7 @@ enum assay_err store_check_frontier(struct store_checking *checking)
     while (err == ASSAY_OK) {
         err = store_log_next(checking->view, &after, &log);
         if (err == ASSAY_E_CORRUPT) {
-            store_check_say(checking, after + 1,
+            store_integrity_say(checking, after + 1,
                             "a row of the index frontier cannot be read");
         }
         if (err == ASSAY_OK) {
@@ -160,7 +160,7 @@ enum assay_err store_check_frontier(struct store_checking *checking)
             err = check_frontier_row(checking, &log);
         }
         if (err == ASSAY_OK && checking->is_sliced) {
-            err = store_check_pause(checking, checking->last);
+            err = store_integrity_pause(checking, checking->last);
         }
     }
     return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT ? ASSAY_OK : err;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "check.h"
+#include "integrity.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,9 +10,9 @@
 #include "../local.h"
 #include "../rows.h"
 #include "../write/batch_internal.h"
-#include "check_database.h"
-#include "check_indexes.h"
-#include "check_records.h"
+#include "database.h"
+#include "indexes.h"
+#include "records.h"
 #include "system/message.h"
 
 #define SENTENCE_MAX 256
@@ -23,7 +23,7 @@
 
 enum variant { WHOLE, DATABASE_ONLY, IN_SLICES };
 
-void store_check_say(struct store_checking *checking, uint64_t lsn,
+void store_integrity_say(struct store_inspection *checking, uint64_t lsn,
                      const char *format, ...)
 {
     char sentence[SENTENCE_MAX];
@@ -38,7 +38,7 @@ void store_check_say(struct store_checking *checking, uint64_t lsn,
     }
 }
 
-static enum assay_err begin_view(struct store_checking *checking,
+static enum assay_err begin_view(struct store_inspection *checking,
                                  struct store_ledger *ledger)
 {
     store_view_forget(ledger); /* Nothing is believed from before. */
@@ -51,10 +51,10 @@ static enum assay_err begin_view(struct store_checking *checking,
     return err;
 }
 
-static enum assay_err tell_progress(const struct store_checking *checking,
+static enum assay_err tell_progress(const struct store_inspection *checking,
                                     uint64_t done)
 {
-    const struct store_check_hooks *hooks = checking->hooks;
+    const struct store_integrity_hooks *hooks = checking->hooks;
 
     return hooks->progress == NULL ||
                    hooks->progress(hooks->context, done, checking->last)
@@ -62,7 +62,7 @@ static enum assay_err tell_progress(const struct store_checking *checking,
                : ASSAY_E_STOPPED;
 }
 
-enum assay_err store_check_pause(struct store_checking *checking, uint64_t done)
+enum assay_err store_integrity_pause(struct store_inspection *checking, uint64_t done)
 {
     if (!checking->is_sliced) {
         return tell_progress(checking, done);
@@ -83,7 +83,7 @@ enum assay_err store_check_pause(struct store_checking *checking, uint64_t done)
     return err;
 }
 
-enum assay_err store_check_has_note(struct store_view *view, uint64_t lsn,
+enum assay_err store_integrity_has_note(struct store_view *view, uint64_t lsn,
                                     bool *has_note_out)
 {
     struct store_erasure erasure;
@@ -96,7 +96,7 @@ enum assay_err store_check_has_note(struct store_view *view, uint64_t lsn,
     return ASSAY_OK;
 }
 
-const char *store_check_table_name(enum store_table table)
+const char *store_integrity_table_name(enum store_table table)
 {
     static const char *const names[STORE_TABLE_COUNT] = {
         "records", "ids",   "logs",  "frontier", "refs",
@@ -106,7 +106,7 @@ const char *store_check_table_name(enum store_table table)
 }
 
 /* Counts a row as a batch would have. */
-static void count(struct store_checking *checking, const struct store_row *row)
+static void count(struct store_inspection *checking, const struct store_row *row)
 {
     struct store_stats *stats = &checking->counted;
     uint64_t kind = row->record.payload.kind;
@@ -120,7 +120,7 @@ static void count(struct store_checking *checking, const struct store_row *row)
     stats->erased += row->is_erased ? 1U : 0U;
 }
 
-enum assay_err store_check_team(struct store_view *view,
+enum assay_err store_integrity_team(struct store_view *view,
                                 const struct store_row *row,
                                 uint64_t *team_lsn_out)
 {
@@ -130,7 +130,7 @@ enum assay_err store_check_team(struct store_view *view,
     return err == ASSAY_OK ? store_lsn_of(view, &log.team, team_lsn_out) : err;
 }
 
-static enum assay_err check_log(struct store_checking *checking,
+static enum assay_err check_log(struct store_inspection *checking,
                                 const struct store_row *row,
                                 uint64_t *team_lsn_out)
 {
@@ -142,13 +142,13 @@ static enum assay_err check_log(struct store_checking *checking,
     bool is_lost = err == ASSAY_E_NOT_FOUND;
 
     if (err == ASSAY_OK && log_lsn != row->log_lsn) {
-        store_check_say(checking, row->lsn, "it is stored in the wrong log");
+        store_integrity_say(checking, row->lsn, "it is stored in the wrong log");
     }
     if (err == ASSAY_OK || is_lost) {
-        err = store_check_team(view, row, team_lsn_out);
+        err = store_integrity_team(view, row, team_lsn_out);
     }
     if (is_lost || err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
-        store_check_say(checking, row->lsn,
+        store_integrity_say(checking, row->lsn,
                         "its log or team is missing from the index frontier");
         err = ASSAY_OK;
     }
@@ -156,7 +156,7 @@ static enum assay_err check_log(struct store_checking *checking,
 }
 
 /* The flags of a row, against the note that an erasure leaves. */
-static enum assay_err check_flags(struct store_checking *checking,
+static enum assay_err check_flags(struct store_inspection *checking,
                                   const struct store_row *row)
 {
     struct store_raw_row raw;
@@ -164,22 +164,22 @@ static enum assay_err check_flags(struct store_checking *checking,
     enum assay_err err = store_row_get(checking->view, row->lsn, &raw);
 
     if (err == ASSAY_OK) {
-        err = store_check_has_note(checking->view, row->lsn, &has_note);
+        err = store_integrity_has_note(checking->view, row->lsn, &has_note);
     }
     if (err != ASSAY_OK) {
         return err;
     }
     if (raw.flags != (has_note ? STORE_ROW_ERASED : 0U)) {
-        store_check_say(checking, row->lsn,
+        store_integrity_say(checking, row->lsn,
                         "its flags do not match the note on its erasure");
     } else if (has_note && row->record.body.data != NULL) {
-        store_check_say(checking, row->lsn, "its erased text is still there");
+        store_integrity_say(checking, row->lsn, "its erased text is still there");
     }
     return ASSAY_OK;
 }
 
 /* Whether what a retraction asks to erase is noted, for when it comes. */
-static enum assay_err check_request(struct store_checking *checking,
+static enum assay_err check_request(struct store_inspection *checking,
                                     const struct store_row *row)
 {
     uint8_t bytes[STORE_WANTED_KEY_SIZE];
@@ -193,14 +193,14 @@ static enum assay_err check_request(struct store_checking *checking,
     err = store_local_get(checking->view, STORE_LOCAL_WANTED,
                           (struct assay_bytes){bytes, sizeof(bytes)}, &value);
     if (err == ASSAY_E_NOT_FOUND) {
-        store_check_say(checking, row->lsn,
+        store_integrity_say(checking, row->lsn,
                         "its request to erase another record is not noted");
         err = ASSAY_OK;
     }
     return err;
 }
 
-static enum assay_err check_places(struct store_checking *checking,
+static enum assay_err check_places(struct store_inspection *checking,
                                    const struct store_row *row)
 {
     uint64_t team_lsn = 0;
@@ -213,14 +213,14 @@ static enum assay_err check_places(struct store_checking *checking,
         err = check_log(checking, row, &team_lsn);
     }
     if (err == ASSAY_OK) {
-        err = store_check_grants(checking, row);
+        err = store_integrity_grants(checking, row);
     }
-    return err == ASSAY_OK ? store_check_indexes_row(checking, row, team_lsn)
+    return err == ASSAY_OK ? store_integrity_indexes_row(checking, row, team_lsn)
                            : err;
 }
 
-static enum assay_err check_row(struct store_checking *checking,
-                                struct store_check_pool *pool, uint64_t lsn)
+static enum assay_err check_row(struct store_inspection *checking,
+                                struct store_integrity_pool *pool, uint64_t lsn)
 {
     struct store_row row;
     enum assay_err err = store_view_by_lsn(checking->view, lsn, &row);
@@ -232,14 +232,14 @@ static enum assay_err check_row(struct store_checking *checking,
     }
     if (err == ASSAY_E_CORRUPT) {
         checking->unread++;
-        store_check_say(checking, lsn, "its bytes are not a valid record");
+        store_integrity_say(checking, lsn, "its bytes are not a valid record");
         return ASSAY_OK;
     }
     if (err != ASSAY_OK) {
         return err;
     }
     if (row.received_s < checking->received_s) {
-        store_check_say(
+        store_integrity_say(
             checking, lsn,
             "its time of receipt is earlier than that of the record before it");
     }
@@ -247,15 +247,15 @@ static enum assay_err check_row(struct store_checking *checking,
     count(checking, &row);
     checking->report.records++;
     if (checking->is_sliced) {
-        store_check_record(checking, &row);
+        store_integrity_record(checking, &row);
     } else {
-        store_check_pool_add(pool, &row);
+        store_integrity_pool_add(pool, &row);
     }
     return check_places(checking, &row);
 }
 
 /* The highest LSN that is stored: the one that is noted may be damaged, too. */
-static enum assay_err find_last(struct store_checking *checking)
+static enum assay_err find_last(struct store_inspection *checking)
 {
     struct store_view *view = checking->view;
     uint64_t noted = store_view_last_lsn(view);
@@ -270,7 +270,7 @@ static enum assay_err find_last(struct store_checking *checking)
         return err;
     }
     if (last > noted) {
-        store_check_say(checking, last,
+        store_integrity_say(checking, last,
                         "its number is higher than the last one noted");
         last = noted;
     }
@@ -278,8 +278,8 @@ static enum assay_err find_last(struct store_checking *checking)
     return ASSAY_OK;
 }
 
-static enum assay_err each_row(struct store_checking *checking,
-                               struct store_check_pool *pool)
+static enum assay_err each_row(struct store_inspection *checking,
+                               struct store_integrity_pool *pool)
 {
     const uint64_t every = checking->is_sliced ? SLICE_ROWS : PROGRESS_EVERY;
     enum assay_err err = find_last(checking);
@@ -287,7 +287,7 @@ static enum assay_err each_row(struct store_checking *checking,
     for (uint64_t lsn = 1; lsn <= checking->last && err == ASSAY_OK; lsn++) {
         err = check_row(checking, pool, lsn);
         if (err == ASSAY_OK && lsn % every == 0) {
-            err = store_check_pause(checking, lsn);
+            err = store_integrity_pause(checking, lsn);
         }
         if (err == ASSAY_OK && lsn == checking->last && checking->has_changed) {
             err = find_last(checking);
@@ -296,24 +296,24 @@ static enum assay_err each_row(struct store_checking *checking,
     return err;
 }
 
-static enum assay_err check_rows(struct store_checking *checking)
+static enum assay_err check_rows(struct store_inspection *checking)
 {
-    struct store_check_pool *pool = NULL;
-    enum assay_err err = store_check_pool_new(checking, &pool);
+    struct store_integrity_pool *pool = NULL;
+    enum assay_err err = store_integrity_pool_new(checking, &pool);
 
     if (err == ASSAY_OK) {
         err = each_row(checking, pool);
     }
     if (err == ASSAY_OK) {
-        store_check_pool_finish(pool);
+        store_integrity_pool_finish(pool);
     }
-    store_check_pool_free(pool);
+    store_integrity_pool_free(pool);
     return err;
 }
 
 /* Rows that no number up to the last one leads to. Between slices, rows that
  * were seen may have been dropped. */
-static enum assay_err check_size(struct store_checking *checking)
+static enum assay_err check_size(struct store_inspection *checking)
 {
     const uint64_t seen = checking->report.records + checking->unread;
     struct store_view *view = checking->view;
@@ -322,7 +322,7 @@ static enum assay_err check_size(struct store_checking *checking)
 
     if (code == 0 && (stat.ms_entries > seen ||
                       (stat.ms_entries < seen && !checking->has_changed))) {
-        store_check_say(
+        store_integrity_say(
             checking, 0,
             "the table records has %zu rows, but %llu have a valid number",
             stat.ms_entries, (unsigned long long)seen);
@@ -331,7 +331,7 @@ static enum assay_err check_size(struct store_checking *checking)
 }
 
 /* Notes of requests that no retraction makes. */
-static enum assay_err check_requests(struct store_checking *checking)
+static enum assay_err check_requests(struct store_inspection *checking)
 {
     uint8_t from[STORE_WANTED_KEY_SIZE + 1] = {0};
     struct assay_bytes key = {from, 0};
@@ -353,7 +353,7 @@ static enum assay_err check_requests(struct store_checking *checking)
         return err;
     }
     if (held != checking->wanted) {
-        store_check_say(checking, 0,
+        store_integrity_say(checking, 0,
                         "%llu requests to erase are noted, but the retractions "
                         "contain %llu",
                         (unsigned long long)held,
@@ -362,7 +362,7 @@ static enum assay_err check_requests(struct store_checking *checking)
     return ASSAY_OK;
 }
 
-static enum assay_err check_erasures(struct store_checking *checking)
+static enum assay_err check_erasures(struct store_inspection *checking)
 {
     struct store_erased entry = {.order = STORE_ORDER_NONE};
     enum assay_err err = ASSAY_OK;
@@ -371,17 +371,17 @@ static enum assay_err check_erasures(struct store_checking *checking)
         err = store_erased_next(checking->view, &entry);
     }
     if (err == ASSAY_E_CORRUPT) {
-        store_check_say(checking, 0, "the list of erasures is damaged");
+        store_integrity_say(checking, 0, "the list of erasures is damaged");
         return ASSAY_OK;
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static void check_number(struct store_checking *checking, const char *name,
+static void check_number(struct store_inspection *checking, const char *name,
                          uint64_t held, uint64_t counted)
 {
     if (held != counted) {
-        store_check_say(checking, 0,
+        store_integrity_say(checking, 0,
                         "the number noted for %s is %llu, but must be "
                         "%llu",
                         name, (unsigned long long)held,
@@ -389,7 +389,7 @@ static void check_number(struct store_checking *checking, const char *name,
     }
 }
 
-static enum assay_err check_counters(struct store_checking *checking)
+static enum assay_err check_counters(struct store_inspection *checking)
 {
     struct store_view *view = checking->view;
     struct store_meta meta;
@@ -419,16 +419,16 @@ static enum assay_err check_counters(struct store_checking *checking)
 
 static bool check_capture(void *context, const char *path, enum assay_err state)
 {
-    struct store_checking *checking = context;
+    struct store_inspection *checking = context;
 
     checking->report.captures++;
     if (state == ASSAY_E_IO || state == ASSAY_E_ACCESS ||
         state == ASSAY_E_NOMEM || state == ASSAY_E_BUSY) {
         checking->unread_err = state;
-        store_check_say(checking, 0, "a saved copy cannot be read (%s): %.150s",
+        store_integrity_say(checking, 0, "a saved copy cannot be read (%s): %.150s",
                         assay_err_phrase(state), path);
     } else if (state != ASSAY_OK) {
-        store_check_say(
+        store_integrity_say(
             checking, 0,
             "a saved copy does not match the hash in its file name: %.150s",
             path);
@@ -437,7 +437,7 @@ static bool check_capture(void *context, const char *path, enum assay_err state)
     return !checking->has_stopped;
 }
 
-static enum assay_err check_tables(struct store_checking *checking)
+static enum assay_err check_tables(struct store_inspection *checking)
 {
     enum assay_err err =
         checking->is_sliced ? each_row(checking, NULL) : check_rows(checking);
@@ -452,16 +452,16 @@ static enum assay_err check_tables(struct store_checking *checking)
         err = check_erasures(checking);
     }
     if (err == ASSAY_OK && !checking->is_sliced) {
-        err = store_check_indexes_end(checking);
+        err = store_integrity_indexes_end(checking);
     }
     if (err == ASSAY_OK) {
-        err = store_check_frontier(checking);
+        err = store_integrity_frontier(checking);
     }
     return err == ASSAY_OK && !checking->has_changed ? check_counters(checking)
                                                      : err;
 }
 
-static enum assay_err check_captures(struct store_checking *checking,
+static enum assay_err check_captures(struct store_inspection *checking,
                                      struct store_ledger *ledger)
 {
     const enum assay_err err =
@@ -474,17 +474,17 @@ static enum assay_err check_captures(struct store_checking *checking,
 }
 
 static enum assay_err check(struct store_ledger *ledger, enum variant variant,
-                            const struct store_check_hooks *hooks,
-                            struct store_check_report *report_out)
+                            const struct store_integrity_hooks *hooks,
+                            struct store_integrity_report *report_out)
 {
-    struct store_checking *checking = calloc(1, sizeof(*checking));
+    struct store_inspection *checking = calloc(1, sizeof(*checking));
 
     if (checking == NULL) {
         return ASSAY_E_NOMEM;
     }
     checking->hooks = hooks;
     checking->is_sliced = variant == IN_SLICES;
-    store_check_indexes_begin(checking);
+    store_integrity_indexes_begin(checking);
     enum assay_err err = begin_view(checking, ledger);
 
     if (err == ASSAY_OK) {
@@ -501,23 +501,23 @@ static enum assay_err check(struct store_ledger *ledger, enum variant variant,
     return err;
 }
 
-enum assay_err store_check(struct store_ledger *ledger,
-                           const struct store_check_hooks *hooks,
-                           struct store_check_report *report_out)
+enum assay_err store_integrity_test(struct store_ledger *ledger,
+                           const struct store_integrity_hooks *hooks,
+                           struct store_integrity_report *report_out)
 {
     return check(ledger, WHOLE, hooks, report_out);
 }
 
-enum assay_err store_check_database(struct store_ledger *ledger,
-                                    const struct store_check_hooks *hooks,
-                                    struct store_check_report *report_out)
+enum assay_err store_integrity_database(struct store_ledger *ledger,
+                                    const struct store_integrity_hooks *hooks,
+                                    struct store_integrity_report *report_out)
 {
     return check(ledger, DATABASE_ONLY, hooks, report_out);
 }
 
-enum assay_err store_check_in_slices(struct store_ledger *ledger,
-                                     const struct store_check_hooks *hooks,
-                                     struct store_check_report *report_out)
+enum assay_err store_integrity_in_slices(struct store_ledger *ledger,
+                                     const struct store_integrity_hooks *hooks,
+                                     struct store_integrity_report *report_out)
 {
     return check(ledger, IN_SLICES, hooks, report_out);
 }

@@ -3,8 +3,8 @@
  * unlisted.h - what a ledger has that is not on the list of contents.h, and so
  * in no backup of this program. Not installed.
  */
-#ifndef ASSAY_STORE_CHECK_UNLISTED_H
-#define ASSAY_STORE_CHECK_UNLISTED_H
+#ifndef ASSAY_STORE_INTEGRITY_UNLISTED_H
+#define ASSAY_STORE_INTEGRITY_UNLISTED_H
 
 #include "../ledger.h"
 #include "../view.h"

@@ -49,7 +49,7 @@ static void judge(const struct store_raw_row *row, struct store_find *find)
 
 static enum assay_err tell_progress(struct store_salvage *salvage)
 {
-    const struct store_check_hooks *hooks = salvage->checking->hooks;
+    const struct store_integrity_hooks *hooks = salvage->checking->hooks;
 
     return ++salvage->done % PROGRESS_EVERY != 0 || hooks->progress == NULL ||
                    hooks->progress(hooks->context, salvage->done, 0)
@@ -111,7 +111,7 @@ read_table(struct store_salvage *salvage, enum store_table table,
            bool *is_whole_out)
 {
     const struct store_reader_visitor visitor = {salvage, visit};
-    const char *name = store_check_table_name(table);
+    const char *name = store_integrity_table_name(table);
     bool is_before_whole = false;
     enum assay_err err;
 
@@ -445,7 +445,7 @@ static void settle_numbers(struct store_salvage *salvage)
     sort(salvage, compare_lsns);
 }
 
-enum assay_err store_salvage_begin(struct store_checking *checking,
+enum assay_err store_salvage_begin(struct store_inspection *checking,
                                    struct store_reader *reader,
                                    struct store_salvage *salvage_out)
 {

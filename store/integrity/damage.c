@@ -3,7 +3,7 @@
 
 #include "../internal.h"
 #include "../memo.h"
-#include "check_database.h"
+#include "database.h"
 #include "losses.h"
 #include "system/process.h"
 
@@ -20,11 +20,11 @@
 #define CHECK_MAX_S (7 * 24 * 3600)
 
 typedef enum assay_err (*check_fn)(struct store_ledger *ledger,
-                                   const struct store_check_hooks *hooks,
-                                   struct store_check_report *report_out);
+                                   const struct store_integrity_hooks *hooks,
+                                   struct store_integrity_report *report_out);
 
 struct finding {
-    const struct store_check_hooks *hooks; /* They hear everything, too. */
+    const struct store_integrity_hooks *hooks; /* They hear everything, too. */
     struct store_damage first;
 };
 
@@ -47,7 +47,7 @@ static void on_problem(void *context, uint64_t lsn, const char *sentence)
 static bool on_progress(void *context, uint64_t done, uint64_t total)
 {
     const struct finding *finding = context;
-    const struct store_check_hooks *hooks = finding->hooks;
+    const struct store_integrity_hooks *hooks = finding->hooks;
 
     return hooks->progress == NULL ||
            hooks->progress(hooks->context, done, total);
@@ -55,9 +55,9 @@ static bool on_progress(void *context, uint64_t done, uint64_t total)
 
 static enum assay_err find(struct store_ledger *ledger, check_fn check,
                            struct finding *finding,
-                           struct store_check_report *report_out)
+                           struct store_integrity_report *report_out)
 {
-    const struct store_check_hooks hooks = {finding, on_problem, on_progress};
+    const struct store_integrity_hooks hooks = {finding, on_problem, on_progress};
 
     return check(ledger, &hooks, report_out);
 }
@@ -73,16 +73,16 @@ static bool is_damage(enum assay_err err, const struct finding *finding)
 /* Prints the first problem, and exits with an error code. */
 static int check_in_child(void *path)
 {
-    const struct store_check_hooks silent = {NULL, NULL, NULL};
+    const struct store_integrity_hooks silent = {NULL, NULL, NULL};
     struct finding finding = {.hooks = &silent};
-    struct store_check_report report;
+    struct store_integrity_report report;
     struct store_ledger *copy = NULL;
 
     (void)prctl(PR_SET_DUMPABLE, 0UL); /* A core file would have drafts. */
     enum assay_err err = store_ledger_open_copy(path, &copy);
 
     if (err == ASSAY_OK) {
-        err = find(copy, store_check_database, &finding, &report);
+        err = find(copy, store_integrity_database, &finding, &report);
     }
     store_ledger_close(copy);
     (void)!write(STDOUT_FILENO, finding.first.text, strlen(finding.first.text));
@@ -170,13 +170,13 @@ static enum assay_err check_copy(struct store_ledger *ledger, const char *path)
 static enum assay_err check_original(struct store_ledger *ledger)
 {
     const struct store_watch *watch = ledger->watch;
-    const struct store_check_hooks hooks = {
+    const struct store_integrity_hooks hooks = {
         .context = watch != NULL ? watch->context : NULL,
         .progress = watch != NULL ? watch->goes_on : NULL};
     struct finding finding = {.hooks = &hooks};
-    struct store_check_report report;
+    struct store_integrity_report report;
     const enum assay_err err =
-        find(ledger, store_check_database, &finding, &report);
+        find(ledger, store_integrity_database, &finding, &report);
 
     if (!is_damage(err, &finding)) {
         return err;
@@ -207,12 +207,12 @@ void store_damage_note(struct store_ledger *ledger, const char *text)
 }
 
 enum assay_err store_damage_check(struct store_ledger *ledger, bool is_sliced,
-                                  const struct store_check_hooks *hooks,
-                                  struct store_check_report *report_out)
+                                  const struct store_integrity_hooks *hooks,
+                                  struct store_integrity_report *report_out)
 {
     struct finding finding = {.hooks = hooks};
     const enum assay_err err =
-        find(ledger, is_sliced ? store_check_in_slices : store_check, &finding,
+        find(ledger, is_sliced ? store_integrity_in_slices : store_integrity_test, &finding,
              report_out);
 
     if (is_damage(err, &finding)) {

@@ -2,7 +2,7 @@
 #include "losses.h"
 
 #include "../teams/lost.h"
-#include "check_internal.h"
+#include "internal.h"
 #include "system/array.h"
 
 static enum assay_err note_log(void *context,
@@ -52,7 +52,7 @@ enum assay_err store_losses_note_logs(struct store_view *view,
                                       struct store_reader *old)
 {
     const struct store_reader_visitor visitor = {view, note_log};
-    const char *name = store_check_table_name(STORE_FRONTIER);
+    const char *name = store_integrity_table_name(STORE_FRONTIER);
     bool is_whole = false;
     enum assay_err err =
         store_reader_table(old, STORE_READER_NOW, name, &visitor, &is_whole);

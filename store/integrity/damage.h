@@ -12,10 +12,10 @@
  * LMDB follows wrong pointers, so a check can crash. The node's own process
  * only reads and writes the note.
  */
-#ifndef ASSAY_STORE_CHECK_DAMAGE_H
-#define ASSAY_STORE_CHECK_DAMAGE_H
+#ifndef ASSAY_STORE_INTEGRITY_DAMAGE_H
+#define ASSAY_STORE_INTEGRITY_DAMAGE_H
 
-#include "check.h"
+#include "integrity.h"
 
 #define STORE_DAMAGE_SIZE 320
 
@@ -30,11 +30,11 @@ bool store_damage_read(struct store_ledger *ledger,
 
 void store_damage_note(struct store_ledger *ledger, const char *text);
 
-/* store_check or store_check_in_slices, with the note. */
+/* store_integrity_test or store_integrity_in_slices, with the note. */
 ASSAY_MUST_CHECK
 enum assay_err store_damage_check(struct store_ledger *ledger, bool is_sliced,
-                                  const struct store_check_hooks *hooks,
-                                  struct store_check_report *report_out);
+                                  const struct store_integrity_hooks *hooks,
+                                  struct store_integrity_report *report_out);
 
 /* Checks a copy of the ledger's database in a child process, and follows the
  * ledger's watch. Where that can't be done, as on a file system that maps no
