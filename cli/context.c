@@ -12,6 +12,7 @@
 #include "formats/text/shell.h"
 #include "hints.h"
 #include "interrupt.h"
+#include "present/effect/effect.h"
 #include "private_details.h"
 #include "protocol/id_prefix.h"
 #include "report.h"
@@ -24,7 +25,7 @@
 #include "store/teams/counted.h"
 #include "store/transfer/upgrade.h"
 #include "store/where.h"
-#include "web/effect/effect.h"
+#include "web/html/finding.h"
 #include "workflow/bucket/fetcher.h"
 #include "workflow/publish/articles.h"
 
@@ -195,9 +196,10 @@ static enum cli_exit find_effect(struct cli_context *context,
                                  struct store_batch *batch)
 {
     struct cli_effect *effect = &context->effect;
-    const struct web_room room = {.ledger = context->ledger};
-    const struct web_effect_request request = {
+    const struct present_room room = {.ledger = context->ledger};
+    const struct present_effect_request request = {
         .room = &room,
+        .write_headline = web_finding_plain,
         .lang = effect->lang,
         .blackout = effect->blackout,
         .subject = effect->has_subject ? &effect->subject : NULL,
@@ -206,7 +208,7 @@ static enum cli_exit find_effect(struct cli_context *context,
     enum assay_err err = store_trial_begin(batch, &trial);
 
     if (err == ASSAY_OK) {
-        err = web_effect_of(&trial, &request, &effect->found);
+        err = present_effect_of(&trial, &request, &effect->found);
     }
     store_trial_end(&trial);
     if (err != ASSAY_OK) {

@@ -76,8 +76,8 @@ enum cli_exit cli_static_room_open(struct cli_static_room *site,
     const char *given = cli_args_value(args, "url");
 
     site->languages = NULL;
-    site->room = (struct web_room){.title = cli_args_value(args, "title"),
-                                   .is_static = true};
+    site->room = (struct present_room){.title = cli_args_value(args, "title"),
+                                       .is_static = true};
     if (given != NULL) {
         if (strncmp(given, "http", 4) != 0 || strpbrk(given, "?#") != NULL) {
             cli_report("--url must be the web address of a folder, such as "

@@ -6,12 +6,12 @@
 #define ASSAY_CLI_STATIC_ROOM_H
 
 #include "context.h"
+#include "present/readers/room.h"
 #include "protocol/limits.h"
-#include "web/room/room.h"
 
 /* Must not move: the room points to url. */
 struct cli_static_room {
-    struct web_room room;
+    struct present_room room;
     struct assay_id team;
     struct web_languages *languages;
     char url[ASSAY_URL_MAX + sizeof("/")];

@@ -73,7 +73,7 @@ static bool is_for_first_node(const struct web_request *request)
 }
 
 /* On a worker's thread. */
-static void answer(void *context, const struct web_room *room,
+static void answer(void *context, const struct present_room *room,
                    const struct web_request *request,
                    struct web_response *response)
 {
@@ -214,12 +214,12 @@ static enum assay_err start(struct node *node, struct node_sockets *kept,
 
     room->config.http.connections_max =
         node_files_fit_http(&node->config, &node->log);
-    room->web =
-        (struct web_room){.ledger = node->ledger,
-                          .previews = web_previews_new(),
-                          .allows_private = node->config.allows_private != 0,
-                          .title = text_or_null(room->config.http.title),
-                          .url = text_or_null(room->config.http.url)};
+    room->web = (struct present_room){
+        .ledger = node->ledger,
+        .previews = web_previews_new(),
+        .allows_private = node->config.allows_private != 0,
+        .title = text_or_null(room->config.http.title),
+        .url = text_or_null(room->config.http.url)};
     if (err == ASSAY_OK && room->config.http.listen.count == 0) {
         err =
             node_config_set(&room->config, node_config_find(SECTION, "listen"),

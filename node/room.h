@@ -15,7 +15,7 @@
 struct node_room {
     struct node_server *server; /* NULL: the node serves no HTTP. */
     struct node_config config;  /* Only [http]; a reload frees the node's. */
-    struct web_room web;
+    struct present_room web;
     bool is_mirror;
     struct web_languages *languages;
     struct node_loop_calls *loop_calls;

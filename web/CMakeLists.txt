@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# What both programs show to readers: JSON, feeds, pages.
+# What both programs show to browsers: pages, feeds, the API and the desk app.
 
 # The files of assets/ are built in, so that a program needs nothing beside it.
 file(GLOB_RECURSE assets CONFIGURE_DEPENDS assets/*)
@@ -37,4 +37,4 @@ assay_library(assay_web)
 assay_use_features(assay_web ICU)
 target_link_libraries(assay_web
   PRIVATE assay_assets m
-  PUBLIC assay_workflow)
+  PUBLIC assay_present)

@@ -19,7 +19,7 @@ struct web_pairs {
 };
 
 struct web_earlier_file;
-struct web_visit;
+struct present_visit;
 
 /* Everything is borrowed. */
 struct web_request {
@@ -30,7 +30,7 @@ struct web_request {
     struct web_pairs headers;
     struct assay_bytes body;
     uint64_t now_s;
-    struct web_visit
+    struct present_visit
         *visit; /* NULL, or one of today that several requests share. */
     const struct web_earlier_file *earlier; /* Of a static site; or NULL. */
 };

@@ -20,11 +20,11 @@
 #include "../write/input.h"
 #include "../write/schedules.h"
 #include "formats/text/display.h"
+#include "present/json/chain.h"
 #include "store/chain/chain.h"
 #include "store/chain/markup.h"
 #include "store/fact_check/state.h"
 #include "store/public/check_chain.h"
-#include "web/json/chain.h"
 #include "workflow/capture/pdf_text.h"
 
 /* Entries of a list that one page may have: memory stays bounded. */
@@ -74,7 +74,7 @@ static enum assay_err write_json(const struct request *request,
                                  const struct store_chain *chain)
 {
     struct fmt_doc doc = {false};
-    json_t *document = web_chain_json(&doc, chain);
+    json_t *document = present_chain_json(&doc, chain);
 
     /* Scripts compare the chains of several newsrooms. */
     if (request->context->team_option == NULL) {

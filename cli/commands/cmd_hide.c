@@ -5,6 +5,8 @@
 #include "../write/covers.h"
 #include "../write/room_choice.h"
 #include "formats/text/display.h"
+#include "present/item_id.h"
+#include "present/readers/visit.h"
 #include "store/acts/orders.h"
 #include "store/chain/claim_copy.h"
 #include "store/chain/withheld.h"
@@ -15,8 +17,6 @@
 #include "store/public/late_list.h"
 #include "store/refs.h"
 #include "system/array.h"
-#include "web/item_id.h"
-#include "web/room/visit.h"
 
 /* Bytes of a reason: a paragraph. */
 #define REASON_MAX 1024
@@ -25,7 +25,7 @@
     "If you serve static files, write them again with assay site."
 
 /* Whether a claim or a source of another check names a capture. */
-static bool is_used_elsewhere(struct web_visit *visit,
+static bool is_used_elsewhere(struct present_visit *visit,
                               const struct store_chain *chain,
                               const struct assay_id *capture, uint64_t kind)
 {
@@ -40,14 +40,14 @@ static bool is_used_elsewhere(struct web_visit *visit,
                 : assay_record_about(&row.record, ASSAY_REL_ON);
 
         if (claim != NULL && !store_chain_has(chain, claim) &&
-            web_visit_shows(visit, &row)) {
+            present_visit_shows(visit, &row)) {
             return true;
         }
     }
     return false;
 }
 
-static void warn_of_file(struct web_visit *visit,
+static void warn_of_file(struct present_visit *visit,
                          const struct store_chain *chain,
                          const struct store_place *place)
 {
@@ -61,7 +61,7 @@ static void warn_of_file(struct web_visit *visit,
         if (is_used_elsewhere(visit, chain, &row.record.id, ASSAY_KIND_CLAIM) ||
             is_used_elsewhere(visit, chain, &row.record.id,
                               ASSAY_KIND_SOURCE)) {
-            web_item_id(place->capture, 0, text);
+            present_item_id(place->capture, 0, text);
             cli_note("Another check still has this claim's saved file. To hide "
                      "the file in all: assay hide %s",
                      text);
@@ -76,18 +76,18 @@ static void look_at_check(struct cli_context *context,
                           const struct assay_id *id,
                           struct assay_buffer *versions)
 {
-    const struct web_room room = {.ledger = context->ledger};
+    const struct present_room room = {.ledger = context->ledger};
     const struct store_chain_options options = {0};
     struct store_chain *chain = NULL;
-    struct web_visit visit;
+    struct present_visit visit;
 
-    const enum assay_err err = web_visit_begin(&visit, &room, STORE_NOW);
+    const enum assay_err err = present_visit_begin(&visit, &room, STORE_NOW);
 
     if (err == ASSAY_OK) {
         visit.visibility->shows_damaged_checks = true;
     }
     if (err == ASSAY_OK &&
-        web_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {
+        present_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {
         for (size_t i = 0; i < chain->joined_count; i++) {
             const struct store_item *version = &chain->joined[i].item;
 
@@ -103,7 +103,7 @@ static void look_at_check(struct cli_context *context,
         }
     }
     store_chain_free(chain);
-    web_visit_end(&visit);
+    present_visit_end(&visit);
 }
 
 /* A corrected or joined claim may have the same words. */

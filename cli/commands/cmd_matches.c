@@ -10,9 +10,9 @@
 #include "../terminal/key.h"
 #include "../terminal/lines.h"
 #include "../write/act.h"
+#include "present/json/hits.h"
 #include "search/similar/matches.h"
 #include "store/lists.h"
-#include "web/json/hits.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -133,10 +133,10 @@ static void add_pair(struct session *session, const struct search_match *match)
     json_t *object = fmt_doc_object(doc);
 
     fmt_doc_put(doc, object, "newer",
-                web_json_hit(doc, session->view, &match->claim, false));
+                present_json_hit(doc, session->view, &match->claim, false));
     fmt_doc_put(doc, object, "older",
-                web_json_hit(doc, session->view, match->other,
-                             match->hits->is_similar));
+                present_json_hit(doc, session->view, match->other,
+                                 match->hits->is_similar));
     fmt_doc_add(doc, session->list, object);
 }
 

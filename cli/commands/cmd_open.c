@@ -3,8 +3,8 @@
 #include "../query/resolve.h"
 #include "../report.h"
 #include "../room_node.h"
+#include "present/readers/visit.h"
 #include "web/query.h"
-#include "web/room/visit.h"
 
 #include <stdio.h>
 
@@ -14,20 +14,20 @@ static enum cli_exit find_page(const struct cli_context *context,
                                const struct assay_id *claim,
                                char page_out[PAGE_SIZE])
 {
-    const struct web_room room = {.ledger = context->ledger};
-    struct web_visit visit;
+    const struct present_room room = {.ledger = context->ledger};
+    struct present_visit visit;
     struct store_row row;
     char id[ASSAY_ID_TEXT_MAX];
-    const enum assay_err err = web_visit_begin(&visit, &room, STORE_NOW);
+    const enum assay_err err = present_visit_begin(&visit, &room, STORE_NOW);
 
     if (err != ASSAY_OK) {
         return cli_report_err("the ledger", err, NULL);
     }
     const bool is_shown =
         store_view_by_id(visit.view, claim, &row) == ASSAY_OK &&
-        web_visit_shows(&visit, &row);
+        present_visit_shows(&visit, &row);
 
-    web_visit_end(&visit);
+    present_visit_end(&visit);
     assay_id_format(ASSAY_ID_CLAIM, claim->hash, id);
     if (!is_shown) {
         cli_report(

@@ -5,9 +5,9 @@
 #include "../team_option.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
+#include "present/json/network.h"
 #include "store/chain/chain.h"
 #include "store/teams/partners.h"
-#include "web/json/network.h"
 #include "web/room/desk_room.h"
 
 #include <stdlib.h>
@@ -245,7 +245,7 @@ static void print_desk(struct cli_term *term, const json_t *desk)
 }
 
 static enum assay_err add_desk(struct fmt_doc *doc, json_t *list,
-                               const struct web_network_question *question)
+                               const struct present_network_question *question)
 {
     const bool is_desk = !assay_id_equal(question->desk, STORE_EVERY_DESK);
     char link[ASSAY_URL_MAX + 1] = "";
@@ -261,7 +261,7 @@ static enum assay_err add_desk(struct fmt_doc *doc, json_t *list,
                      store_team_name(question->view, question->desk));
     fmt_doc_put_word(doc, object, "link", link[0] != '\0' ? link : NULL);
     if (err == ASSAY_OK) {
-        err = web_network_put(doc, object, question);
+        err = present_network_put(doc, object, question);
     }
     fmt_doc_add(doc, list, object);
     return err;
@@ -302,7 +302,7 @@ static enum cli_exit run(struct cli_context *context,
     struct fmt_doc doc = {false};
     struct assay_id one = *STORE_EVERY_DESK;
     struct assay_id *own = NULL;
-    struct web_network_question question = {.now_s = context->now_s};
+    struct present_network_question question = {.now_s = context->now_s};
     size_t count = 0;
     json_t *desks = fmt_doc_list(&doc);
     enum cli_exit code = cli_context_view(context, STORE_NOW, &question.view);

@@ -3,11 +3,11 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "present/json/record.h"
 #include "store/order_terms.h"
 #include "store/public/late_list.h"
 #include "store/public/visibility.h"
 #include "system/array.h"
-#include "web/json/record.h"
 #include "web/room/domain.h"
 #include "workflow/takedown_reason.h"
 
@@ -78,7 +78,7 @@ static json_t *records_of(struct fmt_doc *doc,
             store_order_terms_read(entry.value).reason;
         json_t *object = fmt_doc_object(doc);
 
-        web_record_put_id(doc, object, "id", visibility->view, &entry.id);
+        present_record_put_id(doc, object, "id", visibility->view, &entry.id);
         fmt_doc_put_time(doc, object, "since", entry.since_s);
         fmt_doc_put_text(doc, object, "reason",
                          reason.len > 0 ? reason : ASSAY_BYTES_NONE);
@@ -98,7 +98,7 @@ static json_t *takedowns_of(struct fmt_doc *doc,
                                   store_takedown_next(view, NULL, &takedown))) {
         json_t *object = fmt_doc_object(doc);
 
-        web_record_put_id(doc, object, "id", view, &takedown.on);
+        present_record_put_id(doc, object, "id", view, &takedown.on);
         fmt_doc_put_time(doc, object, "since", takedown.time_s);
         fmt_doc_put(doc, object, "reason",
                     workflow_takedown_reason(view, &takedown));
@@ -126,8 +126,8 @@ static json_t *late_of(struct fmt_doc *doc, struct store_visibility *visibility)
         if (!items[i].is_bare) {
             json_t *object = fmt_doc_object(doc);
 
-            web_record_put_id(doc, object, "id", visibility->view,
-                              &items[i].id);
+            present_record_put_id(doc, object, "id", visibility->view,
+                                  &items[i].id);
             fmt_doc_put_bool(doc, object, "needs_editor",
                              items[i].needs_editor);
             fmt_doc_add(doc, list, object);

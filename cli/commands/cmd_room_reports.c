@@ -4,12 +4,12 @@
 #include "../report.h"
 #include "../team_option.h"
 #include "../terminal/term.h"
+#include "present/readers/reports.h"
 #include "protocol/buffer.h"
 #include "store/chain/chain.h"
 #include "store/desk/reports.h"
 #include "store/lists.h"
 #include "web/desk/notes.h"
-#include "web/room/reports.h"
 
 /* The desks whose reports are meant. */
 struct desks {
@@ -68,8 +68,9 @@ static enum assay_err print_reports(const struct desks *desks,
     json_t *list = json_array();
     struct cli_term term;
     const enum assay_err err =
-        wants_closed ? web_reports_list_closed(desks->view, team, NULL, list)
-                     : web_reports_list(desks->ledger, team, list);
+        wants_closed
+            ? present_reports_list_closed(desks->view, team, NULL, list)
+            : present_reports_list(desks->ledger, team, list);
 
     cli_term_open(&term, stdout, NULL);
     for (size_t i = 0; i < json_array_size(list); i++) {
@@ -93,9 +94,9 @@ static enum cli_exit list_all(const struct desks *desks, bool is_json,
     for (size_t index = 0; err == ASSAY_OK && index < desks->count; index++) {
         const struct assay_id *team = &desks->teams[index];
 
-        err = web_reports_list(desks->ledger, team, open);
+        err = present_reports_list(desks->ledger, team, open);
         if (err == ASSAY_OK) {
-            err = web_reports_list_closed(desks->view, team, NULL, closed);
+            err = present_reports_list_closed(desks->view, team, NULL, closed);
         }
         if (err == ASSAY_OK && !is_json) {
             err = print_reports(desks, team, wants_closed);
@@ -181,7 +182,8 @@ static enum cli_exit close_one(struct cli_context *context,
         by = &editor.key;
     }
     if (err == ASSAY_OK) {
-        err = web_reports_close(desks->ledger, &team, id, by, context->now_s);
+        err =
+            present_reports_close(desks->ledger, &team, id, by, context->now_s);
     }
     if (err == ASSAY_E_NOT_FOUND) {
         cli_report("there is no open report \"%s\". See: assay room reports",

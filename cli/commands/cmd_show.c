@@ -6,8 +6,8 @@
 #include "../render/record_text.h"
 #include "../report.h"
 #include "../write/covers.h"
+#include "present/json/record.h"
 #include "store/chain/version.h"
-#include "web/json/record.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -53,7 +53,7 @@ static enum cli_exit write_json(struct store_view *view,
     struct fmt_doc doc = {false};
     json_t *document = fmt_doc_begin(&doc, "assay-record/1");
 
-    web_record_put_whole(&doc, document, view, item);
+    present_record_put_whole(&doc, document, view, item);
     return cli_doc_print(&doc, document);
 }
 

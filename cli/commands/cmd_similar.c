@@ -4,9 +4,9 @@
 #include "../report.h"
 #include "formats/text/shell.h"
 #include "formats/url/claim_page.h"
+#include "present/json/fields.h"
 #include "search/marks/long_text.h"
 #include "search/words/url_terms.h"
-#include "web/json/fields.h"
 
 #include <sys/stat.h>
 
@@ -41,7 +41,7 @@ static enum cli_exit take_claim(struct cli_search *search, const char *text,
         return cli_report_err("reading the claim", err, NULL);
     }
     search->except = id_out;
-    search->query.words = web_fields_gist(&row.record);
+    search->query.words = present_fields_gist(&row.record);
     if (search->query.words.len == 0) {
         cli_report("the text of this claim is not here. See: assay show %s",
                    text);

@@ -6,9 +6,9 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "present/json/team.h"
 #include "store/chain/chain.h"
 #include "store/lists.h"
-#include "web/json/team.h"
 
 /* The list under way; doc is NULL for text. */
 struct teams {
@@ -24,7 +24,7 @@ struct teams {
 static void add_team(struct teams *teams, const struct assay_id *team)
 {
     struct assay_bytes name = store_team_name(teams->view, team);
-    const char *counted = web_team_counts_as(
+    const char *counted = present_team_counts_as(
         teams->view, &(struct store_teams){teams->own, teams->own_count},
         &teams->counted, team);
     char text[ASSAY_ID_TEXT_MAX];
@@ -33,7 +33,7 @@ static void add_team(struct teams *teams, const struct assay_id *team)
     teams->count++;
     if (teams->doc != NULL) {
         fmt_doc_add(teams->doc, teams->list,
-                    web_team_brief(teams->doc, teams->view, team, counted));
+                    present_team_brief(teams->doc, teams->view, team, counted));
         return;
     }
     assay_id_format(ASSAY_ID_TEAM, team->hash, text);

@@ -7,13 +7,13 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../write/team.h"
+#include "present/json/team.h"
 #include "store/acts/successors.h"
 #include "store/teams/grants.h"
 #include "store/teams/site.h"
 #include "store/teams/texts.h"
 #include "store/view_rules.h"
 #include "system/array.h"
-#include "web/json/team.h"
 
 /* What is shown of a team besides its members. */
 struct portrait {
@@ -209,7 +209,7 @@ static enum cli_exit find_standing(struct cli_context *context,
         code = cli_context_counted(context, view, &counted.ids, &counted.count);
     }
     portrait->counts_as =
-        web_team_counts_as(view, &own, &counted, &portrait->team);
+        present_team_counts_as(view, &own, &counted, &portrait->team);
     store_teams_clear(&counted);
     store_teams_clear(&own);
     return code;
@@ -244,8 +244,8 @@ static enum cli_exit print_json(struct store_view *view,
 {
     struct fmt_doc doc = {false};
     json_t *document = NULL;
-    enum assay_err err = web_team_json(&doc, view, &portrait->team,
-                                       portrait->counts_as, &document);
+    enum assay_err err = present_team_json(&doc, view, &portrait->team,
+                                           portrait->counts_as, &document);
 
     return err == ASSAY_OK ? cli_doc_print(&doc, document)
                            : cli_report_err("the team", err, NULL);

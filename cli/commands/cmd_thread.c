@@ -5,8 +5,8 @@
 #include "../render/json.h"
 #include "../render/thread.h"
 #include "../report.h"
-#include "web/json/annotations.h"
-#include "web/json/thread.h"
+#include "present/json/annotations.h"
+#include "present/json/thread.h"
 #include "web/room/search.h"
 
 /* Some 60,000 posts, and a few minutes of work in a large ledger. */
@@ -50,10 +50,10 @@ static enum cli_exit print(const struct cli_context *context,
     struct fmt_doc doc = {false};
 
     if (cli_args_has(args, "annotations")) {
-        return cli_doc_print(&doc, web_json_annotations(&doc, marks, NULL));
+        return cli_doc_print(&doc, present_json_annotations(&doc, marks, NULL));
     }
     if (context->json) {
-        return cli_doc_print(&doc, web_json_thread(&doc, marks));
+        return cli_doc_print(&doc, present_json_thread(&doc, marks));
     }
     return write_text(marks, cli_args_has(args, "brief"));
 }
@@ -92,10 +92,11 @@ static enum cli_exit mark_for_readers(struct cli_search search,
                                       const struct cli_args *args,
                                       const struct fmt_thread *thread)
 {
-    const struct web_room room = {.ledger = search.context->ledger,
-                                  .is_static = true};
-    struct web_visit visit;
-    const enum assay_err err = web_visit_begin_on(&visit, &room, search.view);
+    const struct present_room room = {.ledger = search.context->ledger,
+                                      .is_static = true};
+    struct present_visit visit;
+    const enum assay_err err =
+        present_visit_begin_on(&visit, &room, search.view);
 
     if (err != ASSAY_OK) {
         return cli_report_err("reading the ledger", err, NULL);
@@ -104,7 +105,7 @@ static enum cli_exit mark_for_readers(struct cli_search search,
     search.asker = web_visit_asker(&visit);
     const enum cli_exit code = mark(&search, args, thread);
 
-    web_visit_end(&visit);
+    present_visit_end(&visit);
     return code;
 }
 

@@ -16,7 +16,7 @@ struct cli_inbox_member {
 
 /* One desk's inbox. It must not move while it is open. */
 struct cli_inbox {
-    struct web_room room;
+    struct present_room room;
     struct web_request request;
     struct web_desk_call call;
     struct web_inbox all; /* Of every member. */

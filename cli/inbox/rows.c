@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "rows.h"
 
+#include "present/json/delivery.h"
+#include "present/json/fields.h"
+#include "present/readers/reports.h"
 #include "steps.h"
 #include "store/public/visibility.h"
 #include "store/teams/partners.h"
@@ -9,9 +12,6 @@
 #include "web/desk/inbox_sources.h"
 #include "web/desk/invitations.h"
 #include "web/desk/notes.h"
-#include "web/json/delivery.h"
-#include "web/json/fields.h"
-#include "web/room/reports.h"
 #include "workflow/conditions.h"
 
 #include <stdio.h>
@@ -113,7 +113,7 @@ static struct assay_bytes claim_text(struct listing *listing,
         is_covered(listing, &row)) {
         return ASSAY_BYTES_NONE;
     }
-    return web_fields_gist(&row.record);
+    return present_fields_gist(&row.record);
 }
 
 static struct facts facts_of_record(struct listing *listing,
@@ -137,7 +137,7 @@ static struct facts facts_of_record(struct listing *listing,
     } else if ((row.record.payload.kind == ASSAY_KIND_CHALLENGE ||
                 row.record.payload.kind == ASSAY_KIND_CAPTURE) &&
                !is_covered(listing, &row)) {
-        facts.words = web_fields_gist(&row.record);
+        facts.words = present_fields_gist(&row.record);
     }
     return facts;
 }
@@ -240,7 +240,7 @@ static json_t *delivery_of(struct listing *listing,
         return json_null();
     }
     call->doc.has_failed |= web_inbox_find_overdue(call, &overdue) != ASSAY_OK;
-    json_t *delivery = web_delivery_json(&call->doc, call->view, &overdue);
+    json_t *delivery = present_delivery_json(&call->doc, call->view, &overdue);
 
     if (json_is_object(delivery)) {
         put_checks(listing, &overdue, delivery);
@@ -316,8 +316,8 @@ enum assay_err cli_inbox_put_rows(struct cli_inbox *inbox, size_t limit,
             json_loadb((const char *)messages.data, messages.len, 0, NULL),
         .reports = fmt_doc_list(&call->doc),
         .joins = fmt_doc_list(&call->doc)};
-    enum assay_err err =
-        web_reports_list(inbox->room.ledger, &call->me.team, listing.reports);
+    enum assay_err err = present_reports_list(inbox->room.ledger,
+                                              &call->me.team, listing.reports);
 
     if (err == ASSAY_OK) {
         err = web_invitations_list_requests(call, listing.joins);

@@ -2,8 +2,8 @@
 #include "candidates.h"
 
 #include "../render/json.h"
-#include "web/json/hits.h"
-#include "web/json/record.h"
+#include "present/json/hits.h"
+#include "present/json/record.h"
 
 static enum assay_err add_claim(struct fmt_doc *doc, json_t *list,
                                 struct store_view *view,
@@ -16,7 +16,7 @@ static enum assay_err add_claim(struct fmt_doc *doc, json_t *list,
     if (err == ASSAY_OK) {
         json_t *record = fmt_doc_object(doc);
 
-        web_record_put_whole(doc, record, view, &item);
+        present_record_put_whole(doc, record, view, &item);
         fmt_doc_add(doc, list, record);
     }
     return err;
@@ -43,7 +43,8 @@ static enum cli_exit print(const struct cli_context *context,
     fmt_doc_put(&doc, document, "claims", claims);
     fmt_doc_put_bool(&doc, document, "has_more", candidates->has_more);
     fmt_doc_put(&doc, document, "suggestions", suggestions);
-    web_json_put_replaced(&doc, document, "replaced_in", &candidates->replaced);
+    present_json_put_replaced(&doc, document, "replaced_in",
+                              &candidates->replaced);
     if (err != ASSAY_OK) {
         json_decref(document);
         return cli_context_err(context, err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "found.h"
 
-#include "web/json/fields.h"
+#include "present/json/fields.h"
 
 static void put_quoted(struct cli_term *term, struct assay_bytes word)
 {
@@ -77,7 +77,7 @@ void cli_found_put_claim(struct cli_term *term,
 {
     cli_put_id(term, CLI_DIM, ASSAY_ID_CLAIM, claim->id.hash, 0);
     cli_put(term, CLI_PLAIN, " ");
-    cli_put_text(term, CLI_PLAIN, web_fields_gist(claim), CLI_LINE);
+    cli_put_text(term, CLI_PLAIN, present_fields_gist(claim), CLI_LINE);
 }
 
 void cli_found_write_conflict(struct cli_term *term,

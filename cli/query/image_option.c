@@ -8,12 +8,12 @@
 #include "formats/image/ocr.h"
 #include "formats/image/picture.h"
 #include "formats/url/split.h"
+#include "present/json/hits.h"
 #include "search/similar/image_search.h"
 #include "search/words/image_words.h"
 #include "store/chain/picture.h"
 #include "system/files.h"
 #include "system/library.h"
-#include "web/json/hits.h"
 
 #include <fcntl.h>
 #include <strings.h>
@@ -262,7 +262,7 @@ static json_t *words_json(struct fmt_doc *doc, struct assay_bytes words)
 static enum cli_exit print_json(const struct cli_search *search,
                                 const struct assay_buffer *words)
 {
-    json_t *document = web_json_hits(search->view, search->hits);
+    json_t *document = present_json_hits(search->view, search->hits);
     struct fmt_doc doc = {document == NULL};
 
     if (words != NULL) {

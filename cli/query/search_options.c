@@ -10,13 +10,13 @@
 #include "../write/input.h"
 #include "background_index.h"
 #include "formats/text/display.h"
+#include "present/json/fields.h"
+#include "present/json/hits.h"
 #include "search/index/maintenance.h"
 #include "search/marks/long_text.h"
 #include "speakers.h"
 #include "system/files.h"
 #include "system/library.h"
-#include "web/json/fields.h"
-#include "web/json/hits.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -335,7 +335,7 @@ enum cli_exit cli_search_print(const struct cli_search *search,
     enum cli_exit code;
 
     if (search->context->json) {
-        json_t *document = web_json_hits(search->view, hits);
+        json_t *document = present_json_hits(search->view, hits);
         struct fmt_doc doc = {document == NULL};
 
         cli_names_put(&doc, document, &search->names);
@@ -394,7 +394,7 @@ void cli_search_hint(struct cli_context *context, const struct assay_id *claim)
     if (!context->json && cli_is_terminal(stderr) && fflush(stdout) == 0 &&
         begin_view(&search, context) == CLI_DONE &&
         store_view_by_id(search.view, claim, &row) == ASSAY_OK) {
-        search.query.words = web_fields_gist(&row.record);
+        search.query.words = present_fields_gist(&row.record);
         find_briefly(&search);
     }
     if (search.hits != NULL) {

@@ -8,13 +8,13 @@
 #include "claim_words.h"
 #include "formats/input/reasons.h"
 #include "post_notes.h"
+#include "present/json/chain.h"
 #include "protocol/rules/same_words.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/sources.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/verbatim.h"
-#include "web/json/chain.h"
 
 #define VERDICTS_MAX 4
 #define REPORTED_MAX 2
@@ -111,7 +111,7 @@ static bool next_finding(struct finding *at)
             continue;
         }
         at->verdict = &at->chain->verdicts[at->index++];
-        if (web_verdict_counts(at->verdict) &&
+        if (present_verdict_counts(at->verdict) &&
             store_state_shows(at->whole, at->chain, at->verdict)) {
             return true;
         }

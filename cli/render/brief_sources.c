@@ -7,10 +7,10 @@
 #include "formats/text/display.h"
 #include "formats/url/split.h"
 #include "post_notes.h"
+#include "present/item_id.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "store/fact_check/sources.h"
-#include "web/item_id.h"
 
 /* Of " \u00b7 ". */
 #define DOT_WIDTH 3
@@ -172,7 +172,7 @@ static void put_evidence(struct cli_term *term,
     char id[ASSAY_ID_TEXT_MAX] = "";
 
     if (copy != NULL) {
-        web_item_id(copy, 0, id);
+        present_item_id(copy, 0, id);
     }
     cli_next_line(term);
     put_quote(term, &source->place);

@@ -3,7 +3,7 @@
 
 #include "formats/input/date_words.h"
 #include "formats/text/display.h"
-#include "web/item_id.h"
+#include "present/item_id.h"
 
 #define TEAM_WIDTH_MAX 40
 
@@ -30,7 +30,7 @@ void cli_brief_id(struct cli_term *term, const struct store_item *item)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_item_id(item, 0, id);
+    present_item_id(item, 0, id);
     cli_put(term, CLI_DIM, id);
 }
 

@@ -2,8 +2,8 @@
 #include "effect_text.h"
 
 #include "formats/text/json_writer.h"
+#include "present/effect/effect.h"
 #include "record_text.h"
-#include "web/effect/effect.h"
 
 /* More entries of a group are only counted. */
 #define SHOWN_MAX 20
@@ -214,7 +214,7 @@ static void write_groups(struct writer *writer, const char *list,
         if (!shows_all) {
             say_rest(writer, count);
         } else if (count > 0 &&
-                   json_array_size(entries) == WEB_EFFECT_LIST_MAX) {
+                   json_array_size(entries) == PRESENT_EFFECT_LIST_MAX) {
             say(writer, "There may be more.");
         }
         if (count > 0 && group->advice != NULL) {
@@ -299,7 +299,7 @@ void cli_effect_text(FILE *out, struct store_view *view, const json_t *effect,
     const char *at = json_string_value(json_object_get(effect, "at"));
 
     cli_term_open(&writer.term, out, NULL);
-    if (writer.is_planned && web_effect_is_empty(effect)) {
+    if (writer.is_planned && present_effect_is_empty(effect)) {
         say(&writer,
             "No public page would show another rating, claim or notice, and no "
             "earlier record would be published or removed.");

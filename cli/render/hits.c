@@ -5,6 +5,7 @@
 #include "brief_words.h"
 #include "chain_words.h"
 #include "claim_words.h"
+#include "present/item_id.h"
 #include "protocol/utf8.h"
 #include "search/query/names.h"
 #include "search/similar/similar.h"
@@ -14,7 +15,6 @@
 #include "store/fact_check/state.h"
 #include "store/fact_check/verbatim.h"
 #include "system/array.h"
-#include "web/item_id.h"
 
 /* More lines of verdicts would hide the next hit. */
 #define FINDINGS_MAX 4
@@ -80,7 +80,7 @@ static void write_head(struct cli_term *term, const struct search_hit *hit)
     const struct store_item *item = &hit->chain->item;
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_item_id(item, 0, id);
+    present_item_id(item, 0, id);
     put_head(term, id, store_date_in_list(hit->chain, hit->published_s));
     cli_check_state_words(term, CLI_PLAIN, hit->chain);
     if (hit->spread > 1) {
@@ -369,7 +369,7 @@ void cli_original_write(struct cli_term *term,
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_item_id(&original->item, 0, id);
+    present_item_id(&original->item, 0, id);
     cli_putf(term, CLI_DIM, "A translation of %s. On that original:", id);
     cli_end(term);
     cli_findings_write(term, original);

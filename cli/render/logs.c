@@ -4,9 +4,9 @@
 #include "../report.h"
 #include "formats/text/display.h"
 #include "json.h"
+#include "present/json/record.h"
 #include "protocol/id_prefix.h"
 #include "store/log.h"
-#include "web/json/record.h"
 
 #include <inttypes.h>
 
@@ -73,7 +73,7 @@ static json_t *heads_of(struct fmt_doc *doc, struct store_view *view,
     for (size_t i = 0; i < log->head_count; i++) {
         json_t *head = fmt_doc_object(doc);
 
-        web_record_put_id(doc, head, "id", view, &log->heads[i].id);
+        present_record_put_id(doc, head, "id", view, &log->heads[i].id);
         fmt_doc_put_number(doc, head, "seq", log->heads[i].seq);
         fmt_doc_add(doc, list, head);
     }
@@ -85,7 +85,7 @@ static json_t *log_of(struct fmt_doc *doc, struct store_view *view,
 {
     json_t *object = fmt_doc_object(doc);
 
-    web_record_put_id(doc, object, "grant", view, &log->grant);
+    present_record_put_id(doc, object, "grant", view, &log->grant);
     fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM, log->team.hash);
     fmt_doc_put_text(doc, object, "team_name",
                      store_team_name(view, &log->team));

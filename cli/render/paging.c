@@ -3,10 +3,10 @@
 
 #include "../report.h"
 #include "json.h"
+#include "present/json/record.h"
 #include "record_text.h"
 #include "store/chain/version.h"
 #include "store/damaged.h"
-#include "web/json/record.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -55,7 +55,7 @@ enum assay_err cli_page_add(struct cli_page *page, struct store_row *row)
     }
     const size_t count = json_array_size(page->list);
     const enum assay_err err =
-        web_record_add_whole(&page->doc, page->list, page->view, row);
+        present_record_add_whole(&page->doc, page->list, page->view, row);
 
     page->count += json_array_size(page->list) - count;
     return page->doc.has_failed ? ASSAY_E_NOMEM : err;

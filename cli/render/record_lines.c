@@ -3,6 +3,8 @@
 #include "record_text.h"
 
 #include "chain_words.h"
+#include "present/item_id.h"
+#include "present/json/fields.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/rules/trace.h"
@@ -10,8 +12,6 @@
 #include "store/chain/takedown.h"
 #include "store/chain/wordings.h"
 #include "store/fact_check/date.h"
-#include "web/item_id.h"
-#include "web/json/fields.h"
 
 /* Columns of a team's name, so that the time and a reason fit beside it. */
 #define TEAM_WIDTH 24
@@ -102,7 +102,7 @@ static struct assay_bytes subject_of(struct store_view *view,
             return ASSAY_BYTES_NONE;
         }
     }
-    return web_fields_gist(&row->record);
+    return present_fields_gist(&row->record);
 }
 
 /* Adds another record's short id, its rating or stance, and what it says. */
@@ -153,7 +153,7 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
     const struct assay_id *target = target_of(record, &grant);
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_item_id(item, 0, id);
+    present_item_id(item, 0, id);
     begin_line(term);
     cli_put(term, CLI_BOLD, id);
     cli_dot(term);
@@ -174,7 +174,7 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
         cli_put(term, CLI_PLAIN, " ");
         put_target(term, view, target);
     } else {
-        put_said(term, ": ", web_fields_gist(record));
+        put_said(term, ": ", present_fields_gist(record));
     }
     cli_end(term);
 }
@@ -223,7 +223,7 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
     cli_dot(term);
     put_date(term, item);
     if (target_of(record, &grant) != NULL) {
-        struct assay_bytes reason = web_fields_gist(record);
+        struct assay_bytes reason = present_fields_gist(record);
 
         if (reason.data != NULL) {
             cli_dot(term);

@@ -2,11 +2,11 @@
 #include "record_text.h"
 
 #include "formats/text/display.h"
+#include "present/json/fields.h"
 #include "render_tree.h"
 #include "store/chain/version.h"
 #include "store/desk/schedule.h"
 #include "store/fact_check/wordings.h"
-#include "web/json/fields.h"
 
 #include <inttypes.h>
 #include <sodium/utils.h>
@@ -55,45 +55,45 @@ static void put_label(struct cli_term *term, const char *name)
     cli_put(term, CLI_DIM, ": ");
 }
 
-static void put_value(struct cli_term *term, const struct web_field *field)
+static void put_value(struct cli_term *term, const struct present_field *field)
 {
     char hex[2 * ASSAY_HASH_SIZE + 1];
 
     switch (field->type) {
-    case WEB_FIELD_TEXT:
+    case PRESENT_FIELD_TEXT:
         cli_put_text(term, CLI_PLAIN, field->text, CLI_PROSE);
         break;
-    case WEB_FIELD_WORD:
+    case PRESENT_FIELD_WORD:
         cli_put(term, CLI_BOLD, field->word);
         break;
-    case WEB_FIELD_NUMBER:
+    case PRESENT_FIELD_NUMBER:
         cli_putf(term, CLI_PLAIN, "%" PRIu64, field->number);
         break;
-    case WEB_FIELD_TIME:
+    case PRESENT_FIELD_TIME:
         put_time(term, field->number);
         break;
-    case WEB_FIELD_HASH:
+    case PRESENT_FIELD_HASH:
         cli_put(
             term, CLI_PLAIN,
             sodium_bin2hex(hex, sizeof(hex), field->bytes, ASSAY_HASH_SIZE));
         break;
-    case WEB_FIELD_ID:
+    case PRESENT_FIELD_ID:
         put_id(term, field->id_type, field->bytes);
         break;
-    case WEB_FIELD_LIST:
-    case WEB_FIELD_IDS:
+    case PRESENT_FIELD_LIST:
+    case PRESENT_FIELD_IDS:
         break;
     }
 }
 
 /* Whether there is something to show; a list shows its entries. */
-static bool is_shown(const struct web_field *field)
+static bool is_shown(const struct present_field *field)
 {
-    return !field->is_absent && field->type != WEB_FIELD_LIST &&
-           field->type != WEB_FIELD_IDS;
+    return !field->is_absent && field->type != PRESENT_FIELD_LIST &&
+           field->type != PRESENT_FIELD_IDS;
 }
 
-static size_t count_shown(const struct web_fields *fields)
+static size_t count_shown(const struct present_fields *fields)
 {
     size_t count = 0;
 
@@ -104,12 +104,13 @@ static size_t count_shown(const struct web_fields *fields)
 }
 
 /* A node a field, so that no line of a text can pass for one of ours. */
-static void write_fields(struct cli_term *term, const struct web_fields *fields)
+static void write_fields(struct cli_term *term,
+                         const struct present_fields *fields)
 {
     size_t left = count_shown(fields);
 
     for (size_t i = 0; i < fields->count; i++) {
-        const struct web_field *field = &fields->items[i];
+        const struct present_field *field = &fields->items[i];
 
         if (!is_shown(field)) {
             continue;
@@ -131,12 +132,12 @@ static void write_fields(struct cli_term *term, const struct web_fields *fields)
 static enum assay_err write_said(struct cli_term *term,
                                  const struct assay_record *record)
 {
-    struct web_fields *fields = malloc(sizeof(*fields));
+    struct present_fields *fields = malloc(sizeof(*fields));
 
     if (fields == NULL) {
         return ASSAY_E_NOMEM;
     }
-    if (web_fields_of_grant(record, fields) == ASSAY_OK &&
+    if (present_fields_of_grant(record, fields) == ASSAY_OK &&
         count_shown(fields) > 0) {
         cli_gap_line(term);
         cli_put(term, CLI_BOLD, "Rights granted or ended");
@@ -144,7 +145,7 @@ static enum assay_err write_said(struct cli_term *term,
         write_fields(term, fields);
     }
     if (record->body.data != NULL &&
-        web_fields_of_body(record, fields) == ASSAY_OK &&
+        present_fields_of_body(record, fields) == ASSAY_OK &&
         count_shown(fields) > 0) {
         cli_gap_line(term);
         cli_put(term, CLI_BOLD, "Content");
@@ -217,16 +218,16 @@ void cli_record_current(struct cli_term *term, struct store_view *view,
 /* A list shows about so much of a record's gist. */
 #define GIST_SHOWN 40
 
-static void keep_texts(struct web_fields *fields, struct assay_bytes gist)
+static void keep_texts(struct present_fields *fields, struct assay_bytes gist)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < fields->count; i++) {
-        const struct web_field *field = &fields->items[i];
+        const struct present_field *field = &fields->items[i];
         const bool is_shown_whole =
             gist.len <= GIST_SHOWN && field->text.data == gist.data;
 
-        if (field->type == WEB_FIELD_TEXT && !field->is_absent &&
+        if (field->type == PRESENT_FIELD_TEXT && !field->is_absent &&
             field->text.len > 0 && !is_shown_whole) {
             fields->items[count++] = *field;
         }
@@ -236,11 +237,11 @@ static void keep_texts(struct web_fields *fields, struct assay_bytes gist)
 
 void cli_record_texts(struct cli_term *term, const struct assay_record *record)
 {
-    struct web_fields *fields =
+    struct present_fields *fields =
         record->body.data != NULL ? malloc(sizeof(*fields)) : NULL;
 
-    if (fields != NULL && web_fields_of_body(record, fields) == ASSAY_OK) {
-        keep_texts(fields, web_fields_gist(record));
+    if (fields != NULL && present_fields_of_body(record, fields) == ASSAY_OK) {
+        keep_texts(fields, present_fields_gist(record));
         write_fields(term, fields);
     }
     free(fields);

@@ -6,10 +6,10 @@
 #include "formats/quote/cut.h"
 #include "formats/url/split.h"
 #include "origin_words.h"
+#include "present/item_id.h"
 #include "render_tree.h"
 #include "store/chain/original.h"
 #include "store/fact_check/state.h"
-#include "web/item_id.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -386,7 +386,7 @@ static void write_cite(struct graph *graph, const struct store_item *cite)
             return;
         }
     }
-    web_item_id(cite, 0, id);
+    present_item_id(cite, 0, id);
     label_begin(&label);
     label_words(&label, "CITED");
     label_team(&label, cite);

@@ -6,8 +6,8 @@
 #include "formats/quote/cut.h"
 #include "origin_words.h"
 #include "post_notes.h"
+#include "present/item_id.h"
 #include "protocol/kind_row.h"
-#include "web/item_id.h"
 #include "witness_words.h"
 
 #include <inttypes.h>
@@ -22,7 +22,7 @@ void cli_tree_id(struct cli_tree *tree, const struct store_item *item)
 {
     char text[ASSAY_ID_TEXT_MAX];
 
-    web_item_id(item, tree->id_chars, text);
+    present_item_id(item, tree->id_chars, text);
     cli_put(&tree->term, CLI_DIM, text);
 }
 

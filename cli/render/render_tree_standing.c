@@ -2,8 +2,8 @@
 #include "render_tree_parts.h"
 
 #include "chain_words.h"
+#include "present/json/chain.h"
 #include "store/fact_check/state.h"
-#include "web/json/chain.h"
 
 /* Verdicts on one claim, and checks by other desks, that the summary names. */
 #define NAMED_MAX 6
@@ -24,8 +24,8 @@ static void put_finding(struct cli_tree *tree, const struct store_chain *chain,
     if (verdict->part != ASSAY_PART_CHECK) {
         cli_put(term, CLI_PLAIN, " ");
         cli_put_glued(term, CLI_DIM,
-                      web_verdict_counts(verdict) ? "[repeats]"
-                                                  : "[not counted]");
+                      present_verdict_counts(verdict) ? "[repeats]"
+                                                      : "[not counted]");
     }
     if (chain != tree->chain) {
         cli_put(term, CLI_DIM, ", on ");

@@ -4,7 +4,7 @@
 
 #include "chain_words.h"
 #include "origin_words.h"
-#include "web/json/chain.h"
+#include "present/json/chain.h"
 
 #include <inttypes.h>
 
@@ -72,7 +72,7 @@ static void write_status(struct cli_tree *tree,
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "not counted here");
     } else if (verdict->is_current && !cli_verdict_is_past(verdict) &&
-               !web_verdict_counts(verdict)) {
+               !present_verdict_counts(verdict)) {
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN,

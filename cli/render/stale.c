@@ -3,13 +3,13 @@
 
 #include "../report.h"
 #include "origin_words.h"
+#include "present/item_id.h"
+#include "present/json/chain.h"
 #include "store/contents.h"
 #include "store/desk/stale.h"
 #include "system/array.h"
 #include "system/files.h"
 #include "unsettled.h"
-#include "web/item_id.h"
-#include "web/json/chain.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -27,7 +27,7 @@ static void add_cause(struct cli_page *page,
         return;
     }
     fmt_doc_put(&page->doc, json_array_get(page->list, page->count - 1),
-                "stale_source", web_doubt_json(&page->doc, source));
+                "stale_source", present_doubt_json(&page->doc, source));
 }
 
 #define CARRY_ON                                                               \

@@ -2,10 +2,10 @@
 #include "unsettled.h"
 
 #include "formats/text/display.h"
+#include "present/json/record.h"
 #include "record_text.h"
 #include "store/chain/version.h"
 #include "system/array.h"
-#include "web/json/record.h"
 
 #include <sodium.h>
 
@@ -82,7 +82,7 @@ static enum assay_err put_json(struct cli_page *page,
     json_t *entry = fmt_doc_object(doc);
     json_t *record = fmt_doc_object(doc);
 
-    web_record_put_whole(doc, record, page->view, &item);
+    present_record_put_whole(doc, record, page->view, &item);
     fmt_doc_put_word(doc, entry, "cause", store_unsettled_name(found->cause));
     fmt_doc_put_id(doc, entry, "claim", ASSAY_ID_CLAIM, found->claim.hash);
     fmt_doc_put(doc, entry, "record", record);

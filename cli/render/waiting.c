@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "waiting.h"
 
+#include "present/item_id.h"
+#include "present/json/waiting.h"
 #include "record_text.h"
 #include "store/damaged.h"
 #include "store/fact_check/wordings.h"
 #include "store/refs.h"
-#include "web/item_id.h"
-#include "web/json/waiting.h"
 
 static void put_schedule(struct cli_term *term,
                          const struct store_schedule *schedule)
@@ -77,12 +77,13 @@ static bool has_damaged_verdict(struct store_view *view,
            ASSAY_E_NOT_FOUND;
 }
 
-static void put_reason(struct cli_term *term, const struct web_waiting *entry)
+static void put_reason(struct cli_term *term,
+                       const struct present_waiting *entry)
 {
     const size_t lacking = entry->approvals.lacking;
     char id[ASSAY_ID_TEXT_MAX];
 
-    web_item_id(&entry->item, 0, id);
+    present_item_id(&entry->item, 0, id);
     if (entry->schedule.state != STORE_SCHEDULE_OVER) {
         put_schedule(term, &entry->schedule);
     } else if (lacking > 0) {
@@ -122,7 +123,7 @@ struct listing {
 };
 
 static void put_text(const struct listing *listing,
-                     const struct web_waiting *entry)
+                     const struct present_waiting *entry)
 {
     struct cli_page *page = listing->page;
     struct cli_term *term = &page->term;
@@ -161,7 +162,7 @@ static void put_text(const struct listing *listing,
     cli_node_end(term);
 }
 
-static void put_entry(void *context, const struct web_waiting *entry)
+static void put_entry(void *context, const struct present_waiting *entry)
 {
     const struct listing *listing = context;
     struct cli_page *page = listing->page;
@@ -172,8 +173,8 @@ static void put_entry(void *context, const struct web_waiting *entry)
         return;
     }
     json_t *record = fmt_doc_object(&page->doc);
-    web_record_put_whole(&page->doc, record, page->view, &entry->item);
-    web_waiting_put(&page->doc, record, entry);
+    present_record_put_whole(&page->doc, record, page->view, &entry->item);
+    present_waiting_put(&page->doc, record, entry);
     fmt_doc_add(&page->doc, page->list, record);
 }
 
@@ -182,7 +183,7 @@ struct mixing {
     bool is_mixed;
 };
 
-static void note_team(void *context, const struct web_waiting *entry)
+static void note_team(void *context, const struct present_waiting *entry)
 {
     struct mixing *mixing = context;
     const struct assay_authority *by = entry->item.validity.authority;
@@ -200,8 +201,8 @@ enum assay_err cli_waiting_list(struct cli_page *page,
     struct mixing mixing = {NULL, false};
 
     if (team == NULL && page->list == NULL) {
-        enum assay_err err = web_waiting_each(
-            page->view, NULL, WEB_WAITING_IMPORTS, note_team, &mixing);
+        enum assay_err err = present_waiting_each(
+            page->view, NULL, PRESENT_WAITING_IMPORTS, note_team, &mixing);
 
         if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
             return err;
@@ -209,6 +210,7 @@ enum assay_err cli_waiting_list(struct cli_page *page,
     }
     page->if_empty = "No drafts are waiting in this ledger. Colleagues' drafts "
                      "reach it only if it is a desk node. See: assay desk list";
-    return web_waiting_each(page->view, team, WEB_WAITING_IMPORTS, put_entry,
-                            &(struct listing){page, mixing.is_mixed});
+    return present_waiting_each(page->view, team, PRESENT_WAITING_IMPORTS,
+                                put_entry,
+                                &(struct listing){page, mixing.is_mixed});
 }

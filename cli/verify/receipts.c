@@ -3,10 +3,10 @@
 
 #include "../render/chain_words.h"
 #include "../render/witness_words.h"
+#include "present/json/chain.h"
 #include "protocol/proof/proof_receipts.h"
 #include "system/array.h"
 #include "verify.h"
-#include "web/json/chain.h"
 #include "workflow/timestamp/token.h"
 
 /* What one receipt says about one record. */
@@ -248,7 +248,7 @@ static json_t *group_json(struct fmt_doc *doc, const struct group *group)
     for (size_t i = 0; i < group->count; i++) {
         const struct assay_witness witness = witness_of(&group->first[i]);
         const enum timestamp_state state = group->first[i].token.state;
-        json_t *one = web_witness_json(doc, &witness);
+        json_t *one = present_witness_json(doc, &witness);
 
         if (state != TIMESTAMP_GOOD) {
             fmt_doc_put_word(doc, one, "state", timestamp_state_name(state));

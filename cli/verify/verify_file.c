@@ -6,6 +6,8 @@
 #include "../render/record_text.h"
 #include "../report.h"
 #include "bodiless.h"
+#include "present/json/chain.h"
+#include "present/json/check.h"
 #include "receipts.h"
 #include "scratch.h"
 #include "store/chain/chain.h"
@@ -15,8 +17,6 @@
 #include "undecided.h"
 #include "verify.h"
 #include "verify_proof.h"
-#include "web/json/chain.h"
-#include "web/json/check.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -211,15 +211,15 @@ static void add_standing(struct output *output, const struct store_chain *chain,
     fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, chain->item.id.hash);
     fmt_doc_put_text(doc, object, "text", chain->claim.text);
     fmt_doc_put(doc, object, "standing",
-                web_standing_json(doc, &chain->standing));
+                present_standing_json(doc, &chain->standing));
     fmt_doc_put(doc, object, "joint_standing",
                 chain->has_too_many_joined
                     ? json_null()
-                    : web_joint_json(doc, &chain->joint));
+                    : present_joint_json(doc, &chain->joint));
     fmt_doc_put_word(doc, object, "check_state",
                      store_state_name(chain->state));
-    fmt_doc_put(doc, object, "lead", web_lead_json(doc, chain));
-    web_check_put(doc, object, chain, shown);
+    fmt_doc_put(doc, object, "lead", present_lead_json(doc, chain));
+    present_check_put(doc, object, chain, shown);
     fmt_doc_add(doc, output->claims, object);
 }
 

@@ -15,6 +15,9 @@
 #include "folder.h"
 #include "formats/text/display.h"
 #include "passages.h"
+#include "present/json/chain.h"
+#include "present/json/check.h"
+#include "present/json/fields.h"
 #include "proof_chain.h"
 #include "proof_roots.h"
 #include "store/fact_check/state.h"
@@ -22,9 +25,6 @@
 #include "system/files.h"
 #include "verify.h"
 #include "verify_team.h"
-#include "web/json/chain.h"
-#include "web/json/check.h"
-#include "web/json/fields.h"
 
 /* ["assay-records", 2 */
 static const char head[] = "\x82\x6d"
@@ -272,8 +272,8 @@ static enum assay_err put_check(struct fmt_doc *doc, json_t *object,
     if (err == ASSAY_OK) {
         fmt_doc_put_word(doc, object, "check_state",
                          store_state_name(chain.state));
-        fmt_doc_put(doc, object, "lead", web_lead_json(doc, &chain));
-        web_check_put(doc, object, &chain, &shown);
+        fmt_doc_put(doc, object, "lead", present_lead_json(doc, &chain));
+        present_check_put(doc, object, &chain, &shown);
     }
     return err;
 }
@@ -295,7 +295,7 @@ static void put_unweighed(struct fmt_doc *doc, json_t *object,
                                         .word = verdict->word};
 
         if (verdict->finding.is_current) {
-            fmt_doc_add(doc, list, web_check_verdict(doc, &item));
+            fmt_doc_add(doc, list, present_check_verdict(doc, &item));
         }
     }
     fmt_doc_put_null(doc, object, "check_state");
@@ -323,14 +323,15 @@ static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
     system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
     if (err == ASSAY_OK) {
         fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, record->id.hash);
-        fmt_doc_put_text(doc, object, "text", web_fields_gist(record));
-        fmt_doc_put(doc, object, "standing", web_standing_json(doc, &standing));
+        fmt_doc_put_text(doc, object, "text", present_fields_gist(record));
+        fmt_doc_put(doc, object, "standing",
+                    present_standing_json(doc, &standing));
         err = assay_proof_joint(proof, &joined, &joint);
     }
     if (err == ASSAY_OK) {
         fmt_doc_put(doc, object, "joint_standing",
                     joined.has_too_many ? json_null()
-                                        : web_joint_json(doc, &joint));
+                                        : present_joint_json(doc, &joint));
         err = put_check(doc, object, &reader);
     }
     if (err == ASSAY_E_LIMIT) {

@@ -3,6 +3,7 @@
 #include "../render/render_tree.h"
 #include "../report.h"
 #include "formats/text/display.h"
+#include "present/json/record.h"
 #include "protocol/key.h"
 #include "protocol/kinds/body.h"
 #include "store/chain/chain.h"
@@ -10,7 +11,6 @@
 #include "store/log.h"
 #include "system/message.h"
 #include "verify.h"
-#include "web/json/record.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -384,7 +384,8 @@ static enum assay_err verify_as_json(struct verifier *verifier,
     verifier->document = fmt_doc_begin(doc, "assay-verify-record/1");
     verifier->checks = fmt_doc_list(doc);
     verifier->path = fmt_doc_list(doc);
-    fmt_doc_put(doc, verifier->document, "record", web_record_brief(doc, item));
+    fmt_doc_put(doc, verifier->document, "record",
+                present_record_brief(doc, item));
     fmt_doc_put(doc, verifier->document, "checks", verifier->checks);
     fmt_doc_put(doc, verifier->document, "path", verifier->path);
     err = doc->has_failed ? ASSAY_E_NOMEM : check_all(verifier, item);

@@ -5,8 +5,8 @@
 #include "../render/team_texts.h"
 #include "../report.h"
 #include "bodiless.h"
+#include "present/json/team.h"
 #include "verify_proof.h"
-#include "web/json/team.h"
 
 #include <stdio.h>
 
@@ -72,7 +72,7 @@ static enum cli_exit print_json(const struct assay_team_proof *proof)
                      &(struct cli_bodiless){proof->bodiless_count, 0});
     fmt_doc_put_text(&doc, desk, "name", proof->name);
     fmt_doc_put_bool(&doc, desk, "has_root_fork", proof->has_root_fork);
-    web_team_put_texts(&doc, desk, &proof->texts);
+    present_team_put_texts(&doc, desk, &proof->texts);
     fmt_doc_put(&doc, document, "desk", desk);
     return cli_doc_print(&doc, document);
 }

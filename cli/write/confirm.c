@@ -6,8 +6,8 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/term.h"
+#include "present/effect/effect.h"
 #include "protocol/reading/ascii.h"
-#include "web/effect/effect.h"
 
 static bool has_option(const struct cli_command *command, const char *name)
 {
@@ -94,7 +94,7 @@ enum cli_exit cli_confirm_agree(struct cli_context *context, enum cli_exit code)
 {
     struct cli_effect *effect = &context->effect;
 
-    if (code == CLI_TRIED && !web_effect_is_empty(effect->found)) {
+    if (code == CLI_TRIED && !present_effect_is_empty(effect->found)) {
         code = ask(context);
     } else if (code == CLI_TRIED) {
         code = effect->has_shown ? cli_confirm_ask() : CLI_DONE;

@@ -9,11 +9,11 @@
 #include "../report.h"
 #include "formats/media/convert.h"
 #include "formats/media/ffmpeg.h"
+#include "present/readers/shown.h"
 #include "store/captures/file.h"
 #include "system/library.h"
 #include "web/desk/transfers.h"
 #include "web/room/drawing.h"
-#include "web/room/shown.h"
 
 #include <ctype.h>
 
@@ -165,7 +165,7 @@ static bool plays(const struct cli_place_file *file)
     }
     system_files_close(fd);
     return facts.plays &&
-           web_shown_suits(ASSAY_SHOW_PLAYER, file->capture.media_type);
+           present_shown_suits(ASSAY_SHOW_PLAYER, file->capture.media_type);
 }
 
 static bool gets_copy(const struct cli_place_file *file,

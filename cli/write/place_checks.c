@@ -6,10 +6,10 @@
 #include "formats/input/moment.h"
 #include "formats/media/ffmpeg.h"
 #include "media_copy.h"
+#include "present/readers/shown.h"
 #include "store/captures/file.h"
 #include "system/library.h"
 #include "web/room/drawing.h"
-#include "web/room/shown.h"
 
 /* A file that is not here may still be drawn by other rooms. */
 static enum cli_exit try_drawing(const struct cli_place_file *file,
@@ -61,7 +61,7 @@ static enum cli_exit check_show(const struct cli_place_file *file,
         return CLI_REFUSED;
     }
     if (is_player && type.data != NULL && fmt_media_kind(type) != NULL) {
-        if (file->is_whole && !web_shown_suits(place->show, type)) {
+        if (file->is_whole && !present_shown_suits(place->show, type)) {
             cli_report("%sshow player: browsers don't play that format. Leave "
                        "out %swhole, so that it is converted.",
                        file->prefix, file->prefix);
@@ -69,7 +69,7 @@ static enum cli_exit check_show(const struct cli_place_file *file,
         }
         return CLI_DONE;
     }
-    if (type.data == NULL || !web_shown_suits(place->show, type)) {
+    if (type.data == NULL || !present_shown_suits(place->show, type)) {
         cli_report("%sshow %s needs a capture of %s.", file->prefix,
                    assay_show_name(place->show),
                    is_player ? "a video or a recording that browsers play"

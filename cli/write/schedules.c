@@ -4,12 +4,12 @@
 #include "../desk_nodes.h"
 #include "../report.h"
 #include "formats/text/display.h"
+#include "present/item_id.h"
 #include "refusals.h"
 #include "store/acts/servers.h"
 #include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
 #include "system/array.h"
-#include "web/item_id.h"
 
 #define ENDINGS                                                                \
     (STORE_HINT_CANCELLED | STORE_HINT_MOVED | STORE_HINT_NOT_CANCELLED)
@@ -119,7 +119,7 @@ void cli_schedules_note(struct cli_context *context, struct store_act *act)
     publishing->ended_s = act->outcome.ended_s;
     if (act->by.signoffs > 0 && cli_schedules_earlier_hour(act) != 0 &&
         find_draft(act, &draft)) {
-        web_item_id(&draft.item, 0, publishing->again);
+        present_item_id(&draft.item, 0, publishing->again);
     }
 }
 

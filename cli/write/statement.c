@@ -11,9 +11,9 @@
 #include "store/acts/admit.h"
 #include "store/acts/publish.h"
 
+#include "present/item_id.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
-#include "web/item_id.h"
 
 #include <stdlib.h>
 
@@ -31,7 +31,7 @@ static void tell_state(struct store_view *view, const struct assay_id *id)
     if (store_item_find(view, id, &row, &item) != ASSAY_OK) {
         return;
     }
-    web_item_id(&item, 0, text);
+    present_item_id(&item, 0, text);
     if (item.is_retracted) {
         cli_note("%s was withdrawn. See: assay show %s", text, text);
     } else if (item.body == STORE_BODY_ERASED) {

@@ -72,7 +72,7 @@ struct node_exchange {
     struct store_reads reads;
     bool may_draw;
     struct store_patience patience; /* For files from the bucket. */
-    uint64_t put_off;               /* As in struct web_room. */
+    uint64_t put_off;               /* As in struct present_room. */
     struct node_reply *reply;
 };
 

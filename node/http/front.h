@@ -11,13 +11,13 @@
 
 #include "../config/network.h"
 #include "../process/log.h"
+#include "present/readers/room.h"
 #include "web/request.h"
-#include "web/room/room.h"
 
 #include <uv.h>
 
 /* Answers a request; called on several threads at once. */
-typedef void (*node_answer_fn)(void *context, const struct web_room *room,
+typedef void (*node_answer_fn)(void *context, const struct present_room *room,
                                const struct web_request *request,
                                struct web_response *response);
 
@@ -29,7 +29,7 @@ typedef void (*node_take_peer_fn)(void *context, int fd,
 /* What is served. Everything is borrowed, and constant while it is served. */
 struct node_site {
     const struct node_config_http *config;
-    const struct web_room *room;
+    const struct present_room *room;
     bool is_public; /* Else the scripts of other sites may not even read. */
     struct node_log log;
     node_answer_fn answer;

@@ -55,7 +55,7 @@ static void answer(struct node_exchange *exchange, struct store_inputs *inputs,
 {
     const struct node_site *site = &exchange->all->site;
     const struct node_request *request = &exchange->request;
-    struct web_room room = *site->room;
+    struct present_room room = *site->room;
     char url[NODE_ENDPOINT_TEXT_MAX + sizeof("http:///")];
 
     if (room.url == NULL) {

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * reports.h - the files of readers' reports to a desk. A report has a number
- * and bytes that web/room/reports.h reads. All functions work on any thread,
- * also with a view open, and fail as system/files.h does. Not installed.
+ * and bytes that present/readers/reports.h reads. All functions work on any
+ * thread, also with a view open, and fail as system/files.h does. Not
+ * installed.
  */
 #ifndef ASSAY_STORE_DESK_REPORTS_H
 #define ASSAY_STORE_DESK_REPORTS_H

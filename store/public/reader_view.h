@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * reader_view.h - the ledger and its chains as the readers of a room get them.
- * Pages use it through web/room/visit.h, and other programs through check.h.
- * Not installed.
+ * Pages use it through present/readers/visit.h, and other programs through
+ * check.h. Not installed.
  */
 #ifndef ASSAY_STORE_PUBLIC_READER_VIEW_H
 #define ASSAY_STORE_PUBLIC_READER_VIEW_H

@@ -2,7 +2,7 @@
 /*
  * visibility.h - decides which records a reading room shows.
  * records.c and docs/operators/site.md have the rules. Pages ask through
- * web/room/visit.h. Not installed.
+ * present/readers/visit.h. Not installed.
  */
 #ifndef ASSAY_STORE_PUBLIC_VISIBILITY_H
 #define ASSAY_STORE_PUBLIC_VISIBILITY_H

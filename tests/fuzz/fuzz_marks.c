@@ -60,9 +60,10 @@ static void check_stretches(const struct search_marks *marks)
 static void mark_thread(const struct fmt_thread *thread)
 {
     const struct sample_room *sample = sample_room_get();
-    struct web_visit visit;
+    struct present_visit visit;
 
-    ASSAY_CHECK(web_visit_begin(&visit, &sample->room, STORE_NOW) == ASSAY_OK);
+    ASSAY_CHECK(present_visit_begin(&visit, &sample->room, STORE_NOW) ==
+                ASSAY_OK);
     struct search_marks marks = {.view = visit.view,
                                  .asker = web_visit_asker(&visit),
                                  .thread = thread,
@@ -76,7 +77,7 @@ static void mark_thread(const struct fmt_thread *thread)
     }
     check_stretches(&marks);
     search_marks_clear(&marks);
-    web_visit_end(&visit);
+    present_visit_end(&visit);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)

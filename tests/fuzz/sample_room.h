@@ -14,7 +14,7 @@
 #define ASSAY_TESTS_FUZZ_SAMPLE_ROOM_H
 
 #include "history.h"
-#include "web/room/room.h"
+#include "present/readers/room.h"
 
 #define SAMPLE_ORIGIN "https://harbor.example"
 #define SAMPLE_CLAIM "The new ferry has cost the town 5 million euros."
@@ -28,7 +28,7 @@ struct sample_name {
 };
 
 struct sample_room {
-    struct web_room room;
+    struct present_room room;
     struct assay_id claim;   /* The public one. */
     struct history *history; /* Has the keys. */
     size_t editor;           /* A grant, whose log is empty. */

@@ -105,7 +105,7 @@ bool web_api_has(const char *path)
            find_route(path, &id) != NULL;
 }
 
-enum assay_err web_api_answer(struct web_visit *visit,
+enum assay_err web_api_answer(struct present_visit *visit,
                               const struct web_request *request,
                               struct web_response *response)
 {
@@ -135,7 +135,7 @@ enum assay_err web_api_answer(struct web_visit *visit,
         err = answer_route(route, &call);
     }
     /* A static site has no file in either case. */
-    return err == ASSAY_E_NOT_FOUND && web_visit_lacks_checks(visit) &&
+    return err == ASSAY_E_NOT_FOUND && present_visit_lacks_checks(visit) &&
                    !visit->room->is_static
                ? ASSAY_E_CORRUPT
                : err;

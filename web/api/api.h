@@ -6,7 +6,7 @@
 #define ASSAY_WEB_API_API_H
 
 #include "../request.h"
-#include "../room/visit.h"
+#include "present/readers/visit.h"
 
 /* Whether a path is one of theirs. */
 bool web_api_has(const char *path);
@@ -14,7 +14,7 @@ bool web_api_has(const char *path);
 /* Answers a GET. A client's mistake is a response, not an error.
  * ASSAY_E_NOT_FOUND, and the visit's errors. */
 ASSAY_MUST_CHECK
-enum assay_err web_api_answer(struct web_visit *visit,
+enum assay_err web_api_answer(struct present_visit *visit,
                               const struct web_request *request,
                               struct web_response *response);
 

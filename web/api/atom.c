@@ -18,12 +18,12 @@
 #include "../html/finding.h"
 #include "../html/look.h"
 #include "../html/verdict_walk.h"
-#include "../json/chain.h"
 #include "../room/search.h"
 #include "atom_changes.h"
 #include "atom_words.h"
 #include "filters.h"
 #include "formats/text/display.h"
+#include "present/json/chain.h"
 #include "store/chain/original.h"
 #include "store/damaged.h"
 #include "store/fact_check/date.h"
@@ -76,7 +76,7 @@ static void write_time(struct web_html *xml, const char *element,
 }
 
 /* A black-out or a move makes a copy of the record, which keeps the origin. */
-static void write_name(struct web_html *xml, struct web_visit *visit,
+static void write_name(struct web_html *xml, struct present_visit *visit,
                        const struct web_atom_entry *entry)
 {
     const struct store_chain *chain = entry->chain;
@@ -102,7 +102,7 @@ static void write_name(struct web_html *xml, struct web_visit *visit,
                     store_item_origin(change->of)));
 }
 
-static void write_entry(struct web_html *xml, struct web_visit *visit,
+static void write_entry(struct web_html *xml, struct present_visit *visit,
                         const struct web_atom_entry *entry)
 {
     const struct store_chain *chain = entry->chain;
@@ -134,7 +134,7 @@ static void write_head(struct web_html *xml, const struct web_call *call,
     const struct assay_id *team = feed->query.team;
     const struct web_value filters =
         web_text(assay_buffer_bytes(&feed->filters));
-    const struct web_room *room = call->visit->room;
+    const struct present_room *room = call->visit->room;
     const struct web_value name =
         team == NULL
             ? web_look_name(room, call->visit)
@@ -249,7 +249,7 @@ static enum assay_err write_entries(struct web_call *call,
             web_atom_later(last_s, updated_s(call->visit->view, &entries[i]));
     }
     write_time(&xml, "updated", last_s);
-    if (web_visit_damaged(call->visit)->count > 0) {
+    if (present_visit_damaged(call->visit)->count > 0) {
         WEB_HTML(&xml, "<subtitle>{unsound.left-out}</subtitle>\n");
     }
     for (size_t i = 0; i < count; i++) {

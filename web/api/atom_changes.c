@@ -106,8 +106,8 @@ enum assay_err web_atom_add_shown(struct web_atom_feed *feed,
         return ASSAY_OK;
     }
     const enum assay_err err =
-        web_visit_chain(feed->visit, &chain->shown->item.id,
-                        &(struct store_chain_options){0}, &shown);
+        present_visit_chain(feed->visit, &chain->shown->item.id,
+                            &(struct store_chain_options){0}, &shown);
 
     if (err == ASSAY_OK) {
         put_entry(feed, shown);
@@ -286,7 +286,8 @@ static enum assay_err add_subject(struct web_atom_feed *feed,
     if (find_entry(feed, claim) != NULL) {
         return ASSAY_OK;
     }
-    enum assay_err err = web_visit_chain(feed->visit, claim, &options, &chain);
+    enum assay_err err =
+        present_visit_chain(feed->visit, claim, &options, &chain);
 
     if (err == ASSAY_OK && feed->filters.len > 0) {
         err = web_filters_once_passed(&feed->query, chain, &has_passed);
@@ -345,7 +346,7 @@ static enum assay_err add_change(struct web_atom_feed *feed,
                                  struct store_row *row,
                                  struct change *change_out)
 {
-    struct web_visit *visit = feed->visit;
+    struct present_visit *visit = feed->visit;
     const struct assay_record *record = &row->record;
     const uint64_t kind = record->payload.kind;
     struct store_item item = {.is_waiting = false};
@@ -359,12 +360,12 @@ static enum assay_err add_change(struct web_atom_feed *feed,
          assay_record_about(record, ASSAY_REL_REVIEWS) == NULL) ||
         (kind == ASSAY_KIND_LINK &&
          (assay_record_about(record, ASSAY_REL_APART) == NULL ||
-          !web_visit_shows(visit, row)))) {
+          !present_visit_shows(visit, row)))) {
         return ASSAY_E_NOT_FOUND;
     }
     *change_out = (struct change){.kind = kind,
                                   .time_s = row->received_s,
-                                  .is_shown = web_visit_shows(visit, row),
+                                  .is_shown = present_visit_shows(visit, row),
                                   .parts_claims = kind == ASSAY_KIND_LINK ||
                                                   retracts_link(feed, record)};
     if (item.publication.was_public &&

@@ -22,7 +22,7 @@ struct web_atom_entry {
 };
 
 struct web_atom_feed {
-    struct web_visit *visit;
+    struct present_visit *visit;
     struct search_query query;
     struct assay_buffer filters; /* As in the address; empty without any. */
     /* New, retracted, under review, corrected, changed by a takedown, and set

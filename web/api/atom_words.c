@@ -11,7 +11,7 @@
 #define RATIONALE_LEN_MAX 1000
 
 /* Leaves the paragraph open, for the statement that was rated. */
-static void begin_verdict(struct web_html *xml, struct web_visit *visit,
+static void begin_verdict(struct web_html *xml, struct present_visit *visit,
                           const struct store_item *item)
 {
     WEB_HTML(xml, "<p><strong>{}: {}</strong>",
@@ -34,7 +34,7 @@ static void end_verdict(struct web_html *xml,
     assay_buffer_clear_for(&words, xml->out);
 }
 
-static void write_parts(struct web_html *xml, struct web_visit *visit,
+static void write_parts(struct web_html *xml, struct present_visit *visit,
                         const struct store_chain *whole)
 {
     for (size_t i = 0; i < whole->part_count; i++) {
@@ -46,7 +46,7 @@ static void write_parts(struct web_html *xml, struct web_visit *visit,
 }
 
 /* What is true comes first. The brackets keep the rating away from it. */
-void web_atom_title(struct web_html *xml, struct web_visit *visit,
+void web_atom_title(struct web_html *xml, struct present_visit *visit,
                     const struct store_chain *chain)
 {
     const struct store_chain_verdict *of = web_finding_headline(visit, chain);
@@ -61,7 +61,7 @@ void web_atom_title(struct web_html *xml, struct web_visit *visit,
     WEB_HTML(xml, ")");
 }
 
-void web_atom_content(struct web_html *xml, struct web_visit *visit,
+void web_atom_content(struct web_html *xml, struct present_visit *visit,
                       const struct store_chain *whole,
                       const struct store_event *notice)
 {

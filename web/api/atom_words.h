@@ -6,15 +6,15 @@
 #define ASSAY_WEB_API_ATOM_WORDS_H
 
 #include "../html/html.h"
-#include "../room/visit.h"
+#include "present/readers/visit.h"
 #include "store/fact_check/history.h"
 
 /* The text of the title. */
-void web_atom_title(struct web_html *xml, struct web_visit *visit,
+void web_atom_title(struct web_html *xml, struct present_visit *visit,
                     const struct store_chain *chain);
 
 /* The whole content element. It begins with the notice, if that has a kind. */
-void web_atom_content(struct web_html *xml, struct web_visit *visit,
+void web_atom_content(struct web_html *xml, struct present_visit *visit,
                       const struct store_chain *whole,
                       const struct store_event *notice);
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "call.h"
 
-#include "../json/record.h"
 #include "../problem.h"
 #include "../query.h"
 #include "../room/short_id.h"
 #include "formats/text/json_dump.h"
+#include "present/json/record.h"
 #include "store/log.h"
 
 void web_call_refuse(struct web_call *call, const char *subject,
@@ -77,12 +77,12 @@ bool web_call_shows(struct web_call *call, const struct store_row *row)
 {
     struct store_log log;
 
-    return web_visit_shows(call->visit, row) ||
+    return present_visit_shows(call->visit, row) ||
            (row->record.payload.kind == ASSAY_KIND_MEMBER &&
             row->record.body.data == NULL &&
             store_log_find(call->visit->view, &row->record.id, &log) ==
                 ASSAY_OK &&
-            web_visit_shows_team(call->visit, &log.team));
+            present_visit_shows_team(call->visit, &log.team));
 }
 
 enum assay_err web_call_row(struct web_call *call, uint64_t kind,
@@ -110,7 +110,7 @@ enum assay_err web_call_add_record(struct web_call *call, json_t *list,
     if (err == ASSAY_OK) {
         json_t *object = fmt_doc_object(&call->doc);
 
-        web_record_put_whole(&call->doc, object, call->visit->view, &item);
+        present_record_put_whole(&call->doc, object, call->visit->view, &item);
         fmt_doc_add(&call->doc, list, object);
     }
     return err;

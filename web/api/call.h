@@ -6,14 +6,14 @@
 #define ASSAY_WEB_API_CALL_H
 
 #include "../request.h"
-#include "../room/visit.h"
 #include "formats/text/json_writer.h"
+#include "present/readers/visit.h"
 
 /* Entries in a page of a list: at most a few megabytes. */
 #define WEB_CALL_LIMIT_MAX 200
 
 struct web_call {
-    struct web_visit *visit;
+    struct present_visit *visit;
     const struct web_request *request;
     struct web_response *response;
     struct assay_id id; /* In the path. */
@@ -38,7 +38,7 @@ ASSAY_MUST_CHECK
 enum assay_err web_call_id(struct web_call *call, struct assay_bytes text,
                            enum assay_id_type type, struct assay_id *id_out);
 
-/* As web_visit_shows. A shown team's grants count, too, even where the view
+/* As present_visit_shows. A shown team's grants count, too, even where the view
  * withholds the member's name: no signature can be checked without them. */
 bool web_call_shows(struct web_call *call, const struct store_row *row);
 

@@ -38,7 +38,7 @@ static enum assay_err send_file(struct web_call *call, bool is_picture)
         assay_capture_read(row.record.body, &about, NULL) != ASSAY_OK) {
         return ASSAY_E_NOT_FOUND;
     }
-    if (!web_visit_releases(call->visit, &call->id) &&
+    if (!present_visit_releases(call->visit, &call->id) &&
         !(is_picture && web_page_picture_is_public(call->visit, &call->id))) {
         web_problem(call->response, 403,
                     "The desk has not released this saved page. The claim's "

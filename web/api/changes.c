@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What has arrived since an LSN, which claims it concerns, and what was taken
  * down. */
-#include "../json/record.h"
 #include "../room/takedowns.h"
+#include "present/json/record.h"
 #include "protocol/key.h"
 #include "routes.h"
 #include "store/damaged.h"
@@ -95,7 +95,7 @@ static enum assay_err list_claim(struct changes *changes, uint64_t lsn)
     struct store_row row;
     const enum assay_err err = store_view_by_lsn(call->visit->view, lsn, &row);
 
-    if (err == ASSAY_OK && web_visit_shows(call->visit, &row)) {
+    if (err == ASSAY_OK && present_visit_shows(call->visit, &row)) {
         fmt_doc_add_id(&call->doc, changes->document, "claims", ASSAY_ID_CLAIM,
                        row.record.id.hash);
     }
@@ -418,8 +418,8 @@ static enum assay_err add_record(struct changes *changes, json_t *records,
         go_through_again(changes->backlog, mark_of_author(changes, row));
     }
     return err == ASSAY_OK && is_shown && fence.unreadable_lsn == 0
-               ? web_record_add_whole(&call->doc, records, call->visit->view,
-                                      row)
+               ? present_record_add_whole(&call->doc, records,
+                                          call->visit->view, row)
                : err;
 }
 
@@ -529,6 +529,6 @@ enum assay_err web_api_changes(struct web_call *call)
     err = err == ASSAY_OK ? failure : err;
     fmt_doc_put_bool(doc, changes.document, "has_more", has_more);
     fmt_doc_put_number(doc, changes.document, "damaged_count",
-                       web_visit_damaged(call->visit)->count);
+                       present_visit_damaged(call->visit)->count);
     return web_call_json(call, changes.document, err);
 }

@@ -2,10 +2,10 @@
 /* One claim: its chain and its proof. */
 #include "routes.h"
 
-#include "../json/chain.h"
 #include "../problem.h"
 #include "../query.h"
 #include "../room/proof.h"
+#include "present/json/chain.h"
 
 /* A chain has five kinds of lists, nested two deep. */
 #define AFTER_MAX 8
@@ -40,13 +40,13 @@ enum assay_err web_api_chain(struct web_call *call)
         return ASSAY_OK;
     }
     enum assay_err err =
-        web_visit_chain(call->visit, &call->id, &options, &chain);
+        present_visit_chain(call->visit, &call->id, &options, &chain);
 
     if (err == ASSAY_OK && chain->after_unknown != 0) {
         web_call_refuse(call, "after",
                         "must be a number from a _next field of this chain");
     } else if (err == ASSAY_OK) {
-        web_chain_dump(chain, &call->response->body);
+        present_chain_dump(chain, &call->response->body);
         err = web_call_bytes(call, "application/json", assay_bytes_of(""));
     }
     store_chain_free(chain);
@@ -57,7 +57,7 @@ enum assay_err web_api_chain(struct web_call *call)
 static enum assay_err find_check(struct web_call *call)
 {
     struct store_chain *chain = NULL;
-    const enum assay_err err = web_visit_chain(
+    const enum assay_err err = present_visit_chain(
         call->visit, &call->id, &(struct store_chain_options){0}, &chain);
 
     store_chain_free(chain);
@@ -76,7 +76,7 @@ enum assay_err web_api_proof(struct web_call *call)
                     "desk for an export.");
         return ASSAY_OK;
     }
-    return err == ASSAY_OK && web_visit_lacks_checks(call->visit)
+    return err == ASSAY_OK && present_visit_lacks_checks(call->visit)
                ? find_check(call)
                : err;
 }

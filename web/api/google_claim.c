@@ -3,9 +3,9 @@
 
 #include "../html/rater.h"
 #include "../html/verdict_walk.h"
-#include "../json/chain.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
+#include "present/json/chain.h"
 #include "protocol/date.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
@@ -100,7 +100,7 @@ static struct assay_bytes site_of(struct assay_bytes url)
 static enum assay_err add_verdict(struct reviews *reviews,
                                   const struct store_chain_verdict *verdict)
 {
-    struct web_visit *visit = reviews->call->visit;
+    struct present_visit *visit = reviews->call->visit;
     const struct export_review_address address = {.room_url = visit->room->url};
     json_t *markup = NULL;
     const enum assay_err err =
@@ -178,7 +178,7 @@ static const struct store_chain *statement_of(const struct reviews *reviews,
     const struct store_chain *whole = at->whole;
     const struct store_chain *claim = at->chain;
 
-    if (!web_verdict_counts(at->verdict) || web_verdict_is_unsettled(at)) {
+    if (!present_verdict_counts(at->verdict) || web_verdict_is_unsettled(at)) {
         return NULL;
     }
     if (at->verdict->applies && !web_rater_has_other_speaker(at)) {

@@ -10,12 +10,12 @@
  */
 #include "routes.h"
 
-#include "../json/hits.h"
 #include "../room/search.h"
 #include "formats/text/characters.h"
 #include "formats/text/json_dump.h"
 #include "formats/url/split.h"
 #include "google_claim.h"
+#include "present/json/hits.h"
 
 #include <inttypes.h>
 
@@ -197,7 +197,8 @@ static enum assay_err answer(struct listing *listing)
     }
     json_decref(listing->claims);
     if (listing->replaced.count > 0) {
-        web_json_put_replaced(doc, document, "replaced_in", &listing->replaced);
+        present_json_put_replaced(doc, document, "replaced_in",
+                                  &listing->replaced);
     }
     if (listing->has_more) {
         fmt_doc_put(doc, document, "nextPageToken",

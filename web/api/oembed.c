@@ -13,8 +13,8 @@
 #include "../html/look.h"
 #include "../problem.h"
 #include "../query.h"
-#include "../room/current_wording.h"
 #include "formats/url/split.h"
+#include "present/readers/current_wording.h"
 #include "protocol/reading/ascii.h"
 
 /* In pixels. The height fits a long claim with two verdicts. */
@@ -28,7 +28,7 @@ struct target {
 };
 
 /* Reads "de/claim/ID/". */
-static bool read_path(const struct web_room *room, struct assay_bytes path,
+static bool read_path(const struct present_room *room, struct assay_bytes path,
                       struct target *target_out)
 {
     target_out->language = web_languages_of_path(room->languages, path);
@@ -74,7 +74,7 @@ static uint64_t at_most(struct web_call *call, const char *name, uint64_t size)
  * pixels would overflow on phones, and make its editor fix the aspect ratio. It
  * follows links only to the host of src, so the card has to know that host
  * after the desk has moved. */
-static void write_frame(struct web_html *html, struct web_visit *visit,
+static void write_frame(struct web_html *html, struct present_visit *visit,
                         const struct target *target, uint64_t width,
                         uint64_t height)
 {
@@ -94,7 +94,7 @@ static enum assay_err describe(struct web_call *call,
                                const struct target *target, uint64_t width,
                                uint64_t height)
 {
-    const struct web_room *room = call->visit->room;
+    const struct present_room *room = call->visit->room;
     struct fmt_doc *doc = &call->doc;
     json_t *answer = fmt_doc_object(doc);
     struct assay_buffer text = {0};
@@ -139,8 +139,8 @@ static enum assay_err answer(struct web_call *call, const struct target *target)
         web_problem(call->response, 501, "The only format is json.");
         return ASSAY_OK;
     }
-    enum assay_err err = web_current_wording_chain(call->visit, &target->claim,
-                                                   &options, &chain);
+    enum assay_err err = present_current_wording_chain(
+        call->visit, &target->claim, &options, &chain);
     if (err == ASSAY_OK) {
         err = chain->item.body == STORE_BODY_HELD
                   ? describe(call, target, width, height)

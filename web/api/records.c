@@ -2,7 +2,7 @@
 /* One record, as JSON and as it was signed. */
 #include "routes.h"
 
-#include "../json/record.h"
+#include "present/json/record.h"
 
 enum assay_err web_api_record(struct web_call *call)
 {
@@ -18,7 +18,7 @@ enum assay_err web_api_record(struct web_call *call)
     }
     json_t *document = fmt_doc_begin(&call->doc, "assay-record/1");
 
-    web_record_put_whole(&call->doc, document, call->visit->view, &item);
+    present_record_put_whole(&call->doc, document, call->visit->view, &item);
     return web_call_json(call, document, ASSAY_OK);
 }
 

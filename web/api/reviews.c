@@ -44,7 +44,7 @@ static enum assay_err send_whole_feed(struct web_call *call)
 
 enum assay_err web_api_datafeed(struct web_call *call)
 {
-    const struct web_room *room = call->visit->room;
+    const struct present_room *room = call->visit->room;
     struct export_feed_page page = {
         .room_url = room->url,
         .is_for_readers = true,

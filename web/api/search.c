@@ -2,9 +2,9 @@
 /* Lists of claims. */
 #include "routes.h"
 
-#include "../json/hits.h"
 #include "../room/search.h"
 #include "filters.h"
+#include "present/json/hits.h"
 
 #define PARAMETERS                                                             \
     "q, url, team, topic, speaker, lang, rating, standing, since, until, "     \
@@ -67,7 +67,7 @@ enum assay_err web_api_claims(struct web_call *call)
     } else if (err == ASSAY_E_LIMIT) {
         web_call_refuse(call, "The search", "is too long. Use fewer words");
     } else if (err == ASSAY_OK) {
-        err = web_call_json(call, web_json_hits(call->visit->view, hits),
+        err = web_call_json(call, present_json_hits(call->visit->view, hits),
                             ASSAY_OK);
         call->response->is_partial = search_hits_are_partial(hits);
         search_hits_free(hits);

@@ -2,20 +2,20 @@
 /* Teams and the history of their keys. */
 #include "routes.h"
 
-#include "../json/team.h"
 #include "../room/proof.h"
-#include "../room/reports.h"
+#include "present/json/team.h"
+#include "present/readers/reports.h"
 #include "store/refs.h"
 #include "store/teams/grants.h"
 
 /* By the room's choice. Whom the operator trusts in private stays private. */
-static const char *counts_as(const struct web_visit *visit,
+static const char *counts_as(const struct present_visit *visit,
                              const struct assay_id *team)
 {
-    if (!web_visit_shows_team(visit, team)) {
+    if (!present_visit_shows_team(visit, team)) {
         return "other";
     }
-    return web_reports_reach(visit, team) ? "own" : "trusted";
+    return present_reports_reach(visit, team) ? "own" : "trusted";
 }
 
 /* Adds a grant and its revocations. */
@@ -43,7 +43,7 @@ enum assay_err web_api_teams(struct web_call *call)
     json_t *document = fmt_doc_begin(&call->doc, "assay-teams/1");
     json_t *list = fmt_doc_list(&call->doc);
     size_t count = 0;
-    const struct assay_id *teams = web_visit_teams(call->visit, &count);
+    const struct assay_id *teams = present_visit_teams(call->visit, &count);
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
@@ -53,8 +53,9 @@ enum assay_err web_api_teams(struct web_call *call)
         err = web_call_row(call, ASSAY_KIND_FOUND, &row);
         if (err == ASSAY_OK) {
             fmt_doc_add(&call->doc, list,
-                        web_team_brief(&call->doc, call->visit->view, &teams[i],
-                                       counts_as(call->visit, &teams[i])));
+                        present_team_brief(&call->doc, call->visit->view,
+                                           &teams[i],
+                                           counts_as(call->visit, &teams[i])));
         }
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
@@ -69,8 +70,8 @@ enum assay_err web_api_team(struct web_call *call)
     enum assay_err err = web_call_row(call, ASSAY_KIND_FOUND, &row);
 
     if (err == ASSAY_OK) {
-        err = web_team_json(&call->doc, call->visit->view, &call->id,
-                            counts_as(call->visit, &call->id), &document);
+        err = present_team_json(&call->doc, call->visit->view, &call->id,
+                                counts_as(call->visit, &call->id), &document);
     }
     return web_call_json(call, document, err);
 }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "thread.h"
 
-#include "../json/annotations.h"
-#include "../json/thread.h"
 #include "../problem.h"
 #include "../room/pasted.h"
 #include "formats/input/media_type.h"
+#include "present/json/annotations.h"
+#include "present/json/thread.h"
 #include "protocol/reading/reading.h"
 #include "protocol/text.h"
 
@@ -37,7 +37,7 @@ static enum assay_err write_marks(struct web_call *call,
                                   bool as_annotations)
 {
     if (!as_annotations) {
-        return web_call_json(call, web_json_thread(&call->doc, marks),
+        return web_call_json(call, present_json_thread(&call->doc, marks),
                              ASSAY_OK);
     }
     /* Annotations have no place to say that some are missing. */
@@ -47,10 +47,11 @@ static enum assay_err write_marks(struct web_call *call,
         return ASSAY_OK;
     }
     const enum assay_err err = web_call_json(
-        call, web_json_annotations(&call->doc, marks, call->visit->room->url),
+        call,
+        present_json_annotations(&call->doc, marks, call->visit->room->url),
         ASSAY_OK);
 
-    call->response->media_type = WEB_ANNOTATIONS_TYPE;
+    call->response->media_type = PRESENT_ANNOTATIONS_TYPE;
     return err;
 }
 

@@ -42,7 +42,7 @@ struct section {
 };
 
 struct feed {
-    const struct web_room *room;
+    const struct present_room *room;
     struct store_view *view; /* With all bodies. */
     const struct assay_id *team;
     struct assay_buffer *body;
@@ -203,19 +203,19 @@ static enum assay_err write_list(const struct feed *feed,
                                  const struct export_feed_records *records,
                                  struct assay_buffer *list)
 {
-    struct web_visit visit;
+    struct present_visit visit;
     json_t *elements = NULL;
-    enum assay_err err = web_visit_begin_on(&visit, feed->room, feed->view);
+    enum assay_err err = present_visit_begin_on(&visit, feed->room, feed->view);
 
     if (err == ASSAY_OK) {
         err = export_datafeed_elements(visit.view, records, &elements);
     }
     if (err == ASSAY_OK) {
         fmt_json_dump(elements, FMT_JSON_COMPACT, list);
-        err = web_visit_err(&visit);
+        err = present_visit_err(&visit);
     }
     json_decref(elements);
-    web_visit_end(&visit);
+    present_visit_end(&visit);
     return err == ASSAY_OK ? assay_buffer_err(list) : err;
 }
 
@@ -307,7 +307,7 @@ static enum assay_err write_feed(struct feed *feed, struct store_view *masked)
     return err == ASSAY_OK ? assay_buffer_err(feed->body) : err;
 }
 
-enum assay_err web_whole_feed_write(struct web_visit *visit,
+enum assay_err web_whole_feed_write(struct present_visit *visit,
                                     const struct assay_id *team,
                                     const struct web_earlier_file *earlier,
                                     struct assay_buffer *body)
@@ -328,7 +328,7 @@ enum assay_err web_whole_feed_write(struct web_visit *visit,
         err = write_feed(&feed, visit->view);
     }
     if (err == ASSAY_OK && earlier != NULL &&
-        web_visit_damaged(visit)->count == 0) {
+        present_visit_damaged(visit)->count == 0) {
         save_memo(&feed);
     }
     (void)store_inputs_into(inputs);

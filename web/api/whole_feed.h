@@ -12,7 +12,7 @@
 #ifndef ASSAY_WEB_API_WHOLE_FEED_H
 #define ASSAY_WEB_API_WHOLE_FEED_H
 
-#include "../room/visit.h"
+#include "present/readers/visit.h"
 #include "protocol/buffer.h"
 
 /* Where an earlier run has put the answer to the same request. */
@@ -27,7 +27,7 @@ struct web_earlier_file {
 /* Writes a team's feed into an empty buffer. earlier may be NULL. The errors of
  * export_datafeed. */
 ASSAY_MUST_CHECK
-enum assay_err web_whole_feed_write(struct web_visit *visit,
+enum assay_err web_whole_feed_write(struct present_visit *visit,
                                     const struct assay_id *team,
                                     const struct web_earlier_file *earlier,
                                     struct assay_buffer *body);

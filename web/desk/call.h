@@ -77,7 +77,7 @@ enum web_refusal {
 
 struct web_desk_call {
     struct web_desk *desk;
-    const struct web_room *room;
+    const struct present_room *room;
     const struct web_request *request;
     struct web_response *response;
     json_t *in;

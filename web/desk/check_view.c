@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "check_view.h"
 
-#include "../json/chain.h"
-#include "../json/delivery.h"
-#include "../room/checked_file.h"
-#include "../room/reports.h"
-#include "../room/shown.h"
 #include "entries.h"
+#include "present/json/chain.h"
+#include "present/json/delivery.h"
+#include "present/readers/checked_file.h"
+#include "present/readers/reports.h"
+#include "present/readers/shown.h"
 #include "protocol/kinds/ratings.h"
 #include "store/chain/markup.h"
 #include "store/delivery/cut_off.h"
@@ -147,9 +147,10 @@ static enum assay_err put_withheld(struct web_desk_call *call,
         for (size_t i = 0; i < chain->source_count; i++) {
             const struct store_place *place = &chain->sources[i].place;
 
-            if (web_shown_suits(place->place.show, place->about.media_type) &&
-                web_checked_file_of(&room, whole, place) ==
-                    WEB_CHECKED_PERHAPS) {
+            if (present_shown_suits(place->place.show,
+                                    place->about.media_type) &&
+                present_checked_file_of(&room, whole, place) ==
+                    PRESENT_CHECKED_PERHAPS) {
                 assay_id_format(ASSAY_ID_CAPTURE, place->capture->id.hash, id);
                 fmt_doc_add(&call->doc, list, json_string(id));
             }
@@ -168,8 +169,8 @@ static enum assay_err put_closed_reports(struct web_desk_call *call,
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < wordings->all.count; i++) {
-        err = web_reports_list_closed(call->view, &call->me.team,
-                                      &wordings->all.claims[i].id, list);
+        err = present_reports_list_closed(call->view, &call->me.team,
+                                          &wordings->all.claims[i].id, list);
     }
     return err;
 }
@@ -187,7 +188,7 @@ static enum assay_err put_delivery(struct web_desk_call *call,
         store_delivery_of_check(&question, claim, &delivery);
 
     fmt_doc_put(&call->doc, call->out, "delivery",
-                web_delivery_json(&call->doc, call->view, &delivery));
+                present_delivery_json(&call->doc, call->view, &delivery));
     fmt_doc_put_bool(&call->doc, call->out, "is_cut_off",
                      store_check_is_cut_off(&question, claim));
     store_delivery_clear(&delivery);
@@ -226,7 +227,7 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     }
     store_chain_find_all_markup(call->view, chain);
     json_decref(call->out);
-    call->out = web_chain_json(&call->doc, chain);
+    call->out = present_chain_json(&call->doc, chain);
     put_notes(call, chain, &wordings);
     web_entries_put_waiting_parts(call, call->out, chain);
     err = put_keepable(call, chain);

@@ -362,7 +362,7 @@ static enum assay_err refuse_former_name(struct web_desk_call *call)
 }
 
 static void answer_with(enum assay_err (*answer)(struct web_desk_call *),
-                        const struct web_room *room,
+                        const struct present_room *room,
                         const struct web_request *request,
                         struct web_response *response)
 {
@@ -395,14 +395,14 @@ static void answer_with(enum assay_err (*answer)(struct web_desk_call *),
     json_decref(call.out);
 }
 
-void web_desk_answer(const struct web_room *room,
+void web_desk_answer(const struct present_room *room,
                      const struct web_request *request,
                      struct web_response *response)
 {
     answer_with(run, room, request, response);
 }
 
-void web_desk_answer_renamed(const struct web_room *room,
+void web_desk_answer_renamed(const struct present_room *room,
                              const struct web_request *request,
                              struct web_response *response)
 {

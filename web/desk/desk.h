@@ -7,7 +7,7 @@
 #define ASSAY_WEB_DESK_DESK_H
 
 #include "../request.h"
-#include "../room/room.h"
+#include "present/readers/room.h"
 #include "protocol/id.h"
 #include "store/ledger.h"
 
@@ -46,12 +46,12 @@ const struct assay_key *web_desk_node(const struct web_desk *desk);
 
 /* Answers for the room's desk. Works on any thread that has no view open, and
  * may block for a minute. */
-void web_desk_answer(const struct web_room *room,
+void web_desk_answer(const struct present_room *room,
                      const struct web_request *request,
                      struct web_response *response);
 
 /* Refuses a call to a former host name, and names the room's url. */
-void web_desk_answer_renamed(const struct web_room *room,
+void web_desk_answer_renamed(const struct present_room *room,
                              const struct web_request *request,
                              struct web_response *response);
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "entries.h"
 
-#include "../json/chain.h"
-#include "../json/waiting.h"
-#include "../room/reports.h"
 #include "notes.h"
+#include "present/json/chain.h"
+#include "present/json/waiting.h"
+#include "present/readers/reports.h"
 #include "protocol/kind_row.h"
 #include "protocol/rules/retraction.h"
 #include "store/chain/answer.h"
@@ -45,7 +45,7 @@ static json_t *whole(struct web_desk_call *call, struct store_row *row)
         return NULL;
     }
     json_t *entry = fmt_doc_object(&call->doc);
-    web_record_put_whole(&call->doc, entry, call->view, &item);
+    present_record_put_whole(&call->doc, entry, call->view, &item);
     return entry;
 }
 
@@ -147,7 +147,7 @@ static bool put_wording(struct web_desk_call *call, json_t *entry,
     return wording.is_stranded;
 }
 
-static void add_waiting(void *context, const struct web_waiting *waiting)
+static void add_waiting(void *context, const struct present_waiting *waiting)
 {
     const struct waiting_list *to = context;
     struct web_desk_call *call = to->call;
@@ -166,7 +166,7 @@ static void add_waiting(void *context, const struct web_waiting *waiting)
     }
     json_t *entry = web_entry(call, waiting->item.row);
     const bool is_stranded = put_wording(call, entry, waiting->item.row);
-    web_waiting_put(&call->doc, entry, waiting);
+    present_waiting_put(&call->doc, entry, waiting);
     fmt_doc_put_bool(&call->doc, entry, "may_approve",
                      waiting->approvals.lacking > 0 && !is_stranded &&
                          call->me.role == ASSAY_ROLE_EDITOR &&
@@ -254,7 +254,7 @@ json_t *web_entry_of(struct web_desk_call *call, const struct assay_id *id)
 void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
                           const struct assay_id *claim)
 {
-    struct web_visit visit;
+    struct present_visit visit;
     struct assay_id published;
     struct store_row row;
 
@@ -264,7 +264,7 @@ void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
         store_wordings_public(call->view, claim, &published) == ASSAY_OK) {
         claim = &published;
     }
-    if (web_visit_begin_on(&visit, &call->own.room, call->unmasked) !=
+    if (present_visit_begin_on(&visit, &call->own.room, call->unmasked) !=
         ASSAY_OK) {
         call->doc.has_failed = true;
         return;
@@ -276,7 +276,7 @@ void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
     fmt_doc_put_bool(&call->doc, entry, "is_hidden", cover.is_hidden);
     fmt_doc_put_bool(&call->doc, entry, "is_taken_down", cover.is_taken_down);
     fmt_doc_put_bool(&call->doc, entry, "is_late", cover.needs_editor);
-    web_visit_end(&visit);
+    present_visit_end(&visit);
 }
 
 static void add_takedown(struct web_desk_call *call,
@@ -333,11 +333,12 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
     json_t *verdicts = web_desk_list(call, entry, "verdicts");
 
     fmt_doc_put(&call->doc, entry, "standing",
-                web_standing_json(&call->doc, &chain->standing));
+                present_standing_json(&call->doc, &chain->standing));
     fmt_doc_put(&call->doc, entry, "elsewhere", elsewhere_of(call, chain));
     fmt_doc_put_word(&call->doc, entry, "check_state",
                      store_state_name(chain->state));
-    fmt_doc_put(&call->doc, entry, "lead", web_lead_json(&call->doc, chain));
+    fmt_doc_put(&call->doc, entry, "lead",
+                present_lead_json(&call->doc, chain));
     web_entry_put_hidden(call, entry, &chain->item.id);
     add_verdicts(call, chain, chain, verdicts);
     for (size_t i = 0; i < chain->joined_count; i++) {
@@ -528,15 +529,15 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
 {
     struct waiting_list to = {call, wordings,
                               web_desk_list(call, call->out, "waiting")};
-    const enum web_waiting_unit unit =
+    const enum present_waiting_unit unit =
         json_is_true(json_object_get(call->in, "whole_imports"))
-            ? WEB_WAITING_IMPORTS
-            : WEB_WAITING_CHECKS;
+            ? PRESENT_WAITING_IMPORTS
+            : PRESENT_WAITING_CHECKS;
 
     return wordings == NULL
-               ? web_waiting_each(call->view, &call->me.team, unit, add_waiting,
-                                  &to)
-               : web_waiting_on(call->view, wordings, add_waiting, &to);
+               ? present_waiting_each(call->view, &call->me.team, unit,
+                                      add_waiting, &to)
+               : present_waiting_on(call->view, wordings, add_waiting, &to);
 }
 
 void web_entries_put_waiting_parts(struct web_desk_call *call, json_t *object,
@@ -552,7 +553,7 @@ void web_entries_put_waiting_parts(struct web_desk_call *call, json_t *object,
             web_entries_wordings(call, &whole->parts[i]->item.id, &wordings);
 
         if (err == ASSAY_OK) {
-            err = web_waiting_on(call->view, &wordings, add_waiting, &to);
+            err = present_waiting_on(call->view, &wordings, add_waiting, &to);
         }
         call->doc.has_failed |= err != ASSAY_OK;
     }
@@ -564,7 +565,7 @@ enum assay_err web_entries_put_reports(struct web_desk_call *call,
     json_t *list = web_desk_list(call, call->out, "reports");
     json_t *all = fmt_doc_list(&call->doc);
     const enum assay_err err =
-        web_reports_list(call->desk->ledger, &call->me.team, all);
+        present_reports_list(call->desk->ledger, &call->me.team, all);
 
     for (size_t i = 0;
          i < json_array_size(all) && json_array_size(list) < REPORTS_MAX; i++) {

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "inbox_call.h"
 
-#include "../room/reports.h"
 #include "entries.h"
 #include "inbox_sources.h"
+#include "present/readers/reports.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -166,7 +166,7 @@ enum assay_err web_desk_inbox(struct web_desk_call *call)
     enum assay_err err = web_inbox_read(call, &inbox);
 
     if (err == ASSAY_OK && is_listed) {
-        err = web_reports_list(call->desk->ledger, &call->me.team, reports);
+        err = present_reports_list(call->desk->ledger, &call->me.team, reports);
     }
     for (size_t i = 0; err == ASSAY_OK && i < inbox.count; i++) {
         const struct web_inbox_item *item = &inbox.items[i];

@@ -3,9 +3,9 @@
  */
 #include "inbox_sources.h"
 
-#include "../json/waiting.h"
 #include "entries.h"
 #include "notes.h"
+#include "present/json/waiting.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/publication.h"
 #include "store/chain/withheld.h"
@@ -47,7 +47,7 @@ static bool is_listed(const struct web_inbox *inbox,
 /* A release before 0.6.0 stores a scheduled edit only at its hour. Until then,
  * the draft that it replaces still waits. */
 static bool has_scheduled_edit(struct store_view *view,
-                               const struct web_waiting *waiting)
+                               const struct present_waiting *waiting)
 {
     const struct assay_record *draft = &waiting->item.row->record;
     const struct assay_id *claim = assay_record_about(draft, ASSAY_REL_ON);
@@ -63,7 +63,7 @@ static bool has_scheduled_edit(struct store_view *view,
 
 /* Sets the kind of a draft's item. False if nobody has anything to decide. */
 static bool choose_kind(struct web_desk_call *call,
-                        const struct web_waiting *waiting,
+                        const struct present_waiting *waiting,
                         const struct web_wording *wording,
                         struct web_inbox_item *item)
 {
@@ -110,7 +110,7 @@ static bool choose_kind(struct web_desk_call *call,
 
 /* Editors get what would otherwise wait for nobody. */
 static void choose_audience(const struct web_desk_call *call,
-                            const struct web_waiting *waiting,
+                            const struct present_waiting *waiting,
                             struct web_inbox_item *item)
 {
     item->signers[item->signer_count++] =
@@ -127,7 +127,7 @@ static void choose_audience(const struct web_desk_call *call,
     }
 }
 
-static void add_draft(void *context, const struct web_waiting *waiting)
+static void add_draft(void *context, const struct present_waiting *waiting)
 {
     struct drafts *drafts = context;
     const struct store_row *row = waiting->item.row;
@@ -256,8 +256,9 @@ enum assay_err web_inbox_add_drafts(struct web_desk_call *call,
                                     struct web_inbox *inbox)
 {
     struct drafts drafts = {call, inbox, ASSAY_OK};
-    const enum assay_err err = web_waiting_each(
-        call->view, &call->me.team, WEB_WAITING_IMPORTS, add_draft, &drafts);
+    const enum assay_err err =
+        present_waiting_each(call->view, &call->me.team,
+                             PRESENT_WAITING_IMPORTS, add_draft, &drafts);
 
     return err == ASSAY_OK ? drafts.err : err;
 }

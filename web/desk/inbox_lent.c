@@ -3,7 +3,7 @@
  * one. Few claims are joined, so the search begins at the links. */
 #include "inbox_sources.h"
 
-#include "../room/visit.h"
+#include "present/readers/visit.h"
 #include "protocol/rules/joining.h"
 #include "store/chain/version_list.h"
 #include "store/chain/wordings.h"
@@ -19,7 +19,7 @@
 struct search {
     struct web_desk_call *call;
     struct web_inbox *inbox;
-    struct web_visit visit;
+    struct present_visit visit;
     struct store_lsn_set seen;
     struct store_bearing skipped;
     size_t crowded_count;
@@ -48,7 +48,7 @@ static enum assay_err add_if_lent(struct search *search,
                                                 .spares_sources = true};
     struct store_chain *chain = NULL;
     enum assay_err err =
-        web_visit_chain(&search->visit, claim, &options, &chain);
+        present_visit_chain(&search->visit, claim, &options, &chain);
 
     if (err != ASSAY_OK) {
         return err;
@@ -88,7 +88,7 @@ static bool has_own_verdict(struct search *search, const struct assay_id *claim)
     while (store_refs_next(search->call->unmasked, claim, ASSAY_KIND_VERDICT,
                            &lsn, &row) == ASSAY_OK) {
         if (web_desk_is_ours(search->call, &row.record) &&
-            web_visit_shows(&search->visit, &row)) {
+            present_visit_shows(&search->visit, &row)) {
             return true;
         }
     }
@@ -151,7 +151,7 @@ enum assay_err web_inbox_add_lent(struct web_desk_call *call,
     struct search search = {.call = call, .inbox = inbox};
     struct assay_buffer links = {0};
     enum assay_err err =
-        web_visit_begin_on(&search.visit, &call->own.room, call->unmasked);
+        present_visit_begin_on(&search.visit, &call->own.room, call->unmasked);
 
     if (err != ASSAY_OK) {
         return err;
@@ -173,8 +173,8 @@ enum assay_err web_inbox_add_lent(struct web_desk_call *call,
     const enum assay_err failure = store_bearing_end(&search.skipped);
 
     err = err == ASSAY_OK ? failure : err;
-    err = err == ASSAY_OK ? web_visit_err(&search.visit) : err;
-    web_visit_end(&search.visit);
+    err = err == ASSAY_OK ? present_visit_err(&search.visit) : err;
+    present_visit_end(&search.visit);
     store_lsn_set_clear(&search.seen);
     assay_buffer_clear(&links);
     return err;

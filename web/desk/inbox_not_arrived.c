@@ -2,8 +2,8 @@
 /* The corrections and removals that other desks still lack. */
 #include "inbox_sources.h"
 
-#include "../json/delivery.h"
 #include "entries.h"
+#include "present/json/delivery.h"
 
 /* Checks that the item names. */
 #define LISTED_MAX 20
@@ -63,7 +63,7 @@ json_t *web_inbox_not_arrived(struct web_desk_call *call,
         return json_null();
     }
     call->doc.has_failed |= web_inbox_find_overdue(call, &overdue) != ASSAY_OK;
-    json_t *object = web_delivery_json(&call->doc, call->view, &overdue);
+    json_t *object = present_delivery_json(&call->doc, call->view, &overdue);
 
     if (json_is_object(object)) {
         put_checks(call, object, &overdue);

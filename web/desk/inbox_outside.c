@@ -2,12 +2,12 @@
 /* The items that come from readers, other desks, newcomers and servers. */
 #include "inbox_sources.h"
 
-#include "../room/reports.h"
 #include "entries.h"
 #include "follow.h"
 #include "invitations.h"
 #include "news.h"
 #include "overview.h"
+#include "present/readers/reports.h"
 #include "store/chain/basis.h"
 #include "store/chain/original.h"
 #include "store/desk/stale.h"
@@ -318,7 +318,7 @@ enum assay_err web_inbox_add_reports(struct web_desk_call *call,
 {
     json_t *reports = fmt_doc_list(&call->doc);
     enum assay_err err =
-        web_reports_list(call->desk->ledger, &call->me.team, reports);
+        present_reports_list(call->desk->ledger, &call->me.team, reports);
 
     for (size_t i = 0; err == ASSAY_OK && i < json_array_size(reports); i++) {
         const json_t *report = json_array_get(reports, i);

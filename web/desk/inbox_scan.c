@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "inbox_scan.h"
 
-#include "../room/visit.h"
+#include "present/readers/visit.h"
 #include "protocol/record/envelope.h"
 #include "store/chain/wordings.h"
 #include "store/fact_check/sources.h"
@@ -139,7 +139,7 @@ static bool shows(const struct store_chain *chain, const struct assay_id *id)
            store_item_is_live(&chain->item);
 }
 
-static enum assay_err add_if_shown(struct web_visit *visit,
+static enum assay_err add_if_shown(struct present_visit *visit,
                                    const struct store_row *row,
                                    enum web_inbox_kind kind,
                                    struct web_inbox *inbox)
@@ -154,8 +154,8 @@ static enum assay_err add_if_shown(struct web_visit *visit,
         visit->visibility->view, on != NULL ? on : &item.subject, &item.claim);
 
     if (err == ASSAY_OK) {
-        err = web_visit_chain(visit, &item.claim,
-                              &(struct store_chain_options){0}, &chain);
+        err = present_visit_chain(visit, &item.claim,
+                                  &(struct store_chain_options){0}, &chain);
     }
     if (err == ASSAY_OK && shows(chain, &item.subject)) {
         err = web_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
@@ -169,11 +169,11 @@ static enum assay_err add_pending(struct search *search,
                                   struct web_inbox *inbox)
 {
     struct assay_id *ids = system_array_items(&search->pending);
-    struct web_visit visit;
+    struct present_visit visit;
     struct store_row row;
     size_t kept_count = 0;
-    enum assay_err err = web_visit_begin_on(&visit, &search->call->own.room,
-                                            search->call->unmasked);
+    enum assay_err err = present_visit_begin_on(&visit, &search->call->own.room,
+                                                search->call->unmasked);
 
     if (err != ASSAY_OK) {
         return err;
@@ -193,8 +193,8 @@ static enum assay_err add_pending(struct search *search,
         }
     }
     search->pending.len = kept_count * sizeof(*ids);
-    err = err == ASSAY_OK ? web_visit_err(&visit) : err;
-    web_visit_end(&visit);
+    err = err == ASSAY_OK ? present_visit_err(&visit) : err;
+    present_visit_end(&visit);
     return err;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "move.h"
 
-#include "../json/team.h"
+#include "present/json/team.h"
 #include "protocol/kinds/body.h"
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
@@ -233,8 +233,8 @@ enum assay_err web_move_put_gone(struct web_desk_call *call)
 
     while ((err = store_hosting_next(call->view, &hosting)) == ASSAY_OK) {
         if (store_moves_lead_on(call->view, &hosting)) {
-            json_t *team =
-                web_team_brief(&call->doc, call->view, &hosting.team, "other");
+            json_t *team = present_team_brief(&call->doc, call->view,
+                                              &hosting.team, "other");
 
             fmt_doc_put_text(&call->doc, team, "room", hosting.address);
             fmt_doc_add(&call->doc, list, team);

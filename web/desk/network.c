@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "network.h"
 
-#include "../json/network.h"
 #include "entries.h"
+#include "present/json/network.h"
 #include "run_assay.h"
 #include "store/teams/separations.h"
 #include "store/teams/ties.h"
@@ -42,7 +42,7 @@ static enum assay_err put_separations(struct web_desk_call *call)
 
 enum assay_err web_desk_network(struct web_desk_call *call)
 {
-    const struct web_network_question question = {
+    const struct present_network_question question = {
         call->desk->ledger, call->view, &call->me.team, call->request->now_s};
     struct assay_alliance alliance;
 
@@ -53,8 +53,9 @@ enum assay_err web_desk_network(struct web_desk_call *call)
                     : json_null());
     const enum assay_err err = put_separations(call);
 
-    return err == ASSAY_OK ? web_network_put(&call->doc, call->out, &question)
-                           : err;
+    return err == ASSAY_OK
+               ? present_network_put(&call->doc, call->out, &question)
+               : err;
 }
 
 /* words has room for three more before its NULL. */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "news.h"
 
-#include "../json/chain.h"
 #include "entries.h"
+#include "present/json/chain.h"
 #include "protocol/rules/holding.h"
 #include "search/query/unsettled.h"
 #include "store/fact_check/history.h"
@@ -116,7 +116,7 @@ static void find_ours(const struct web_desk_call *call,
     for (size_t i = 0; i < claim->verdict_count; i++) {
         const struct store_chain_verdict *one = &claim->verdicts[i];
 
-        if (web_verdict_counts(one) &&
+        if (present_verdict_counts(one) &&
             web_desk_is_ours(call, &one->item.row->record)) {
             reading->ours = one;
             reading->claim = claim;
@@ -154,7 +154,7 @@ static void add_theirs(struct news *news, const struct assay_id *id,
             assay_record_about(&row->record, ASSAY_REL_ON);
 
         reading.theirs = &claim->verdicts[i];
-        if (web_verdict_counts(reading.theirs) &&
+        if (present_verdict_counts(reading.theirs) &&
             row->record.body.data != NULL && on != NULL &&
             assay_id_equal(on, id) &&
             !web_desk_is_ours(news->call, &row->record)) {

@@ -234,7 +234,7 @@ enum assay_err web_notice_next(struct web_desk *desk,
                                const struct web_notice_query *query,
                                struct web_notice *notice)
 {
-    const struct web_room room = {.ledger = desk->ledger};
+    const struct present_room room = {.ledger = desk->ledger};
     const struct web_request request = {.now_s = query->now_s};
     struct web_desk_call call = {.desk = desk,
                                  .room = &room,

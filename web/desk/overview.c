@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "overview.h"
 
-#include "../json/team.h"
-#include "../room/reports.h"
 #include "captures.h"
 #include "entries.h"
 #include "invitations.h"
 #include "move.h"
+#include "present/json/team.h"
+#include "present/readers/reports.h"
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
@@ -274,7 +274,7 @@ static enum assay_err put_team(struct web_desk_call *call)
     json_t *document = NULL;
     struct store_holding holding = {};
     enum assay_err err =
-        web_team_json(&call->doc, call->view, team, "own", &document);
+        present_team_json(&call->doc, call->view, team, "own", &document);
 
     if (err == ASSAY_OK) {
         fmt_doc_put(&call->doc, call->out, "team", document);
@@ -400,6 +400,6 @@ enum assay_err web_desk_close_report(struct web_desk_call *call)
         return ASSAY_E_MALFORMED;
     }
     return assay_allow_not_found(
-        web_reports_close(call->desk->ledger, &call->me.team, id, &call->me.key,
-                          call->request->now_s));
+        present_reports_close(call->desk->ledger, &call->me.team, id,
+                              &call->me.key, call->request->now_s));
 }

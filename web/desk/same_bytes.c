@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "same_bytes.h"
 
-#include "../room/visit.h"
+#include "present/readers/visit.h"
 #include "store/fact_check/quoting.h"
 #include "store/lists.h"
 #include "store/public/cover.h"
@@ -22,7 +22,8 @@ static bool is_quoted(struct store_view *view, const struct assay_id *capture)
     return err == ASSAY_OK;
 }
 
-static bool can_serve_again(struct web_desk_call *call, struct web_visit *visit,
+static bool can_serve_again(struct web_desk_call *call,
+                            struct present_visit *visit,
                             const struct assay_record *capture)
 {
     return capture->body.data != NULL && web_desk_is_ours(call, capture) &&
@@ -35,11 +36,11 @@ enum assay_err web_desk_put_same_bytes(struct web_desk_call *call,
 {
     struct store_list_query query = {.list = STORE_LIST_SHA256};
     json_t *list = web_desk_list(call, call->out, "same_bytes");
-    struct web_visit visit = {0};
+    struct present_visit visit = {0};
     struct store_row row;
     uint64_t lsn = 0;
     enum assay_err err =
-        web_visit_begin_on(&visit, &call->own.room, call->unmasked);
+        present_visit_begin_on(&visit, &call->own.room, call->unmasked);
 
     memcpy(query.id.hash, sha256, ASSAY_HASH_SIZE);
     while (err == ASSAY_OK && json_array_size(list) < LISTED_MAX) {
@@ -51,6 +52,6 @@ enum assay_err web_desk_put_same_bytes(struct web_desk_call *call,
             fmt_doc_add(&call->doc, list, json_string(id));
         }
     }
-    web_visit_end(&visit);
+    present_visit_end(&visit);
     return assay_allow_not_found(err);
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "session.h"
 
-#include "../json/team.h"
 #include "formats/url/split.h"
 #include "move.h"
+#include "present/json/team.h"
 #include "protocol/key.h"
 #include "protocol/kinds/roster.h"
 #include "store/teams/access_entries.h"
@@ -187,7 +187,7 @@ enum assay_err web_desk_hello(struct web_desk_call *call)
                              .challenge = ++desk->challenge_count});
     while ((err = store_hosted_next(call->view, &team)) == ASSAY_OK) {
         fmt_doc_add(&call->doc, teams,
-                    web_team_brief(&call->doc, call->view, &team, "own"));
+                    present_team_brief(&call->doc, call->view, &team, "own"));
     }
     return err == ASSAY_E_NOT_FOUND ? web_move_put_gone(call) : err;
 }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "similar.h"
 
-#include "../json/hits.h"
 #include "captures.h"
 #include "entries.h"
 #include "match_cache.h"
+#include "present/json/hits.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "run_assay.h"
@@ -60,13 +60,13 @@ static json_t *entry_of_hit(struct web_desk_call *call,
         first == 0 ? NULL
                    : search_difference_name((enum search_difference)first));
     fmt_doc_put_word(&call->doc, entry, "closeness",
-                     web_json_closeness(hit->closeness));
+                     present_json_closeness(hit->closeness));
     fmt_doc_put(&call->doc, entry, "marked",
                 hit->snippet.field == SEARCH_FIELD_CLAIM
-                    ? web_json_passage(&call->doc, &hit->snippet)
+                    ? present_json_passage(&call->doc, &hit->snippet)
                     : json_null());
     fmt_doc_put(&call->doc, entry, "asked",
-                web_json_passage(&call->doc, &hit->asked));
+                present_json_passage(&call->doc, &hit->asked));
     fmt_doc_put(&call->doc, entry, "original",
                 hit->original != NULL ? web_entry_of_chain(call, hit->original)
                                       : json_null());
@@ -254,7 +254,7 @@ static enum assay_err add_similar(struct web_desk_call *call,
     }
     if (err == ASSAY_OK) {
         fmt_doc_put_word(&call->doc, call->out, "meaning",
-                         web_json_meaning(hits->meaning));
+                         present_json_meaning(hits->meaning));
     }
     search_hits_free(hits);
     return err;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "stale.h"
 
-#include "../json/chain.h"
 #include "entries.h"
+#include "present/json/chain.h"
 #include "store/desk/stale.h"
 
 /* Older ones move up as the desk deals with these. */
@@ -24,7 +24,7 @@ enum assay_err web_desk_stale(struct web_desk_call *call)
             json_t *entry = web_entry_of(call, &row.record.id);
 
             fmt_doc_put(&call->doc, entry, "stale_source",
-                        web_doubt_json(&call->doc, search.source));
+                        present_doubt_json(&call->doc, search.source));
             fmt_doc_add(&call->doc, list, entry);
         }
     }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "thread.h"
 
-#include "../json/thread.h"
 #include "captures.h"
 #include "formats/threads/sandboxed.h"
+#include "present/json/thread.h"
 #include "similar.h"
 #include "workflow/capture/file_kind.h"
 #include "workflow/capture/saved_thread.h"
@@ -71,7 +71,7 @@ static enum assay_err put_marks(struct web_desk_call *call,
 
     if (err == ASSAY_OK) {
         json_decref(call->out);
-        call->out = web_json_thread(&call->doc, &marks);
+        call->out = present_json_thread(&call->doc, &marks);
         if (next > 0) {
             fmt_doc_put_number(&call->doc, call->out, "next", next);
         }

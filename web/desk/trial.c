@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "trial.h"
 
-#include "../effect/effect.h"
+#include "../html/finding.h"
 #include "../html/messages.h"
 #include "../pages/answer.h"
+#include "present/effect/effect.h"
 #include "store/fact_check/wordings.h"
 #include "write_records.h"
 
@@ -27,7 +28,7 @@ static bool is_foreign(struct web_desk_call *call, const struct assay_id *id)
 /* An effect lists the drafts of its subject's team. */
 static enum assay_err read_request(struct web_desk_call *call, const json_t *in,
                                    struct assay_id *subject,
-                                   struct web_effect_request *request_out)
+                                   struct present_effect_request *request_out)
 {
     const json_t *named = json_object_get(in, "subject");
     const json_int_t at_s = json_integer_value(json_object_get(in, "at"));
@@ -41,8 +42,9 @@ static enum assay_err read_request(struct web_desk_call *call, const json_t *in,
         return web_desk_refuse(call, WEB_FORBIDDEN,
                                "The subject is another desk's record.");
     }
-    *request_out = (struct web_effect_request){
+    *request_out = (struct present_effect_request){
         .room = &call->own.room,
+        .write_headline = web_finding_plain,
         .lang = json_string_value(json_object_get(in, "lang")),
         .subject = has_subject ? subject : NULL,
         .at_s = (uint64_t)at_s};
@@ -75,8 +77,8 @@ static enum assay_err render(struct web_desk_call *call,
     char path[WEB_LOCATION_SIZE];
     const struct web_request request = {
         .method = "GET", .path = path, .now_s = call->request->now_s};
-    struct web_visit visit;
-    enum assay_err err = web_visit_begin_on(&visit, &call->own.room, view);
+    struct present_visit visit;
+    enum assay_err err = present_visit_begin_on(&visit, &call->own.room, view);
 
     if (err != ASSAY_OK) {
         return err;
@@ -84,8 +86,8 @@ static enum assay_err render(struct web_desk_call *call,
     assay_id_format(ASSAY_ID_CLAIM, claim->hash, id);
     (void)snprintf(path, sizeof(path), "/%sclaim/%s/", language.folder, id);
     err = web_pages_answer(&visit, &request, response);
-    err = err == ASSAY_OK ? web_visit_err(&visit) : err;
-    web_visit_end(&visit);
+    err = err == ASSAY_OK ? present_visit_err(&visit) : err;
+    present_visit_end(&visit);
     return err == ASSAY_OK ? assay_buffer_err(&response->body) : err;
 }
 
@@ -114,14 +116,14 @@ static enum assay_err put_page(struct web_desk_call *call,
 }
 
 static enum assay_err compare(struct web_desk_call *call,
-                              const struct web_effect_request *request,
+                              const struct present_effect_request *request,
                               struct outcome *outcome)
 {
     struct store_trial trial;
     enum assay_err err = store_trial_begin(call->batch, &trial);
 
     if (err == ASSAY_OK) {
-        err = web_effect_of(&trial, request, &outcome->effect);
+        err = present_effect_of(&trial, request, &outcome->effect);
     }
     if (err == ASSAY_OK && outcome->wants_page) {
         err = put_page(call, trial.after);
@@ -134,7 +136,7 @@ static enum assay_err compare(struct web_desk_call *call,
 static enum assay_err try_out(struct web_desk_call *call, const json_t *in,
                               struct outcome *outcome)
 {
-    struct web_effect_request request;
+    struct present_effect_request request;
     struct assay_id subject;
     enum assay_err err = web_desk_begin_batch(call);
 

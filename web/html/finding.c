@@ -28,8 +28,8 @@
  */
 #include "finding.h"
 
-#include "../json/chain.h"
 #include "formats/quote/cut.h"
+#include "present/json/chain.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/original.h"
 #include "store/fact_check/notice.h"
@@ -106,10 +106,10 @@ static void sum_up(struct web_finding *finding, const struct store_chain *whole)
     }
 }
 
-static bool is_alone(struct web_visit *visit,
+static bool is_alone(struct present_visit *visit,
                      const struct web_verdict_walk *lead)
 {
-    const struct assay_id *desk = web_visit_desk(visit);
+    const struct assay_id *desk = present_visit_desk(visit);
     struct web_verdict_walk walk = {.whole = lead->whole};
 
     if (desk == NULL ||
@@ -117,7 +117,7 @@ static bool is_alone(struct web_visit *visit,
         return false;
     }
     while (web_verdict_next(&walk)) {
-        if (web_verdict_counts(walk.verdict) &&
+        if (present_verdict_counts(walk.verdict) &&
             !web_verdicts_share_team(walk.verdict, lead->verdict)) {
             return false;
         }
@@ -157,7 +157,7 @@ static bool contains(struct assay_bytes text, struct assay_bytes words)
     return false;
 }
 
-struct web_finding web_finding_of(struct web_visit *visit,
+struct web_finding web_finding_of(struct present_visit *visit,
                                   const struct store_chain *chain)
 {
     struct web_finding finding = {.state = chain->state,
@@ -290,7 +290,8 @@ static void write_claim(struct web_html *html, const struct store_chain *chain,
 }
 
 const struct store_chain_verdict *
-web_finding_verdict(struct web_visit *visit, const struct store_chain *chain)
+web_finding_verdict(struct present_visit *visit,
+                    const struct store_chain *chain)
 {
     struct web_verdict_walk walk = web_rater_lead(visit, chain);
 
@@ -304,7 +305,8 @@ web_finding_verdict(struct web_visit *visit, const struct store_chain *chain)
 }
 
 const struct store_chain_verdict *
-web_finding_headline(struct web_visit *visit, const struct store_chain *chain)
+web_finding_headline(struct present_visit *visit,
+                     const struct store_chain *chain)
 {
     const struct store_chain_verdict *of = web_finding_verdict(visit, chain);
     const bool is_rated = chain->state == STORE_STATE_RATED ||
@@ -348,7 +350,7 @@ void web_rating_badge(struct web_html *html, enum assay_rating rating,
     web_finding_badge(html, &one);
 }
 
-void web_finding_title(struct web_html *html, struct web_visit *visit,
+void web_finding_title(struct web_html *html, struct present_visit *visit,
                        const struct store_chain *chain)
 {
     struct web_html bare = *html;
@@ -373,7 +375,7 @@ void web_finding_title(struct web_html *html, struct web_visit *visit,
     }
 }
 
-void web_finding_news(struct web_html *html, struct web_visit *visit,
+void web_finding_news(struct web_html *html, struct present_visit *visit,
                       const struct store_chain *chain)
 {
     const struct store_event notice = store_notice_of(chain, NULL);
@@ -383,6 +385,16 @@ void web_finding_news(struct web_html *html, struct web_visit *visit,
         WEB_HTML(html, " – ");
         web_event_words(html, chain, &notice);
     }
+}
+
+void web_finding_plain(struct present_visit *visit,
+                       const struct store_chain *chain, const char *lang,
+                       struct assay_buffer *out)
+{
+    struct web_html plain = {
+        .out = out, .language = web_language_find(lang), .is_unescaped = true};
+
+    web_finding_news(&plain, visit, chain);
 }
 
 struct web_value web_event_day(const struct store_event *event)

@@ -36,11 +36,11 @@ struct web_finding {
     size_t desk_count;
     /* False only for the room's desk, while no other has rated. */
     bool is_named;
-    struct web_visit *visit;
+    struct present_visit *visit;
 };
 
 /* Over the verdicts that apply to a claim. Borrows from the chain's view. */
-struct web_finding web_finding_of(struct web_visit *visit,
+struct web_finding web_finding_of(struct present_visit *visit,
                                   const struct store_chain *chain);
 
 /* Writes the desks' names, with commas. */
@@ -76,11 +76,13 @@ bool web_claim_needs_quotes(const struct store_chain *chain);
 /* The verdict whose words say what is true; or NULL. In a room of several
  * desks, none speaks for those that contradict it. */
 const struct store_chain_verdict *
-web_finding_verdict(struct web_visit *visit, const struct store_chain *chain);
+web_finding_verdict(struct present_visit *visit,
+                    const struct store_chain *chain);
 
 /* The same, if its headline may go before the claim's words; else NULL. */
 const struct store_chain_verdict *
-web_finding_headline(struct web_visit *visit, const struct store_chain *chain);
+web_finding_headline(struct present_visit *visit,
+                     const struct store_chain *chain);
 
 /* Whether the claim is contested, or a desk has two versions that differ. */
 bool web_finding_is_disputed(const struct store_chain *chain);
@@ -94,12 +96,17 @@ void web_rating_badge(struct web_html *html, enum assay_rating rating,
 
 /* Writes the finding, its desks and then the claim, without elements: for
  * titles, link previews and feeds. A long claim is cut. */
-void web_finding_title(struct web_html *html, struct web_visit *visit,
+void web_finding_title(struct web_html *html, struct present_visit *visit,
                        const struct store_chain *chain);
 
 /* The same with a review or the last change. */
-void web_finding_news(struct web_html *html, struct web_visit *visit,
+void web_finding_news(struct web_html *html, struct present_visit *visit,
                       const struct store_chain *chain);
+
+/* The same as plain text: a present_headline_fn. */
+void web_finding_plain(struct present_visit *visit,
+                       const struct store_chain *chain, const char *lang,
+                       struct assay_buffer *out);
 
 /* The day of an event, in words. */
 struct web_value web_event_day(const struct store_event *event);

@@ -10,7 +10,7 @@
 #include <strings.h>
 
 /* The path to the root of the room, so that the room works in any folder. */
-static const char *root_of(const struct web_room *room, const char *path)
+static const char *root_of(const struct present_room *room, const char *path)
 {
     static const char up[] = "../../../../../../../../";
     size_t len = 0;
@@ -162,7 +162,7 @@ static void write_language_link(struct web_page *page,
 /* In static files, a page is written only if a link leads to it. */
 static void link_damaged_checks(struct web_page *page)
 {
-    const struct store_damaged *damaged = web_visit_damaged(page->visit);
+    const struct store_damaged *damaged = present_visit_damaged(page->visit);
 
     for (size_t i = 0; i < damaged->count; i++) {
         if (damaged->list[i].is_readable) {
@@ -196,7 +196,8 @@ static void write_footer(struct web_page *page)
     WEB_HTML(&page->html, "</footer>\n");
 }
 
-bool web_page_find_language(const struct web_room *room, struct assay_bytes tag,
+bool web_page_find_language(const struct present_room *room,
+                            struct assay_bytes tag,
                             struct web_language *language_out)
 {
     for (size_t i = 0; web_languages_at(room->languages, i, language_out);
@@ -230,7 +231,7 @@ static struct web_language language_of_browser(const struct web_page *page)
     return page->html.language;
 }
 
-void web_page_init(struct web_page *page, const struct web_room *room,
+void web_page_init(struct web_page *page, const struct present_room *room,
                    const struct web_request *request,
                    struct web_response *response)
 {
@@ -282,7 +283,7 @@ void web_page_end(struct web_page *page)
 
 void web_page_tell_damage(struct web_page *page)
 {
-    if (page->visit != NULL && web_visit_damaged(page->visit)->count > 0 &&
+    if (page->visit != NULL && present_visit_damaged(page->visit)->count > 0 &&
         !page->has_told_damage) {
         page->has_told_damage = true;
         WEB_HTML(&page->html,
@@ -347,7 +348,7 @@ struct web_value web_page_title(const struct web_page *page)
 const struct assay_site *web_page_site(const struct web_page *page)
 {
     static const struct assay_site plain = {.has_colour = false};
-    return page->visit != NULL ? web_visit_site(page->visit) : &plain;
+    return page->visit != NULL ? present_visit_site(page->visit) : &plain;
 }
 
 void web_html_query(struct web_html *html, struct web_pairs query)

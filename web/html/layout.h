@@ -7,8 +7,8 @@
 #define ASSAY_WEB_HTML_LAYOUT_H
 
 #include "../request.h"
-#include "../room/visit.h"
 #include "html.h"
+#include "present/readers/visit.h"
 #include "store/chain/markup.h"
 
 /* UTF-16 units in the search box: more would not fit into an address. */
@@ -19,7 +19,7 @@
 
 struct web_page {
     struct web_html html;
-    const struct web_room *room;
+    const struct present_room *room;
     const struct web_request *request;
     struct web_response *response;
     const char *path; /* Below the language's folder: "claim/ID/". */
@@ -27,8 +27,8 @@ struct web_page {
     bool is_bare;     /* Without search, scripts and links to the room. */
     bool is_nameless; /* The ledger was not asked whose room this is. */
     bool is_file;     /* For a disk: without pictures and tools. */
-    struct web_visit *visit; /* Set by the caller, if the page needs one. */
-    size_t passage_count;    /* Saved pages that were read for this page. */
+    struct present_visit *visit; /* Set by the caller, if the page needs one. */
+    size_t passage_count;        /* Saved pages that were read for this page. */
     struct store_quote_search quotes; /* See web_page_quotes. */
     enum assay_err err; /* The first failure; the page is then discarded. */
 };
@@ -54,7 +54,7 @@ struct web_head {
 };
 
 /* Takes the language from the path, and sets status 200 and the media type. */
-void web_page_init(struct web_page *page, const struct web_room *room,
+void web_page_init(struct web_page *page, const struct present_room *room,
                    const struct web_request *request,
                    struct web_response *response);
 
@@ -84,7 +84,8 @@ const struct assay_site *web_page_site(const struct web_page *page);
 void web_html_query(struct web_html *html, struct web_pairs query);
 
 /* Whether the room has pages in the language with this tag. */
-bool web_page_find_language(const struct web_room *room, struct assay_bytes tag,
+bool web_page_find_language(const struct present_room *room,
+                            struct assay_bytes tag,
                             struct web_language *language_out);
 
 #endif

@@ -48,10 +48,10 @@ static void insert(struct web_others *others, struct web_other other)
     }
 }
 
-size_t web_lead_count_outside(struct web_visit *visit,
+size_t web_lead_count_outside(struct present_visit *visit,
                               const struct store_chain *whole)
 {
-    const struct assay_id *desk = web_visit_desk(visit);
+    const struct assay_id *desk = present_visit_desk(visit);
     const struct assay_id *first = NULL;
     struct web_verdict_walk walk = {.whole = whole};
     size_t count = 0;

@@ -7,7 +7,7 @@
 #ifndef ASSAY_WEB_HTML_LEAD_H
 #define ASSAY_WEB_HTML_LEAD_H
 
-#include "../room/visit.h"
+#include "present/readers/visit.h"
 
 /* As many as fit on a phone's first screen. */
 #define WEB_OTHERS_MAX 3
@@ -35,7 +35,7 @@ struct web_others {
 
 /* How many other desks rate a claim, up to 2, if the room's desk doesn't. 0 in
  * any other case, and in a room of several desks. */
-size_t web_lead_count_outside(struct web_visit *visit,
+size_t web_lead_count_outside(struct present_visit *visit,
                               const struct store_chain *whole);
 
 /* lead may be NULL. */

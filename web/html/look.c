@@ -74,12 +74,12 @@ static void write_logo_address(struct web_html *html, struct assay_bytes logo)
     WEB_HTML(html, "{/}" WEB_LOOK_FOLDER "logo-{}.png", web_string(version));
 }
 
-struct web_value web_look_name(const struct web_room *room,
-                               struct web_visit *visit)
+struct web_value web_look_name(const struct present_room *room,
+                               struct present_visit *visit)
 {
     if (visit != NULL && (room->title == NULL || room->is_title_spare) &&
-        web_visit_site(visit)->name.len > 0) {
-        return web_name(web_visit_site(visit)->name);
+        present_visit_site(visit)->name.len > 0) {
+        return web_name(present_visit_site(visit)->name);
     }
     return room->title != NULL ? web_name(assay_bytes_of(room->title))
                                : web_word("room.title", NULL);

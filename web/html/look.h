@@ -6,8 +6,8 @@
 #ifndef ASSAY_WEB_HTML_LOOK_H
 #define ASSAY_WEB_HTML_LOOK_H
 
-#include "../room/visit.h"
 #include "html.h"
+#include "present/readers/visit.h"
 
 /* Below the room. The names of its files change with their content. */
 #define WEB_LOOK_FOLDER "look/"
@@ -16,8 +16,8 @@
 #define WEB_LOOK_VERSION_SIZE (16 + 1)
 
 /* The name at the top of the pages. The visit may be NULL. */
-struct web_value web_look_name(const struct web_room *room,
-                               struct web_visit *visit);
+struct web_value web_look_name(const struct present_room *room,
+                               struct present_visit *visit);
 
 void web_look_version(struct assay_bytes content,
                       char version_out[WEB_LOOK_VERSION_SIZE]);

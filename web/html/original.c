@@ -12,7 +12,7 @@
 
 /* Where the desk's verdict has ceased to count for it, that one. */
 static const struct store_chain_verdict *
-borrower_of(struct web_visit *visit, const struct store_chain *whole)
+borrower_of(struct present_visit *visit, const struct store_chain *whole)
 {
     struct web_verdict_walk walk = {.whole = whole};
 
@@ -27,16 +27,16 @@ borrower_of(struct web_visit *visit, const struct store_chain *whole)
     return web_finding_verdict(visit, whole);
 }
 
-static bool find_shown(struct web_visit *visit, const struct assay_id *id,
+static bool find_shown(struct present_visit *visit, const struct assay_id *id,
                        struct store_row *row_out, struct store_item *item_out)
 {
     return id != NULL &&
            store_item_find(visit->view, id, row_out, item_out) == ASSAY_OK &&
-           store_item_is_live(item_out) && web_visit_shows(visit, row_out);
+           store_item_is_live(item_out) && present_visit_shows(visit, row_out);
 }
 
 /* Readers can verify only what the check's proof has. */
-static bool is_in_proof(struct web_visit *visit,
+static bool is_in_proof(struct present_visit *visit,
                         const struct store_chain *whole,
                         const struct web_original *original)
 {
@@ -49,7 +49,8 @@ static bool is_in_proof(struct web_visit *visit,
             assay_names_earlier(&basis.record, &original->verdict.id));
 }
 
-bool web_original_find(struct web_visit *visit, const struct store_chain *whole,
+bool web_original_find(struct present_visit *visit,
+                       const struct store_chain *whole,
                        struct web_original *original_out)
 {
     const struct store_chain_verdict *borrower = borrower_of(visit, whole);
@@ -60,7 +61,8 @@ bool web_original_find(struct web_visit *visit, const struct store_chain *whole,
            borrower->original->has_current &&
            find_shown(visit, &borrower->original->current, &it->verdict_row,
                       &it->verdict) &&
-           web_visit_shows_team(visit, &it->verdict.validity.authority->team) &&
+           present_visit_shows_team(visit,
+                                    &it->verdict.validity.authority->team) &&
            find_shown(visit,
                       assay_record_about(&it->verdict_row.record, ASSAY_REL_ON),
                       &it->claim_row, &it->claim) &&
@@ -87,7 +89,7 @@ void web_original_statement(struct web_html *html,
     }
 }
 
-void web_original_notice(struct web_html *html, struct web_visit *visit,
+void web_original_notice(struct web_html *html, struct present_visit *visit,
                          const struct web_original *original)
 {
     const struct store_original *change = original->borrower->original;

@@ -7,8 +7,8 @@
 #ifndef ASSAY_WEB_HTML_ORIGINAL_H
 #define ASSAY_WEB_HTML_ORIGINAL_H
 
-#include "../room/visit.h"
 #include "html.h"
+#include "present/readers/visit.h"
 #include "store/chain/original.h"
 
 /* The items point to the rows, so it must not move. */
@@ -23,7 +23,8 @@ struct web_original {
 
 /* False unless the verdict that speaks for a check has such an original, and
  * the room shows its current version. Failures are noted in the visit. */
-bool web_original_find(struct web_visit *visit, const struct store_chain *whole,
+bool web_original_find(struct present_visit *visit,
+                       const struct store_chain *whole,
                        struct web_original *original_out);
 
 /* Writes the words and the speaker that it has rated, where the check has
@@ -33,7 +34,7 @@ void web_original_statement(struct web_html *html,
                             const struct web_original *original);
 
 /* Writes its notice as a paragraph, if it has one. */
-void web_original_notice(struct web_html *html, struct web_visit *visit,
+void web_original_notice(struct web_html *html, struct present_visit *visit,
                          const struct web_original *original);
 
 #endif

@@ -12,12 +12,12 @@
 #define WORDS_LEN_MAX 240
 #define SPEAKERS_MAX 3
 
-static bool has_namesake(struct web_visit *visit, const struct assay_id *team,
-                         struct assay_bytes name)
+static bool has_namesake(struct present_visit *visit,
+                         const struct assay_id *team, struct assay_bytes name)
 {
     size_t count = 0;
-    const struct assay_id *teams = web_visit_teams(visit, &count);
-    const struct assay_bytes *names = web_visit_team_names(visit);
+    const struct assay_id *teams = present_visit_teams(visit, &count);
+    const struct assay_bytes *names = present_visit_team_names(visit);
 
     for (size_t i = 0; names != NULL && i < count; i++) {
         if (names[i].len == name.len && !assay_id_equal(&teams[i], team) &&
@@ -29,11 +29,11 @@ static bool has_namesake(struct web_visit *visit, const struct assay_id *team,
     return false;
 }
 
-struct assay_bytes web_rater_label(struct web_visit *visit,
+struct assay_bytes web_rater_label(struct present_visit *visit,
                                    const struct assay_id *team,
                                    struct assay_bytes name)
 {
-    const struct assay_id *desk = web_visit_desk(visit);
+    const struct assay_id *desk = present_visit_desk(visit);
     char id[ASSAY_ID_TEXT_MAX];
 
     if (name.len == 0 || (desk != NULL && assay_id_equal(desk, team)) ||
@@ -61,7 +61,7 @@ static struct web_value name_or_words(const struct web_html *html,
 }
 
 struct web_value web_rater_name(const struct web_html *html,
-                                struct web_visit *visit,
+                                struct present_visit *visit,
                                 const struct store_item *item)
 {
     const struct assay_authority *by = item->validity.authority;
@@ -73,12 +73,12 @@ struct web_value web_rater_name(const struct web_html *html,
 }
 
 struct web_value web_rater_own_name(const struct web_html *html,
-                                    struct web_visit *visit)
+                                    struct present_visit *visit)
 {
-    const struct assay_id *desk = web_visit_desk(visit);
+    const struct assay_id *desk = present_visit_desk(visit);
     size_t count = 0;
-    const struct assay_id *teams = web_visit_teams(visit, &count);
-    const struct assay_bytes *names = web_visit_team_names(visit);
+    const struct assay_id *teams = present_visit_teams(visit, &count);
+    const struct assay_bytes *names = present_visit_team_names(visit);
 
     for (size_t i = 0; desk != NULL && names != NULL && i < count; i++) {
         if (assay_id_equal(&teams[i], desk)) {
@@ -88,7 +88,7 @@ struct web_value web_rater_own_name(const struct web_html *html,
     return name_or_words(html, ASSAY_BYTES_NONE);
 }
 
-struct web_verdict_walk web_rater_lead(const struct web_visit *visit,
+struct web_verdict_walk web_rater_lead(const struct present_visit *visit,
                                        const struct store_chain *whole)
 {
     struct web_verdict_walk lead = {.whole = whole};
@@ -175,7 +175,7 @@ void web_rater_write_other_speaker(struct web_html *html,
 }
 
 void web_rater_write_other_speakers(struct web_html *html,
-                                    struct web_visit *visit,
+                                    struct present_visit *visit,
                                     const struct store_chain *whole)
 {
     struct web_verdict_walk walk = {.whole = whole};
@@ -191,7 +191,7 @@ void web_rater_write_other_speakers(struct web_html *html,
     }
 }
 
-void web_rater_write_related(struct web_html *html, struct web_visit *visit,
+void web_rater_write_related(struct web_html *html, struct present_visit *visit,
                              const struct web_verdict_walk *at)
 {
     const struct store_item *item = &at->verdict->item;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "verdict_walk.h"
 
-#include "../json/chain.h"
+#include "present/json/chain.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
 
@@ -54,7 +54,7 @@ bool web_verdict_next(struct web_verdict_walk *walk)
 bool web_verdict_next_current(struct web_verdict_walk *walk)
 {
     while (web_verdict_next(walk)) {
-        if (web_verdict_counts(walk->verdict) && walk->verdict->applies) {
+        if (present_verdict_counts(walk->verdict) && walk->verdict->applies) {
             return true;
         }
     }
@@ -73,7 +73,7 @@ bool web_verdict_next_related(struct web_verdict_walk *walk)
 
 static bool counts_concurrently(const struct store_chain_verdict *verdict)
 {
-    return verdict->item.is_concurrent && web_verdict_counts(verdict);
+    return verdict->item.is_concurrent && present_verdict_counts(verdict);
 }
 
 bool web_verdict_next_concurrent(struct web_verdict_walk *walk,

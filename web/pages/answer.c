@@ -2,7 +2,6 @@
 #include "answer.h"
 
 #include "../problem.h"
-#include "../room/current_wording.h"
 #include "../room/short_id.h"
 #include "card.h"
 #include "claim.h"
@@ -11,6 +10,7 @@
 #include "lists.h"
 #include "parts.h"
 #include "paste.h"
+#include "present/readers/current_wording.h"
 #include "protocol/text.h"
 #include "report.h"
 #include "saved.h"
@@ -128,8 +128,8 @@ find_chain(struct web_page *page, struct assay_bytes text, uint32_t page_max)
     struct store_chain *chain = NULL;
     struct assay_id id;
     if (web_id_read(text, ASSAY_ID_CLAIM, &id)) {
-        web_page_is_ok(page, web_current_wording_chain(page->visit, &id,
-                                                       &options, &chain));
+        web_page_is_ok(page, present_current_wording_chain(page->visit, &id,
+                                                           &options, &chain));
     }
     return chain;
 }
@@ -145,7 +145,7 @@ static bool answer_claim(struct web_page *page, const struct path *path)
     }
     if (has_step(path, 0, "card")) {
         web_card_page(page, chain);
-    } else if (chain == NULL && web_visit_lacks_checks(page->visit)) {
+    } else if (chain == NULL && present_visit_lacks_checks(page->visit)) {
         /* A static file must replace the check's earlier page. */
         page->has_told_damage = true;
         web_page_notice(page, page->room->is_static ? 200 : 500, "unsound");
@@ -197,7 +197,7 @@ static bool answer_team(struct web_page *page, const struct path *path)
 {
     struct assay_id team;
     if (!web_id_read(path->steps[1], ASSAY_ID_TEAM, &team) ||
-        !web_visit_shows_team(page->visit, &team)) {
+        !present_visit_shows_team(page->visit, &team)) {
         return false;
     }
     return path->count == 2
@@ -282,7 +282,7 @@ static void answer(struct web_page *page)
     }
 }
 
-enum assay_err web_pages_answer(struct web_visit *visit,
+enum assay_err web_pages_answer(struct present_visit *visit,
                                 const struct web_request *request,
                                 struct web_response *response)
 {

@@ -2,7 +2,7 @@
 #include "article.h"
 
 #include "../html/verdict_walk.h"
-#include "../json/chain.h"
+#include "present/json/chain.h"
 #include "verdict.h"
 
 /* Under a desk's name, readers would take another's article for its own. The
@@ -10,7 +10,7 @@
 static bool may_tell_only_one(struct web_page *page,
                               const struct store_chain *whole)
 {
-    return web_visit_desk(page->visit) == NULL &&
+    return present_visit_desk(page->visit) == NULL &&
            whole->joint.team_count == 1 &&
            whole->joint.standing == ASSAY_STANDING_SINGLE;
 }
@@ -29,7 +29,7 @@ web_article_verdict(struct web_page *page, const struct store_chain *whole)
     }
     while (web_verdict_next(&other)) {
         if (other.verdict != first.verdict &&
-            web_verdict_counts(other.verdict) &&
+            present_verdict_counts(other.verdict) &&
             !web_verdict_is_of_joined(&other) &&
             web_verdicts_share_team(other.verdict, first.verdict)) {
             return NULL;

@@ -125,7 +125,7 @@ bool web_basis_is_corrected_elsewhere(struct web_page *page,
 
     if (author == NULL || chain->is_replaced || chain->as_of_s != STORE_NOW ||
         chain->item.row->record.body.data == NULL ||
-        web_visit_shows_team(page->visit, &author->team) ||
+        present_visit_shows_team(page->visit, &author->team) ||
         !web_page_is_ok(page,
                         store_wordings_public(view, &chain->item.id, &at))) {
         return false;

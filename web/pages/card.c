@@ -117,7 +117,7 @@ void web_card_page(struct web_page *page, const struct store_chain *chain)
              web_page_title(page));
     if (chain != NULL) {
         write_check(page, chain);
-    } else if (web_visit_lacks_checks(page->visit)) {
+    } else if (present_visit_lacks_checks(page->visit)) {
         page->response->status = page->room->is_static ? 200 : 500;
         WEB_HTML(html, "<h1>{unsound.title}</h1>");
     } else {

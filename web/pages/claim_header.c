@@ -25,7 +25,7 @@
 /* The attributes tell the verifier whose site this claims to be. */
 static void begin(struct web_page *page, const struct store_chain_verdict *lead)
 {
-    const struct assay_id *desk = web_visit_desk(page->visit);
+    const struct assay_id *desk = present_visit_desk(page->visit);
 
     WEB_HTML(&page->html, "<header");
     if (desk != NULL) {
@@ -131,7 +131,7 @@ static void write_byline(struct web_page *page, const struct store_chain *chain,
         WEB_HTML(html, "<span>");
         web_byline_write(page, article);
         WEB_HTML(html, "</span> ");
-        if (web_visit_shows_team(page->visit, team)) {
+        if (present_visit_shows_team(page->visit, team)) {
             WEB_HTML(html, "<a href='{~}team/{}/'>{team.about}</a> ",
                      web_id(ASSAY_ID_TEAM, team));
         }

@@ -104,7 +104,7 @@ static void write_stamped(struct web_page *page,
 
 /* Only the finding has a language. */
 static void write_file(struct web_page *page, const struct store_chain *whole,
-                       const struct web_shown *shown, bool has_language)
+                       const struct present_shown *shown, bool has_language)
 {
     WEB_HTML(&page->html, "{/}{}claim/{}/" WEB_EVIDENCE_FOLDER "/{}",
              web_string(has_language ? page->html.language.folder : ""),
@@ -114,25 +114,26 @@ static void write_file(struct web_page *page, const struct store_chain *whole,
 
 static void write_address(struct web_page *page,
                           const struct store_chain *whole,
-                          const struct web_shown *shown)
+                          const struct present_shown *shown)
 {
     write_file(page, whole, shown, shown->is_checked);
     if (shown->signed_ending != NULL) {
         WEB_HTML(&page->html, ".{}", web_string(shown->signed_ending));
         return;
     }
-    WEB_HTML(&page->html, "-{}.jpg", web_digits(web_shown_moment_s(shown)));
+    WEB_HTML(&page->html, "-{}.jpg", web_digits(present_shown_moment_s(shown)));
     if (shown->is_checked) {
         write_stamped(page, whole);
     }
 }
 
-static bool is_here(const struct web_page *page, const struct web_shown *shown)
+static bool is_here(const struct web_page *page,
+                    const struct present_shown *shown)
 {
     return store_captures_has(page->room->ledger, shown->place->about.sha256);
 }
 
-static bool can_draw(const struct web_shown *shown)
+static bool can_draw(const struct present_shown *shown)
 {
     char path[PATH_MAX];
 
@@ -147,7 +148,7 @@ static bool can_draw(const struct web_shown *shown)
 
 bool web_evidence_write_picture(struct web_page *page,
                                 const struct store_chain *whole,
-                                const struct web_shown *shown,
+                                const struct present_shown *shown,
                                 struct web_value description)
 {
     if (page->is_file || !is_here(page, shown) || !can_draw(shown)) {
@@ -160,7 +161,7 @@ bool web_evidence_write_picture(struct web_page *page,
     return true;
 }
 
-static struct web_value description_of(const struct web_shown *shown)
+static struct web_value description_of(const struct present_shown *shown)
 {
     const struct assay_bytes title = shown->place->about.title;
 
@@ -173,7 +174,7 @@ static struct web_value description_of(const struct web_shown *shown)
 
 /* A video can't carry the finding, so its frame does. */
 static void write_player(struct web_page *page, const struct store_chain *whole,
-                         const struct web_shown *shown)
+                         const struct present_shown *shown)
 {
     const struct web_finding finding = web_finding_of(page->visit, whole);
     const struct web_value tag =
@@ -200,12 +201,12 @@ static void write_player(struct web_page *page, const struct store_chain *whole,
 const struct store_place *web_evidence_first(struct web_page *page,
                                              const struct store_chain *whole)
 {
-    struct web_shown shown;
+    struct present_shown shown;
 
     for (size_t i = 0; !page->is_file && i < whole->place_count; i++) {
         const struct store_place *place = &whole->places[i];
 
-        if (web_shown_of(page->visit, whole, &whole->item, place, &shown) &&
+        if (present_shown_of(page->visit, whole, &whole->item, place, &shown) &&
             is_here(page, &shown) &&
             (shown.player != NULL || can_draw(&shown))) {
             return place;
@@ -218,10 +219,10 @@ bool web_evidence_write(struct web_page *page, const struct store_chain *whole,
                         const struct store_item *item,
                         const struct store_place *place)
 {
-    struct web_shown shown;
+    struct present_shown shown;
 
     if (page->is_file ||
-        !web_shown_of(page->visit, whole, item, place, &shown)) {
+        !present_shown_of(page->visit, whole, item, place, &shown)) {
         return false;
     }
     if (!is_here(page, &shown)) {
@@ -241,11 +242,11 @@ bool web_evidence_write(struct web_page *page, const struct store_chain *whole,
 
 static enum assay_err send_drawn(struct web_page *page,
                                  const struct store_chain *whole,
-                                 const struct web_shown *shown)
+                                 const struct present_shown *shown)
 {
     struct stamp stamp = stamp_of(page, whole);
     struct web_drawing drawing = {.file = &shown->place->about,
-                                  .moment_s = web_shown_moment_s(shown),
+                                  .moment_s = present_shown_moment_s(shown),
                                   .now_s = page->request->now_s};
     struct web_response *response = page->response;
     enum assay_err err = assay_buffer_err(&stamp.words);
@@ -275,7 +276,7 @@ static enum assay_err send_drawn(struct web_page *page,
 }
 
 static enum assay_err send_signed_picture(struct web_page *page,
-                                          const struct web_shown *shown)
+                                          const struct present_shown *shown)
 {
     struct assay_bytes file;
     const enum assay_err err = store_captures_read(
@@ -294,7 +295,7 @@ static enum assay_err send_signed_picture(struct web_page *page,
 }
 
 static enum assay_err send_recording(struct web_page *page,
-                                     const struct web_shown *shown)
+                                     const struct present_shown *shown)
 {
     uint64_t size = 0;
     int fd = -1;
@@ -333,21 +334,21 @@ static enum assay_err send_file(struct web_page *page,
                                 const struct assay_id *capture,
                                 const char *rest)
 {
-    struct web_shown shown;
+    struct present_shown shown;
     uint32_t moment_s = 0;
 
     if (*rest == '-') {
         return read_moment(rest, &moment_s) &&
-                       web_shown_find_picture(page->visit, whole, capture,
-                                              moment_s, &shown)
+                       present_shown_find_picture(page->visit, whole, capture,
+                                                  moment_s, &shown)
                    ? may_be_late(page, send_drawn(page, whole, &shown))
                    : ASSAY_E_NOT_FOUND;
     }
-    if (web_shown_find_player(page->visit, whole, capture, &shown) &&
+    if (present_shown_find_player(page->visit, whole, capture, &shown) &&
         strcmp(rest + 1, shown.player->extension) == 0) {
         return may_be_late(page, send_recording(page, &shown));
     }
-    if (web_shown_find_picture(page->visit, whole, capture, 0, &shown) &&
+    if (present_shown_find_picture(page->visit, whole, capture, 0, &shown) &&
         shown.signed_ending != NULL &&
         strcmp(rest + 1, shown.signed_ending) == 0) {
         return may_be_late(page, send_signed_picture(page, &shown));

@@ -10,7 +10,7 @@
 #define ASSAY_WEB_PAGES_EVIDENCE_H
 
 #include "../html/layout.h"
-#include "../room/shown.h"
+#include "present/readers/shown.h"
 
 #define WEB_EVIDENCE_FOLDER "evidence"
 
@@ -29,7 +29,7 @@ bool web_evidence_write(struct web_page *page, const struct store_chain *whole,
  * this page can't have it. */
 bool web_evidence_write_picture(struct web_page *page,
                                 const struct store_chain *whole,
-                                const struct web_shown *shown,
+                                const struct present_shown *shown,
                                 struct web_value description);
 
 /* Answers with the file of that name. False if the page has none. */

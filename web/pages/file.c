@@ -162,7 +162,7 @@ static enum assay_err write_file(struct web_page *page,
     enum assay_err err = web_proof_make(page->visit, claim, &parts->proof);
 
     if (err == ASSAY_OK) {
-        err = web_visit_chain(page->visit, claim, &options, &chain);
+        err = present_visit_chain(page->visit, claim, &options, &chain);
     }
     if (err != ASSAY_OK) {
         return err;
@@ -180,18 +180,18 @@ static enum assay_err write_file(struct web_page *page,
     write_scripts(&page->html, parts);
     WEB_HTML(&page->html, "</body>\n</html>\n");
     store_chain_free(chain);
-    return page->err != ASSAY_OK ? page->err : web_visit_err(page->visit);
+    return page->err != ASSAY_OK ? page->err : present_visit_err(page->visit);
 }
 
-enum assay_err web_file_make(const struct web_room *room,
+enum assay_err web_file_make(const struct present_room *room,
                              const struct assay_id *claim,
                              const struct web_language *language,
                              uint64_t now_s, struct web_claim_file *file)
 {
     struct assay_buffer *out = &file->page;
     struct parts parts = {.now_s = now_s};
-    struct web_room fixed = *room;
-    struct web_visit visit;
+    struct present_room fixed = *room;
+    struct present_visit visit;
     struct web_page page = {
         .html = {.out = out,
                  .language = *language,
@@ -202,10 +202,10 @@ enum assay_err web_file_make(const struct web_room *room,
     };
 
     fixed.is_static = true;
-    enum assay_err err = web_visit_begin(&visit, &fixed, STORE_NOW);
+    enum assay_err err = present_visit_begin(&visit, &fixed, STORE_NOW);
     if (err == ASSAY_OK) {
         err = write_file(&page, claim, &parts);
-        web_visit_end(&visit);
+        present_visit_end(&visit);
     }
     assay_buffer_clear_for(&parts.style, out);
     assay_buffer_clear_for(&parts.script, out);

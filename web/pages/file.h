@@ -7,7 +7,7 @@
 #define ASSAY_WEB_PAGES_FILE_H
 
 #include "../html/messages.h"
-#include "../room/room.h"
+#include "present/readers/room.h"
 #include "protocol/buffer.h"
 #include "protocol/id.h"
 
@@ -20,7 +20,7 @@ struct web_claim_file {
 /* Makes the file. It links to the room, and asks there for news, if the
  * room has a url. The errors are those of web_proof_make. */
 ASSAY_MUST_CHECK
-enum assay_err web_file_make(const struct web_room *room,
+enum assay_err web_file_make(const struct present_room *room,
                              const struct assay_id *claim,
                              const struct web_language *language,
                              uint64_t now_s, struct web_claim_file *file);

@@ -2,10 +2,10 @@
 #include "folder.h"
 
 #include "../html/html.h"
-#include "../json/fields.h"
 #include "formats/media/kinds.h"
 #include "formats/text/display.h"
 #include "formats/warc/http_exchange.h"
+#include "present/json/fields.h"
 #include "protocol/proof/proof_receipts.h"
 #include "system/array.h"
 
@@ -224,8 +224,8 @@ void web_folder_write_guide(const struct web_folder *folder,
                    "margin:2rem auto;padding:0 1rem;overflow-wrap:anywhere}"
                    "li{margin:.7rem 0}pre{white-space:pre-wrap;"
                    "padding:.5rem;background:#eee}"),
-        web_text(web_fields_gist(claim)), web_id(ASSAY_ID_CLAIM, &claim->id),
-        web_string(time));
+        web_text(present_fields_gist(claim)),
+        web_id(ASSAY_ID_CLAIM, &claim->id), web_string(time));
     write_steps(&html);
     write_files(&html, folder);
     write_stamps(&html, folder);

@@ -43,7 +43,8 @@ static void write_desk(struct web_page *page, const struct desk *desk)
 static void write_desks(struct web_page *page, size_t max)
 {
     size_t team_count = 0;
-    const struct assay_id *teams = web_visit_teams(page->visit, &team_count);
+    const struct assay_id *teams =
+        present_visit_teams(page->visit, &team_count);
     struct desk *desks = calloc(team_count + 1, sizeof(*desks));
     size_t count = 0;
     if (desks == NULL) {

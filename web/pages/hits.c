@@ -166,11 +166,11 @@ static void write_teaser(struct web_page *page, const struct store_chain *chain)
 static void write_picture(struct web_page *page,
                           const struct store_chain *chain)
 {
-    struct web_shown shown;
+    struct present_shown shown;
 
     for (size_t i = 0; i < chain->place_count; i++) {
-        if (web_shown_of(page->visit, chain, &chain->item, &chain->places[i],
-                         &shown) &&
+        if (present_shown_of(page->visit, chain, &chain->item,
+                             &chain->places[i], &shown) &&
             web_evidence_write_picture(page, chain, &shown,
                                        web_word("shown.checked", NULL))) {
             return;

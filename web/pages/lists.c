@@ -97,7 +97,7 @@ static void write_list(struct web_page *page, const struct list *list,
     }
     cut_static(hits);
     if (hits->count == 0 && hits->next[0] == '\0' && !hits->is_behind &&
-        web_visit_damaged(page->visit)->count == 0) {
+        present_visit_damaged(page->visit)->count == 0) {
         WEB_HTML(&page->html, "<p>{list.empty}</p>");
     }
     web_hits_write(page, hits, first);

@@ -131,8 +131,8 @@ void web_summary_write(struct web_page *page, const struct web_summary *summary)
         struct store_chain *chain = NULL;
 
         if (web_page_is_ok(page,
-                           web_visit_chain(page->visit, &summary->claims[i],
-                                           &options, &chain)) &&
+                           present_visit_chain(page->visit, &summary->claims[i],
+                                               &options, &chain)) &&
             !store_state_is_part(chain)) {
             WEB_HTML(&page->html, "<li>");
             web_part_check(page, chain, CLAIM_LEN_MAX);

@@ -86,7 +86,7 @@ static void look_at_withheld(struct web_page *page,
         if (cover.is_borrowed && store_visibility_is_room_of(room, &team)) {
             look_at(page, &cover.hidden, notices);
         } else if (cover.takedown.is_awaited && !cover.is_hidden &&
-                   web_visit_shows_team(page->visit, &team)) {
+                   present_visit_shows_team(page->visit, &team)) {
             look_at(page, &row.record.id, notices);
         }
     }

@@ -55,7 +55,7 @@ void web_part_desk(struct web_page *page, const struct store_item *item)
 {
     const struct assay_authority *author = item->validity.authority;
     bool has_page =
-        author != NULL && web_visit_shows_team(page->visit, &author->team);
+        author != NULL && present_visit_shows_team(page->visit, &author->team);
     WEB_HTML(&page->html, "<a");
     if (has_page) {
         WEB_HTML(&page->html, " href='{~}team/{}/'",

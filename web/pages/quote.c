@@ -163,7 +163,7 @@ static void write_saved(struct web_page *page, const struct store_place *place)
     if (!store_item_is_live(capture)) {
         WEB_HTML(&page->html, " <b>{saved.withdrawn}</b>");
     } else if (web_quote_has_bytes(place) &&
-               web_visit_releases(page->visit, &capture->id)) {
+               present_visit_releases(page->visit, &capture->id)) {
         WEB_HTML(&page->html, " <a href='{~}saved/{}/'>{saved.read}</a>",
                  web_item_address(capture));
     }

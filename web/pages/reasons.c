@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reasons.h"
 
-#include "../json/chain.h"
 #include "evidence.h"
 #include "formats/input/reasons.h"
+#include "present/json/chain.h"
 
 struct writing {
     struct web_page *page;
@@ -26,11 +26,11 @@ static void write_picture(const struct writing *writing,
                           const struct fmt_reasons_event *event)
 {
     struct web_page *page = writing->page;
-    struct web_shown shown;
+    struct present_shown shown;
 
     if (writing->whole == NULL ||
-        !web_shown_find_picture(page->visit, writing->whole, &event->capture,
-                                event->moment_s, &shown) ||
+        !present_shown_find_picture(page->visit, writing->whole,
+                                    &event->capture, event->moment_s, &shown) ||
         (shown.is_checked && !writing->counts) ||
         !web_evidence_write_picture(page, writing->whole, &shown,
                                     web_text(event->text))) {
@@ -64,7 +64,7 @@ void web_reasons_write(struct web_page *page, const struct store_chain *whole,
                        const struct store_chain_verdict *of)
 {
     const struct assay_verdict *verdict = &of->verdict;
-    struct writing writing = {page, whole, web_verdict_counts(of)};
+    struct writing writing = {page, whole, present_verdict_counts(of)};
 
     WEB_HTML(&page->html, "<div class='prose reasons' dir='auto' lang='{}'>",
              web_text(verdict->lang));

@@ -68,12 +68,12 @@ static void write_link(struct web_page *page,
 {
     /* A desk's site looks through the verdicts for dissent. */
     const struct store_chain_options options = {
-        .page_max = web_visit_desk(page->visit) != NULL ? 0 : 1,
+        .page_max = present_visit_desk(page->visit) != NULL ? 0 : 1,
         .is_for_list = true};
     struct store_chain *other = NULL;
     if (with_headline &&
-        web_page_is_ok(page, web_visit_chain(page->visit, &link->other.id,
-                                             &options, &other))) {
+        web_page_is_ok(page, present_visit_chain(page->visit, &link->other.id,
+                                                 &options, &other))) {
         write_headline(page, other);
     } else {
         WEB_HTML(&page->html, "<li><a href='{~}claim/{}/'>{link.to}</a>",

@@ -2,8 +2,8 @@
 #include "report.h"
 
 #include "../html/verdict_walk.h"
-#include "../room/reports.h"
 #include "parts.h"
+#include "present/readers/reports.h"
 
 #define DESKS_MAX 32
 #define CLAIM_LEN_MAX 300
@@ -38,7 +38,7 @@ static struct desks desks_of(const struct web_page *page,
     for (size_t i = 0; i < desks.count; i++) {
         desks.items[i] = &verdicts[i]->item;
     }
-    if (web_visit_shows_team(page->visit, team_of(&chain->item)) &&
+    if (present_visit_shows_team(page->visit, team_of(&chain->item)) &&
         !has_desk(&desks, team_of(&chain->item))) {
         desks.items[desks.count++] = &chain->item;
     }
@@ -49,7 +49,7 @@ static bool is_reached(const struct web_page *page,
                        const struct store_item *item)
 {
     return !page->room->is_static &&
-           web_reports_reach(page->visit, team_of(item));
+           present_reports_reach(page->visit, team_of(item));
 }
 
 static struct assay_bytes posted(const struct web_page *page, const char *name)
@@ -111,7 +111,7 @@ static void write_form(struct web_page *page, const struct desks *desks)
 
 /* A browser ends the lines of a form with CR LF. */
 static enum assay_err keep(const struct web_page *page,
-                           struct web_report report)
+                           struct present_report report)
 {
     struct assay_buffer text = {0};
     for (size_t i = 0; i < report.text.len; i++) {
@@ -122,7 +122,7 @@ static enum assay_err keep(const struct web_page *page,
     report.text = assay_buffer_bytes(&text);
     enum assay_err err = assay_buffer_err(&text);
     if (err == ASSAY_OK) {
-        err = web_reports_add(page->visit, &report);
+        err = present_reports_add(page->visit, &report);
     }
     assay_buffer_clear(&text);
     return err;
@@ -132,7 +132,7 @@ static enum assay_err keep(const struct web_page *page,
 static const char *take(struct web_page *page, const struct store_chain *chain,
                         const struct desks *desks)
 {
-    struct web_report report = {
+    struct present_report report = {
         .claim = chain->item.id,
         .text = posted(page, "text"),
         .contact = posted(page, "contact"),

@@ -25,8 +25,8 @@ find_own(struct web_page *page, const struct store_chain *chain)
     while (web_verdict_next_current(&walk)) {
         const struct store_chain_verdict *verdict = walk.verdict;
 
-        if (!web_visit_is_of(page->visit,
-                             &verdict->item.validity.authority->team)) {
+        if (!present_visit_is_of(page->visit,
+                                 &verdict->item.validity.authority->team)) {
             continue;
         }
         if (web_verdict_is_unsettled(&walk) ||

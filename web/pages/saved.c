@@ -28,8 +28,9 @@ static void write_claims(struct web_page *page, const struct assay_id *capture)
                                               ASSAY_KIND_CLAIM, &after, &row));
          i++) {
         struct store_chain *chain = NULL;
-        if (web_page_is_ok(page, web_visit_chain(page->visit, &row.record.id,
-                                                 &options, &chain))) {
+        if (web_page_is_ok(page,
+                           present_visit_chain(page->visit, &row.record.id,
+                                               &options, &chain))) {
             WEB_HTML(&page->html, "<li>");
             web_part_check(page, chain, CLAIM_LEN_MAX);
             WEB_HTML(&page->html, "</li>\n");
@@ -122,7 +123,7 @@ bool web_saved_page(struct web_page *page, const struct assay_id *capture)
     struct store_row row;
     struct assay_capture about;
     struct store_page saved;
-    if (!web_visit_releases(page->visit, capture) ||
+    if (!present_visit_releases(page->visit, capture) ||
         !web_page_is_ok(page,
                         store_view_by_id(page->visit->view, capture, &row)) ||
         row.record.body.data == NULL ||

@@ -16,7 +16,7 @@ static struct assay_bytes asked(const struct web_page *page, const char *name)
 static void write_teams(struct web_page *page, const struct assay_id *chosen)
 {
     size_t count = 0;
-    const struct assay_id *teams = web_visit_teams(page->visit, &count);
+    const struct assay_id *teams = present_visit_teams(page->visit, &count);
     WEB_HTML(&page->html, "<select name='team' aria-label='{team}'>"
                           "<option value=''>{search.all-desks}</option>");
     for (size_t i = 0; i < count; i++) {

@@ -8,10 +8,10 @@
 
 #include "../html/look.h"
 #include "../html/preview.h"
-#include "../room/current_wording.h"
 #include "formats/text/characters.h"
 #include "formats/url/split.h"
 #include "parts.h"
+#include "present/readers/current_wording.h"
 #include "protocol/reading/ascii.h"
 #include "store/damaged.h"
 #include "store/fact_check/state.h"
@@ -82,8 +82,8 @@ static bool answer_preview(struct web_page *page, struct assay_bytes path)
         const struct store_chain_options options = {.page_max =
                                                         web_entries_max(page)};
 
-        web_page_is_ok(page, web_current_wording_chain(page->visit, &id,
-                                                       &options, &chain));
+        web_page_is_ok(page, present_current_wording_chain(page->visit, &id,
+                                                           &options, &chain));
     }
     const bool is_found = web_preview_is_of(chain);
 
@@ -141,10 +141,10 @@ static void write_index(struct web_page *page)
 static bool is_kept(struct web_page *page, const struct assay_id *claim)
 {
     struct store_chain *chain = NULL;
-    const bool is_shown =
-        web_visit_chain(page->visit, claim, &(struct store_chain_options){0},
-                        &chain) == ASSAY_OK &&
-        store_state_is_shown(chain);
+    const bool is_shown = present_visit_chain(page->visit, claim,
+                                              &(struct store_chain_options){0},
+                                              &chain) == ASSAY_OK &&
+                          store_state_is_shown(chain);
 
     store_chain_free(chain);
     return is_shown;
@@ -156,8 +156,9 @@ static bool is_listed(struct web_page *page, const struct store_row *row)
     struct store_wordings wordings;
     const bool has_page =
         row->record.payload.kind == ASSAY_KIND_CLAIM &&
-        row->record.body.data != NULL && web_visit_shows(page->visit, row) &&
-        web_visit_upholds(page->visit, row) &&
+        row->record.body.data != NULL &&
+        present_visit_shows(page->visit, row) &&
+        present_visit_upholds(page->visit, row) &&
         store_wordings_find(page->visit->view, &row->record.id,
                             STORE_FOR_PUBLIC, &wordings) == ASSAY_OK &&
         (assay_id_equal(&wordings.current, &row->record.id) ||

@@ -14,13 +14,13 @@
 #include "sources.h"
 
 #include "../html/verdict_walk.h"
-#include "../json/chain.h"
 #include "article.h"
 #include "evidence.h"
 #include "formats/url/split.h"
 #include "objections.h"
 #include "parts.h"
 #include "places.h"
+#include "present/json/chain.h"
 #include "quote.h"
 #include "store/fact_check/source_tree.h"
 
@@ -121,7 +121,7 @@ static bool write_citing(const struct list *list,
     while (web_verdict_next(&walk)) {
         const struct store_item *verdict = &walk.verdict->item;
 
-        if (!web_verdict_counts(walk.verdict)) {
+        if (!present_verdict_counts(walk.verdict)) {
             continue;
         }
         verdict_count++;

@@ -32,8 +32,8 @@ static void write_check(struct web_page *page, const struct web_quoted *quoted)
     const struct store_chain_options options = {0};
     struct store_chain *chain = NULL;
 
-    if (web_page_is_ok(page, web_visit_chain(page->visit, &quoted->claim,
-                                             &options, &chain))) {
+    if (web_page_is_ok(page, present_visit_chain(page->visit, &quoted->claim,
+                                                 &options, &chain))) {
         struct search_claim_mark mark = {.degree = SEARCH_DEGREE_HERE};
 
         /* Without a post's author, all passages would look like one person's.
@@ -143,7 +143,7 @@ static bool may_show_whole(struct web_page *page, const struct assay_id *id)
     struct assay_capture capture;
     struct store_row row;
 
-    return web_visit_releases(page->visit, id) &&
+    return present_visit_releases(page->visit, id) &&
            web_page_is_ok(page,
                           store_view_by_id(page->visit->view, id, &row)) &&
            row.record.body.data != NULL &&

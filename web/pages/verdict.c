@@ -2,7 +2,6 @@
 #include "verdict.h"
 
 #include "../html/finding.h"
-#include "../json/chain.h"
 #include "basis.h"
 #include "byline.h"
 #include "changes.h"
@@ -10,6 +9,7 @@
 #include "formats/url/split.h"
 #include "objections.h"
 #include "parts.h"
+#include "present/json/chain.h"
 #include "reasons.h"
 #include "store/chain/original.h"
 #include "store/fact_check/state.h"
@@ -67,7 +67,7 @@ static void write_basis(struct web_page *page, const struct store_item *item)
 
 bool web_verdict_is_of_joined(const struct web_verdict_walk *walk)
 {
-    return web_verdict_counts(walk->verdict) && !walk->verdict->applies &&
+    return present_verdict_counts(walk->verdict) && !walk->verdict->applies &&
            !store_wordings_have(walk->whole, walk->chain);
 }
 
@@ -195,7 +195,7 @@ static void write_headline(struct web_page *page,
          assay_bytes_equal(verdict->headline, next->verdict.headline))) {
         return;
     }
-    if (web_verdict_counts(walk->verdict)) {
+    if (present_verdict_counts(walk->verdict)) {
         WEB_HTML(&page->html,
                  "<h4 class='headline' dir='auto' lang='{}'>{}</h4>\n",
                  web_text(verdict->lang), web_text(verdict->headline));
@@ -266,7 +266,7 @@ static void write_reasons(struct web_page *page,
                                 difference_of(walk, after));
     write_endorsements(page, walk);
     /* The tree of sources says what the current verdicts cite. */
-    if (!web_verdict_counts(walk->verdict) &&
+    if (!present_verdict_counts(walk->verdict) &&
         names_others(walk->verdict, next, ASSAY_REL_CITES)) {
         web_citations_write(page, walk->whole, &walk->verdict->item);
     }
@@ -388,7 +388,7 @@ void web_verdict_write(struct web_page *page,
     const struct web_verdict_walk next = web_version_next(walk);
     bool has_words = verdict->item.body == STORE_BODY_HELD;
     WEB_HTML(html, "<article id='{}' data-record='{}'", id, id);
-    if (!web_verdict_counts(verdict)) {
+    if (!present_verdict_counts(verdict)) {
         WEB_HTML(html, " class='past{}'",
                  web_string(is_struck(walk, next.verdict) ? " struck" : ""));
     }

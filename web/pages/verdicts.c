@@ -2,9 +2,9 @@
 #include "verdicts.h"
 
 #include "../html/finding.h"
-#include "../json/chain.h"
 #include "article.h"
 #include "parts.h"
+#include "present/json/chain.h"
 #include "verdict.h"
 #include "versions.h"
 
@@ -50,7 +50,7 @@ static void write_side_by_side(struct web_page *page,
     size_t count = 0;
 
     while (web_verdict_next(&walk)) {
-        if (web_verdict_counts(walk.verdict) && walk.verdict != article &&
+        if (present_verdict_counts(walk.verdict) && walk.verdict != article &&
             web_verdict_is_of_joined(&walk) == are_joined) {
             if (count++ == 0) {
                 WEB_HTML(&page->html, "<div class='verdicts'>");
@@ -73,7 +73,7 @@ static struct assay_joint count_desks(const struct store_chain *whole)
 
     while (web_verdict_next(&walk)) {
         has_joined |= web_verdict_is_of_joined(&walk);
-        has_own |= web_verdict_counts(walk.verdict) &&
+        has_own |= present_verdict_counts(walk.verdict) &&
                    !web_verdict_is_of_joined(&walk);
     }
     if (!has_joined) {
@@ -95,7 +95,7 @@ static void write_more(struct web_page *page, const struct store_chain *whole)
 static bool next_earlier(struct web_verdict_walk *walk)
 {
     while (web_verdict_next(walk)) {
-        if (!web_verdict_counts(walk->verdict) &&
+        if (!present_verdict_counts(walk->verdict) &&
             web_version_is_earlier(walk)) {
             return true;
         }
@@ -160,7 +160,7 @@ void web_verdicts_write_past(struct web_page *page,
     struct web_section section = web_section_begin(page, "claim.past", NULL);
 
     while (web_verdict_next(&walk)) {
-        if (!web_verdict_counts(walk.verdict) &&
+        if (!present_verdict_counts(walk.verdict) &&
             !web_version_is_earlier(&walk)) {
             web_verdict_write(page, &walk);
         }

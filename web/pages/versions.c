@@ -2,7 +2,7 @@
 #include "versions.h"
 
 #include "../html/rater.h"
-#include "../json/chain.h"
+#include "present/json/chain.h"
 #include "protocol/rules/same_words.h"
 #include "store/chain/version_list.h"
 
@@ -11,7 +11,7 @@ struct web_verdict_walk web_version_next(const struct web_verdict_walk *walk)
     const struct store_version *next = walk->verdict->entry->next;
     struct web_verdict_walk found = {.whole = walk->whole};
 
-    if (next != NULL && !web_verdict_counts(walk->verdict)) {
+    if (next != NULL && !present_verdict_counts(walk->verdict)) {
         found.verdict = next->verdict;
         found.chain = next->wording;
     }
@@ -24,7 +24,7 @@ bool web_version_is_earlier(const struct web_verdict_walk *walk)
     struct web_verdict_walk other = {.whole = walk->whole};
 
     while (verdict->item.is_retracted && web_verdict_next(&other)) {
-        if (web_verdict_counts(other.verdict) &&
+        if (present_verdict_counts(other.verdict) &&
             web_verdicts_share_team(other.verdict, verdict)) {
             return true;
         }

@@ -86,7 +86,7 @@ static bool find_origins(struct web_page *page, struct assay_buffer *origins)
 {
     struct assay_buffer rooms = {0};
     size_t count = 0;
-    const struct assay_id *teams = web_visit_teams(page->visit, &count);
+    const struct assay_id *teams = present_visit_teams(page->visit, &count);
     const bool is_found = web_page_is_ok(
         page, store_rooms_find(page->visit->view, teams, count, &rooms));
 
@@ -100,7 +100,7 @@ static bool find_origins(struct web_page *page, struct assay_buffer *origins)
         assay_buffer_add_byte(origins, 0);
     }
     assay_buffer_clear(&rooms);
-    return is_found && web_visit_err(page->visit) == ASSAY_OK;
+    return is_found && present_visit_err(page->visit) == ASSAY_OK;
 }
 
 void web_witnesses_allow_rooms(struct web_page *page)

@@ -5,8 +5,8 @@
  */
 #include "wordings.h"
 
-#include "../json/chain.h"
 #include "parts.h"
+#include "present/json/chain.h"
 #include "store/fact_check/wordings.h"
 #include "versions.h"
 
@@ -15,7 +15,7 @@ static bool has_concurrent_version(const struct store_chain *wording)
 {
     for (size_t i = 0; i < wording->verdict_count; i++) {
         if (wording->verdicts[i].item.is_concurrent &&
-            web_verdict_counts(&wording->verdicts[i])) {
+            present_verdict_counts(&wording->verdicts[i])) {
             return true;
         }
     }

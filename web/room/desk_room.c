@@ -12,8 +12,8 @@
 #define FOLDER "/" STORE_DESKS_FOLDER
 
 void web_desk_room_init(struct web_desk_room *desk_room,
-                        const struct web_room *root, struct store_view *view,
-                        const struct assay_id *team)
+                        const struct present_room *root,
+                        struct store_view *view, const struct assay_id *team)
 {
     const struct assay_bytes name = store_team_name(view, team);
     struct store_choice hidden;
@@ -40,7 +40,7 @@ void web_desk_room_init(struct web_desk_room *desk_room,
 }
 
 enum assay_err web_desk_room_choose(struct web_desk_room *desk_room,
-                                    const struct web_room *root,
+                                    const struct present_room *root,
                                     struct store_view *view,
                                     const struct assay_id *team)
 {
@@ -66,7 +66,7 @@ enum assay_err web_desk_room_link(struct store_ledger *ledger,
                                   char link_out[ASSAY_URL_MAX + 1])
 {
     const struct assay_bytes address = store_hosted_address(view);
-    const struct web_room root = {.ledger = ledger};
+    const struct present_room root = {.ledger = ledger};
     struct web_desk_room desk_room;
     const enum assay_err err =
         web_desk_room_choose(&desk_room, &root, view, team);
@@ -80,8 +80,8 @@ enum assay_err web_desk_room_link(struct store_ledger *ledger,
 }
 
 enum assay_err web_desk_room_find(struct web_desk_room *desk_room,
-                                  const struct web_room *root, const char *path,
-                                  const char **rest_out)
+                                  const struct present_room *root,
+                                  const char *path, const char **rest_out)
 {
     struct store_teams own = {NULL, 0};
     struct store_view *view = NULL;

@@ -7,15 +7,15 @@
 #ifndef ASSAY_WEB_ROOM_DESK_ROOM_H
 #define ASSAY_WEB_ROOM_DESK_ROOM_H
 
+#include "present/readers/room.h"
 #include "protocol/limits.h"
-#include "room.h"
 #include "store/teams/hosted.h"
 
 #define WEB_DESK_FOLDER_SIZE (sizeof(STORE_DESKS_FOLDER) + ASSAY_ID_TEXT_MAX)
 
 /* Must not move, since the room points into it. */
 struct web_desk_room {
-    struct web_room room;
+    struct present_room room;
     struct assay_id team;
     char folder[WEB_DESK_FOLDER_SIZE]; /* Below the root; may be empty. */
     char url[ASSAY_URL_MAX + 1];
@@ -24,14 +24,14 @@ struct web_desk_room {
 
 /* The desk's room in the folder. */
 void web_desk_room_init(struct web_desk_room *desk_room,
-                        const struct web_room *root, struct store_view *view,
-                        const struct assay_id *team);
+                        const struct present_room *root,
+                        struct store_view *view, const struct assay_id *team);
 
 /* The room that the desk gives its readers: the root, if that counts all that
  * the desk counts, else the one in the folder. */
 ASSAY_MUST_CHECK
 enum assay_err web_desk_room_choose(struct web_desk_room *desk_room,
-                                    const struct web_room *root,
+                                    const struct present_room *root,
                                     struct store_view *view,
                                     const struct assay_id *team);
 
@@ -47,7 +47,7 @@ enum assay_err web_desk_room_link(struct store_ledger *ledger,
  * the path is in an own team's folder. */
 ASSAY_MUST_CHECK
 enum assay_err web_desk_room_find(struct web_desk_room *desk_room,
-                                  const struct web_room *root, const char *path,
-                                  const char **rest_out);
+                                  const struct present_room *root,
+                                  const char *path, const char **rest_out);
 
 #endif

@@ -116,7 +116,7 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
     return err;
 }
 
-enum assay_err web_drawing_get(const struct web_room *room,
+enum assay_err web_drawing_get(const struct present_room *room,
                                const struct web_drawing *drawing,
                                struct assay_buffer *jpeg_out)
 {

@@ -7,8 +7,8 @@
 
 #include "formats/image/picture.h"
 #include "formats/media/errors.h"
+#include "present/readers/room.h"
 #include "protocol/kinds/capture.h"
-#include "room.h"
 
 struct web_drawing {
     const struct assay_capture *file;
@@ -33,7 +33,7 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
  * failures: ASSAY_E_LIMIT for ten minutes. ASSAY_E_BUSY if the room puts the
  * drawing off. */
 ASSAY_MUST_CHECK
-enum assay_err web_drawing_get(const struct web_room *room,
+enum assay_err web_drawing_get(const struct present_room *room,
                                const struct web_drawing *drawing,
                                struct assay_buffer *jpeg_out);
 

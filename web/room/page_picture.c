@@ -11,7 +11,7 @@
 #include "store/refs.h"
 
 /* Finds what a capture belongs to, unless it is hidden or withdrawn. */
-static bool find_owner(struct web_visit *visit, const struct assay_id *part,
+static bool find_owner(struct present_visit *visit, const struct assay_id *part,
                        struct store_row *owner_out)
 {
     struct store_row row;
@@ -29,7 +29,8 @@ static bool find_owner(struct web_visit *visit, const struct assay_id *part,
 }
 
 /* A first screen belongs to the whole picture, and goes when that goes. */
-static bool find_page(struct web_visit *visit, const struct assay_id *picture,
+static bool find_page(struct present_visit *visit,
+                      const struct assay_id *picture,
                       struct store_row *page_out)
 {
     if (!find_owner(visit, picture, page_out)) {
@@ -42,14 +43,15 @@ static bool find_page(struct web_visit *visit, const struct assay_id *picture,
            find_owner(visit, &owner, page_out);
 }
 
-static bool has_claim(struct web_visit *visit, const struct assay_id *page)
+static bool has_claim(struct present_visit *visit, const struct assay_id *page)
 {
     struct store_row claim;
     uint64_t after = 0;
 
     while (store_refs_next(visit->view, page, ASSAY_KIND_CLAIM, &after,
                            &claim) == ASSAY_OK) {
-        if (claim.record.body.data != NULL && web_visit_shows(visit, &claim)) {
+        if (claim.record.body.data != NULL &&
+            present_visit_shows(visit, &claim)) {
             return true;
         }
     }
@@ -78,7 +80,8 @@ static bool file_fits(struct store_ledger *ledger,
     return fits != 0;
 }
 
-static bool fits_screen(struct web_visit *visit, const struct assay_id *picture)
+static bool fits_screen(struct present_visit *visit,
+                        const struct assay_id *picture)
 {
     struct assay_capture capture;
     struct store_row row;
@@ -89,18 +92,19 @@ static bool fits_screen(struct web_visit *visit, const struct assay_id *picture)
            file_fits(visit->room->ledger, capture.sha256);
 }
 
-bool web_page_picture_is_public(struct web_visit *visit,
+bool web_page_picture_is_public(struct present_visit *visit,
                                 const struct assay_id *picture)
 {
     struct store_row page;
 
     return find_page(visit, picture, &page) &&
            has_claim(visit, &page.record.id) &&
-           (web_visit_releases(visit, &page.record.id) ||
-            web_visit_releases(visit, picture) || fits_screen(visit, picture));
+           (present_visit_releases(visit, &page.record.id) ||
+            present_visit_releases(visit, picture) ||
+            fits_screen(visit, picture));
 }
 
-bool web_page_picture_choose(struct web_visit *visit,
+bool web_page_picture_choose(struct present_visit *visit,
                              const struct assay_id *picture,
                              struct assay_id *shown_out)
 {

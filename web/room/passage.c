@@ -314,7 +314,7 @@ static void cut_out(const struct store_page *saved,
 
 /* Reads the whole page only the first time. A copy that has lost markup is
  * short, and what it lacks depends on the view, so it is read each time. */
-static enum assay_err load(struct web_visit *visit,
+static enum assay_err load(struct present_visit *visit,
                            const struct assay_capture *capture,
                            const struct assay_place *place, bool is_for_proof,
                            struct assay_buffer *kept)
@@ -381,7 +381,7 @@ static enum assay_err unpack(struct web_passage *passage)
 }
 
 /* The visit has a capture's body only if the room shows the capture. */
-static enum assay_err read_capture(struct web_visit *visit,
+static enum assay_err read_capture(struct present_visit *visit,
                                    const struct assay_id *id,
                                    struct assay_capture *capture_out)
 {
@@ -399,7 +399,7 @@ static enum assay_err read_capture(struct web_visit *visit,
     return has_text ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
-static enum assay_err open_passage(struct web_visit *visit,
+static enum assay_err open_passage(struct present_visit *visit,
                                    const struct assay_place *said,
                                    bool is_for_proof,
                                    struct web_passage *passage_out)
@@ -427,7 +427,7 @@ static enum assay_err open_passage(struct web_visit *visit,
     return ASSAY_OK;
 }
 
-enum assay_err web_passage_open(struct web_visit *visit,
+enum assay_err web_passage_open(struct present_visit *visit,
                                 const struct store_place *place,
                                 struct web_passage *passage_out)
 {
@@ -435,7 +435,7 @@ enum assay_err web_passage_open(struct web_visit *visit,
 }
 
 /* Mostly it is the one that is shown, which has been cached. */
-enum assay_err web_passage_open_signed(struct web_visit *visit,
+enum assay_err web_passage_open_signed(struct present_visit *visit,
                                        const struct assay_place *place,
                                        struct web_passage *passage_out)
 {

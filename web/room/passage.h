@@ -7,8 +7,8 @@
 #ifndef ASSAY_WEB_ROOM_PASSAGE_H
 #define ASSAY_WEB_ROOM_PASSAGE_H
 
+#include "present/readers/visit.h"
 #include "protocol/buffer.h"
-#include "visit.h"
 
 /* Bytes that are shown on each side of a quote: two or three sentences. */
 #define WEB_PASSAGE_SIDE_MAX 320
@@ -47,13 +47,13 @@ struct web_passage {
  * ASSAY_E_NOMEM, ASSAY_E_IO.
  */
 ASSAY_MUST_CHECK
-enum assay_err web_passage_open(struct web_visit *visit,
+enum assay_err web_passage_open(struct present_visit *visit,
                                 const struct store_place *place,
                                 struct web_passage *passage_out);
 
 /* The same in the text of the quote's own rule, for a proof. */
 ASSAY_MUST_CHECK
-enum assay_err web_passage_open_signed(struct web_visit *visit,
+enum assay_err web_passage_open_signed(struct present_visit *visit,
                                        const struct assay_place *place,
                                        struct web_passage *passage_out);
 

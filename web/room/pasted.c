@@ -7,7 +7,7 @@
 #include "store/reads.h"
 
 enum assay_err web_pasted_mark(struct web_pasted *pasted,
-                               struct web_visit *visit,
+                               struct present_visit *visit,
                                const struct fmt_thread_file *file)
 {
     /* A small archive can hold far more than a reader may send. */

@@ -6,8 +6,8 @@
 #ifndef ASSAY_WEB_ROOM_PASTED_H
 #define ASSAY_WEB_ROOM_PASTED_H
 
+#include "present/readers/visit.h"
 #include "search/marks/marks.h"
-#include "visit.h"
 
 /* About 30,000 words, and a second or two of work. */
 #define WEB_PASTED_SENTENCES_MAX 2000
@@ -22,7 +22,7 @@ struct web_pasted {
  * ASSAY_E_LIMIT for too many sentences, and the errors of a search. */
 ASSAY_MUST_CHECK
 enum assay_err web_pasted_mark(struct web_pasted *pasted,
-                               struct web_visit *visit,
+                               struct present_visit *visit,
                                const struct fmt_thread_file *file);
 void web_pasted_clear(struct web_pasted *pasted);
 

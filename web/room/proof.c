@@ -19,7 +19,7 @@
 #define READ_MAX (UINT64_C(256) << 20)
 
 struct making {
-    struct web_visit *visit;
+    struct present_visit *visit;
     struct assay_validity *validity;
     uint64_t read_len;
     enum assay_err err; /* The first failure within the filter. */
@@ -97,7 +97,7 @@ static bool matters(struct making *making, const struct store_row *verdict)
             break;
         }
     }
-    return web_visit_shows(making->visit, verdict);
+    return present_visit_shows(making->visit, verdict);
 }
 
 /* Whether a verdict is approved and supersedes one that matters. */
@@ -134,7 +134,7 @@ static bool was_for_readers(struct making *making,
     const struct assay_authority *by = author_of(making, record);
     struct assay_publication publication;
 
-    return by != NULL && web_visit_shows_team(making->visit, &by->team) &&
+    return by != NULL && present_visit_shows_team(making->visit, &by->team) &&
            is_ok(making, assay_publication_find(
                              store_view_logs(making->visit->view),
                              making->validity, record, &publication)) &&
@@ -148,7 +148,7 @@ static bool belongs(void *context, const struct store_row *row)
 {
     struct making *making = context;
 
-    if (web_visit_shows(making->visit, row)) {
+    if (present_visit_shows(making->visit, row)) {
         return true;
     }
     switch (row->record.payload.kind) {
@@ -232,7 +232,7 @@ static void add_if_withheld(struct making *making, const struct store_row *row,
                             struct assay_cbor_writer *out)
 {
     if (row->record.body.data == NULL &&
-        (row->is_erased || !web_visit_shows(making->visit, row)) &&
+        (row->is_erased || !present_visit_shows(making->visit, row)) &&
         was_for_readers(making, &row->record)) {
         assay_proof_write_word(out, ASSAY_PROOF_WITHHELD);
         write_hash(out, row->record.id.hash);
@@ -270,12 +270,12 @@ static void add_items(void *context, const struct assay_record *record,
     uint64_t kind = record->payload.kind;
 
     if (kind == ASSAY_KIND_FOUND &&
-        !web_visit_shows_team(making->visit, &record->id)) {
+        !present_visit_shows_team(making->visit, &record->id)) {
         assay_proof_write_word(out, ASSAY_PROOF_UNCOUNTED);
         write_hash(out, record->id.hash);
     }
     if (kind == ASSAY_KIND_CAPTURE && !making->visit->room->is_static &&
-        web_visit_releases(making->visit, &record->id)) {
+        present_visit_releases(making->visit, &record->id)) {
         assay_proof_write_word(out, "released");
         write_hash(out, record->id.hash);
     }
@@ -287,7 +287,7 @@ static void add_items(void *context, const struct assay_record *record,
 
 static bool is_shown(struct making *making, const struct store_row *claim)
 {
-    return web_visit_shows(making->visit, claim);
+    return present_visit_shows(making->visit, claim);
 }
 
 static bool has_fallen(struct making *making, const struct store_row *claim)
@@ -321,7 +321,7 @@ make(struct making *making, const struct assay_id *claim,
      bool (*is_given)(struct making *making, const struct store_row *claim),
      const struct store_prove_options *options, struct assay_buffer *out)
 {
-    struct web_visit *visit = making->visit;
+    struct present_visit *visit = making->visit;
     struct store_proof proof = {0};
     struct store_row row;
     enum assay_err err = store_view_validity(visit->view, &making->validity);
@@ -335,13 +335,13 @@ make(struct making *making, const struct assay_id *claim,
                   ? store_prove_with(visit->view, claim, options, &proof)
                   : ASSAY_E_NOT_FOUND;
     }
-    if (!is_ok(making, web_visit_err(visit)) || making->err != ASSAY_OK) {
+    if (!is_ok(making, present_visit_err(visit)) || making->err != ASSAY_OK) {
         err = making->err;
     }
     return hand_over(err, &proof, out);
 }
 
-enum assay_err web_proof_make(struct web_visit *visit,
+enum assay_err web_proof_make(struct present_visit *visit,
                               const struct assay_id *claim,
                               struct assay_buffer *out)
 {
@@ -349,12 +349,12 @@ enum assay_err web_proof_make(struct web_visit *visit,
     struct store_prove_options options = {.filter = {belongs, &making},
                                           .add_items = add_items};
 
-    options.desk = web_visit_desk(visit);
-    options.teams = web_visit_teams(visit, &options.team_count);
+    options.desk = present_visit_desk(visit);
+    options.teams = present_visit_teams(visit, &options.team_count);
     return make(&making, claim, is_shown, &options, out);
 }
 
-enum assay_err web_proof_make_revocation(struct web_visit *visit,
+enum assay_err web_proof_make_revocation(struct present_visit *visit,
                                          const struct assay_id *claim,
                                          struct assay_buffer *out)
 {
@@ -365,7 +365,7 @@ enum assay_err web_proof_make_revocation(struct web_visit *visit,
                 out);
 }
 
-enum assay_err web_proof_make_takedown(struct web_visit *visit,
+enum assay_err web_proof_make_takedown(struct present_visit *visit,
                                        const struct assay_id *claim,
                                        struct assay_buffer *out)
 {
@@ -376,8 +376,8 @@ enum assay_err web_proof_make_takedown(struct web_visit *visit,
     if (err == ASSAY_OK) {
         err = store_prove_takedown(visit->view, claim, &proof);
     }
-    if (web_visit_err(visit) != ASSAY_OK) {
-        err = web_visit_err(visit);
+    if (present_visit_err(visit) != ASSAY_OK) {
+        err = present_visit_err(visit);
     }
     return hand_over(err, &proof, out);
 }
@@ -397,7 +397,7 @@ static bool gives_change(struct store_visibility *room,
     return store_visibility_may_have_shown(room, record);
 }
 
-enum assay_err web_proof_make_change(struct web_visit *visit,
+enum assay_err web_proof_make_change(struct present_visit *visit,
                                      const struct assay_id *id,
                                      struct assay_buffer *out)
 {
@@ -426,15 +426,15 @@ enum assay_err web_proof_make_change(struct web_visit *visit,
     return err == ASSAY_OK ? assay_buffer_err(out) : err;
 }
 
-enum assay_err web_proof_make_team(struct web_visit *visit,
+enum assay_err web_proof_make_team(struct present_visit *visit,
                                    const struct assay_id *team,
                                    struct assay_buffer *out)
 {
     struct store_proof proof = {0};
     enum assay_err err = store_prove_team(visit->view, team, &proof);
 
-    if (web_visit_err(visit) != ASSAY_OK) {
-        err = web_visit_err(visit);
+    if (present_visit_err(visit) != ASSAY_OK) {
+        err = present_visit_err(visit);
     }
     return hand_over(err, &proof, out);
 }

@@ -22,7 +22,7 @@
 /* Claims that are looked at, shown or not. */
 #define CLAIMS_MAX ((size_t)4 * WEB_QUOTED_MAX)
 
-static struct store_quoting quoting_of(struct web_visit *visit,
+static struct store_quoting quoting_of(struct present_visit *visit,
                                        const struct assay_id *thread)
 {
     return (struct store_quoting){
@@ -46,7 +46,7 @@ static bool belongs_to_thread(const struct store_place *place)
                                assay_reading_has_text(place->about.media_type));
 }
 
-const struct assay_id *web_quoted_thread(struct web_visit *visit,
+const struct assay_id *web_quoted_thread(struct present_visit *visit,
                                          const struct store_place *place)
 {
     if (!belongs_to_thread(place)) {
@@ -75,15 +75,15 @@ static bool is_passage(const struct store_place *place,
 
 /* The chain of the present claim; NULL unless it is today's wording of a shown
  * check that has a passage. */
-static struct store_chain *chain_of(struct web_visit *visit,
+static struct store_chain *chain_of(struct present_visit *visit,
                                     const struct store_quoting *quoting)
 {
     const struct store_chain_options options = {0};
     struct store_chain *chain = NULL;
 
     if (quoting->claim.record.body.data == NULL ||
-        web_visit_chain(visit, &quoting->claim.record.id, &options, &chain) !=
-            ASSAY_OK) {
+        present_visit_chain(visit, &quoting->claim.record.id, &options,
+                            &chain) != ASSAY_OK) {
         return NULL;
     }
     for (size_t i = 0; i < chain->place_count; i++) {
@@ -108,7 +108,7 @@ static uint64_t time_of(const struct store_chain *chain,
     return date.len > 0 ? assay_date_seconds(date) : 0;
 }
 
-static struct web_quoted passage_of(struct web_visit *visit,
+static struct web_quoted passage_of(struct present_visit *visit,
                                     const struct store_chain *chain,
                                     const struct store_place *place)
 {
@@ -175,7 +175,7 @@ static int compare_passages(const void *left, const void *right)
     return assay_id_compare(&a->claim, &b->claim);
 }
 
-enum assay_err web_quoted_list(struct web_visit *visit,
+enum assay_err web_quoted_list(struct present_visit *visit,
                                const struct assay_id *thread,
                                struct assay_buffer *list)
 {
@@ -204,7 +204,7 @@ enum assay_err web_quoted_list(struct web_visit *visit,
     return list->has_failed ? ASSAY_E_NOMEM : assay_allow_not_found(err);
 }
 
-bool web_quoted_has_other(struct web_visit *visit,
+bool web_quoted_has_other(struct present_visit *visit,
                           const struct assay_id *thread,
                           const struct store_chain *check)
 {

@@ -7,7 +7,7 @@
 #define ASSAY_WEB_ROOM_QUOTED_H
 
 #include "formats/quote/fold.h"
-#include "visit.h"
+#include "present/readers/visit.h"
 
 /* Passages of one thread; each costs a chain. */
 #define WEB_QUOTED_MAX 500
@@ -28,17 +28,17 @@ struct web_quoted {
 
 /* The thread on whose page a place belongs, or NULL. The copies of a private
  * original have its id in common. */
-const struct assay_id *web_quoted_thread(struct web_visit *visit,
+const struct assay_id *web_quoted_thread(struct present_visit *visit,
                                          const struct store_place *place);
 
 /* Adds them to an array, by the time of their posts and then by their place. */
 ASSAY_MUST_CHECK
-enum assay_err web_quoted_list(struct web_visit *visit,
+enum assay_err web_quoted_list(struct present_visit *visit,
                                const struct assay_id *thread,
                                struct assay_buffer *list);
 
 /* Whether the thread has a passage of another check than this one. */
-bool web_quoted_has_other(struct web_visit *visit,
+bool web_quoted_has_other(struct present_visit *visit,
                           const struct assay_id *thread,
                           const struct store_chain *check);
 

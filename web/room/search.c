@@ -5,28 +5,28 @@
 
 static bool shows(void *visit, const struct store_row *row)
 {
-    return web_visit_shows(visit, row);
+    return present_visit_shows(visit, row);
 }
 
 static enum assay_err chain(void *visit, const struct assay_id *claim,
                             const struct store_chain_options *options,
                             struct store_chain **chain_out)
 {
-    return web_visit_chain(visit, claim, options, chain_out);
+    return present_visit_chain(visit, claim, options, chain_out);
 }
 
-struct search_asker web_visit_asker(struct web_visit *visit)
+struct search_asker web_visit_asker(struct present_visit *visit)
 {
     struct search_asker asker = {.context = visit,
                                  .shows = shows,
                                  .chain = chain,
                                  .has_budget = !visit->room->is_static};
 
-    asker.own_teams = web_visit_teams(visit, &asker.own_team_count);
+    asker.own_teams = present_visit_teams(visit, &asker.own_team_count);
     return asker;
 }
 
-enum assay_err web_visit_search(struct web_visit *visit,
+enum assay_err web_visit_search(struct present_visit *visit,
                                 const struct search_query *query,
                                 struct search_hits **hits_out)
 {
@@ -37,7 +37,7 @@ enum assay_err web_visit_search(struct web_visit *visit,
     ours.with_pages = false;
     enum assay_err err = search_or_similar(visit->view, &asker, &ours, &hits);
     if (err == ASSAY_OK) {
-        err = web_visit_err(visit);
+        err = present_visit_err(visit);
     }
     if (err == ASSAY_OK) {
         *hits_out = hits;

@@ -6,20 +6,20 @@
 #ifndef ASSAY_WEB_ROOM_SEARCH_H
 #define ASSAY_WEB_ROOM_SEARCH_H
 
+#include "present/readers/visit.h"
 #include "search/query/search.h"
-#include "visit.h"
 
 /* Who gets only what the room shows. */
-struct search_asker web_visit_asker(struct web_visit *visit);
+struct search_asker web_visit_asker(struct present_visit *visit);
 
 /*
  * search_or_similar over what the room shows. Each hit has a chain, as
- * web_visit_chain gives it. Saved pages are never searched. Free the hits with
- * search_hits_free before the visit ends. ASSAY_E_MALFORMED (the cursor) and
- * ASSAY_E_LIMIT are the client's mistakes.
+ * present_visit_chain gives it. Saved pages are never searched. Free the hits
+ * with search_hits_free before the visit ends. ASSAY_E_MALFORMED (the cursor)
+ * and ASSAY_E_LIMIT are the client's mistakes.
  */
 ASSAY_MUST_CHECK
-enum assay_err web_visit_search(struct web_visit *visit,
+enum assay_err web_visit_search(struct present_visit *visit,
                                 const struct search_query *query,
                                 struct search_hits **hits_out);
 

@@ -16,7 +16,7 @@ bool web_short_id_read(struct assay_bytes text,
            prefix_out->type != ASSAY_ID_NODE;
 }
 
-enum assay_err web_short_id_find(struct web_visit *visit,
+enum assay_err web_short_id_find(struct present_visit *visit,
                                  const struct assay_id_prefix *prefix,
                                  struct assay_id *id_out)
 {
@@ -30,7 +30,7 @@ enum assay_err web_short_id_find(struct web_visit *visit,
     for (size_t i = 0; err == ASSAY_OK && i < count && count <= CANDIDATES_MAX;
          i++) {
         err = store_view_by_id(visit->view, &ids[i], &row);
-        if (err == ASSAY_OK && web_visit_shows(visit, &row)) {
+        if (err == ASSAY_OK && present_visit_shows(visit, &row)) {
             ids[shown_count++] = ids[i];
         }
     }

@@ -6,7 +6,7 @@
 #ifndef ASSAY_WEB_ROOM_SHORT_ID_H
 #define ASSAY_WEB_ROOM_SHORT_ID_H
 
-#include "visit.h"
+#include "present/readers/visit.h"
 
 /* Whether a text is the beginning of an id, and not a whole one. */
 bool web_short_id_read(struct assay_bytes text,
@@ -14,7 +14,7 @@ bool web_short_id_read(struct assay_bytes text,
 
 /* ASSAY_E_NOT_FOUND unless exactly one record fits; the view's errors. */
 ASSAY_MUST_CHECK
-enum assay_err web_short_id_find(struct web_visit *visit,
+enum assay_err web_short_id_find(struct present_visit *visit,
                                  const struct assay_id_prefix *prefix,
                                  struct assay_id *id_out);
 

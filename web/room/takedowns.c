@@ -37,7 +37,7 @@ static enum assay_err add_wordings(struct web_takedowns *takedowns,
 }
 
 enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
-                                   struct web_visit *visit)
+                                   struct present_visit *visit)
 {
     struct store_view *view = visit->visibility->view;
     struct assay_id desk = {{0}};
@@ -52,7 +52,7 @@ enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
 
     while (err == ASSAY_OK &&
            (err = store_heard_next_desk(view, &desk)) == ASSAY_OK) {
-        if (web_visit_is_of(visit, &desk)) {
+        if (present_visit_is_of(visit, &desk)) {
             err = store_choice_list_heard(view, &desk, &takedowns->ids);
         }
     }
@@ -84,7 +84,7 @@ const char *web_takedowns_word(struct web_takedowns *takedowns,
     if (store_cover_find(takedowns->visit->visibility, &row->record, NULL)) {
         return "hidden";
     }
-    if (web_visit_shows(takedowns->visit, row)) {
+    if (present_visit_shows(takedowns->visit, row)) {
         return row->is_erased ? "erased" : "restored";
     }
     if (web_takedowns_would_show(takedowns, row)) {
@@ -100,7 +100,7 @@ enum assay_err web_takedowns_end(struct web_takedowns *takedowns)
     return takedowns->unhidden.err;
 }
 
-enum assay_err web_takedowns_find(struct web_visit *visit,
+enum assay_err web_takedowns_find(struct present_visit *visit,
                                   const struct assay_id *claim,
                                   struct store_takedown *takedown_out)
 {
@@ -127,7 +127,7 @@ enum assay_err web_takedowns_find(struct web_visit *visit,
     return err;
 }
 
-enum assay_err web_takedowns_version(struct web_visit *visit,
+enum assay_err web_takedowns_version(struct present_visit *visit,
                                      uint64_t *version_out)
 {
     struct store_view *view = visit->visibility->view;

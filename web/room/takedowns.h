@@ -6,13 +6,13 @@
 #ifndef ASSAY_WEB_ROOM_TAKEDOWNS_H
 #define ASSAY_WEB_ROOM_TAKEDOWNS_H
 
+#include "present/readers/visit.h"
 #include "store/chain/takedown.h"
 #include "store/public/visibility.h"
-#include "visit.h"
 
 /* Lives within a visit. */
 struct web_takedowns {
-    struct web_visit *visit;
+    struct present_visit *visit;
     struct store_visibility unhidden; /* The room as if nothing were hidden. */
     struct assay_buffer ids;          /* Of the records in question, sorted. */
 };
@@ -20,7 +20,7 @@ struct web_takedowns {
 /* End it also after a failure. */
 ASSAY_MUST_CHECK
 enum assay_err web_takedowns_begin(struct web_takedowns *takedowns,
-                                   struct web_visit *visit);
+                                   struct present_visit *visit);
 
 /* Whether the room would show a record if nothing were hidden. */
 bool web_takedowns_would_show(struct web_takedowns *takedowns,
@@ -38,13 +38,13 @@ enum assay_err web_takedowns_end(struct web_takedowns *takedowns);
 /* Finds the takedown without which the room would show a claim.
  * ASSAY_E_NOT_FOUND for any other id, such as a draft's. */
 ASSAY_MUST_CHECK
-enum assay_err web_takedowns_find(struct web_visit *visit,
+enum assay_err web_takedowns_find(struct present_visit *visit,
                                   const struct assay_id *claim,
                                   struct store_takedown *takedown_out);
 
 /* A number that changes whenever a decision is made, is undone or falls. */
 ASSAY_MUST_CHECK
-enum assay_err web_takedowns_version(struct web_visit *visit,
+enum assay_err web_takedowns_version(struct present_visit *visit,
                                      uint64_t *version_out);
 
 #endif

@@ -9,9 +9,9 @@
 #include "../problem.h"
 #include "../query.h"
 #include "../room/desk_room.h"
-#include "../room/visit.h"
 #include "contacts.h"
 #include "moved.h"
+#include "present/readers/visit.h"
 
 #include <stdio.h>
 
@@ -64,7 +64,7 @@ static enum assay_err answer_asset(const struct web_request *request,
 }
 
 /* The words that the pages have, which may differ from the built-in file. */
-static enum assay_err answer_messages(const struct web_room *room,
+static enum assay_err answer_messages(const struct present_room *room,
                                       const struct web_request *request,
                                       struct web_response *response)
 {
@@ -107,7 +107,7 @@ static enum assay_err answer_app(const struct web_request *request,
     return ASSAY_OK;
 }
 
-static enum assay_err answer_with(struct web_visit *visit,
+static enum assay_err answer_with(struct present_visit *visit,
                                   const struct web_request *request,
                                   struct web_response *response)
 {
@@ -115,14 +115,15 @@ static enum assay_err answer_with(struct web_visit *visit,
                                    ? web_api_answer(visit, request, response)
                                    : web_pages_answer(visit, request, response);
 
-    return web_visit_err(visit) != ASSAY_OK ? web_visit_err(visit) : err;
+    return present_visit_err(visit) != ASSAY_OK ? present_visit_err(visit)
+                                                : err;
 }
 
-static enum assay_err answer_visitor(const struct web_room *room,
+static enum assay_err answer_visitor(const struct present_room *room,
                                      const struct web_request *request,
                                      struct web_response *response)
 {
-    struct web_visit visit;
+    struct present_visit visit;
     uint64_t as_of_s = STORE_NOW;
 
     if (request->visit != NULL && request->visit->room == room) {
@@ -134,11 +135,11 @@ static enum assay_err answer_visitor(const struct web_room *room,
                     "2025-10-12T14:03:00Z.");
         return ASSAY_OK;
     }
-    enum assay_err err = web_visit_begin(&visit, room, as_of_s);
+    enum assay_err err = present_visit_begin(&visit, room, as_of_s);
 
     if (err == ASSAY_OK) {
         err = answer_with(&visit, request, response);
-        web_visit_end(&visit);
+        present_visit_end(&visit);
     }
     return err;
 }
@@ -150,7 +151,7 @@ static bool is_allowed(const struct web_request *request)
             !is_below(request, ASSETS) && !web_api_has(request->path));
 }
 
-static bool is_desk_app(const struct web_room *room,
+static bool is_desk_app(const struct present_room *room,
                         const struct web_request *request)
 {
     return room->desk != NULL && room->team == NULL &&
@@ -158,7 +159,7 @@ static bool is_desk_app(const struct web_room *room,
            !is_below(request, "/" STORE_DESKS_FOLDER);
 }
 
-static enum assay_err answer_in(const struct web_room *room,
+static enum assay_err answer_in(const struct present_room *room,
                                 const struct web_request *request,
                                 struct web_response *response)
 {
@@ -200,7 +201,7 @@ static enum assay_err answer_desk_room(const struct web_desk_room *desk_room,
     return ASSAY_OK;
 }
 
-static enum assay_err answer_here(const struct web_room *room,
+static enum assay_err answer_here(const struct present_room *room,
                                   const struct web_request *request,
                                   struct web_response *response)
 {
@@ -215,7 +216,8 @@ static enum assay_err answer_here(const struct web_room *room,
     return err == ASSAY_E_NOT_FOUND ? answer_in(room, request, response) : err;
 }
 
-void web_answer(const struct web_room *room, const struct web_request *request,
+void web_answer(const struct present_room *room,
+                const struct web_request *request,
                 struct web_response *response)
 {
     enum assay_err err = ASSAY_E_NOT_FOUND;

@@ -6,11 +6,12 @@
 #define ASSAY_WEB_SITE_ANSWER_H
 
 #include "../request.h"
-#include "../room/room.h"
+#include "present/readers/room.h"
 
 /* Fills a response, with a problem (problem.h) if anything fails. The thread
  * must hold no view of the ledger. */
-void web_answer(const struct web_room *room, const struct web_request *request,
+void web_answer(const struct present_room *room,
+                const struct web_request *request,
                 struct web_response *response);
 
 /* The server's one thread for all connections calls the following, so they must

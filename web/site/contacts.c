@@ -5,7 +5,7 @@
 #include "../html/messages.h"
 #include "../problem.h"
 #include "../query.h"
-#include "../room/visit.h"
+#include "present/readers/visit.h"
 #include "store/teams/counted.h"
 #include "store/teams/known_nodes.h"
 #include "workflow/partners/request.h"
@@ -15,7 +15,7 @@
 #define TEAM_FOLDER "team/"
 
 /* A link may be to a page in any language. */
-static const char *path_of(const struct web_room *room,
+static const char *path_of(const struct present_room *room,
                            const struct web_request *request)
 {
     const char *path = request->path + 1;
@@ -54,11 +54,11 @@ static enum assay_err put_json(struct web_response *response, json_t *document)
     return ASSAY_OK;
 }
 
-static enum assay_err find_team(const struct web_visit *visit,
+static enum assay_err find_team(const struct present_visit *visit,
                                 struct assay_bytes id,
                                 struct assay_id *team_out)
 {
-    const struct web_room *room = visit->room;
+    const struct present_room *room = visit->room;
     struct store_teams own = {NULL, 0};
     enum assay_err err = store_own_teams(room->ledger, visit->view, &own);
 
@@ -78,26 +78,26 @@ static enum assay_err find_team(const struct web_visit *visit,
 
 /* The contact is read in the team's own room, where nothing of it is missing
  * unless it is hidden. */
-static enum assay_err write_contact(const struct web_room *room,
+static enum assay_err write_contact(const struct present_room *room,
                                     const struct assay_id *team,
                                     struct web_response *response)
 {
-    struct web_room own = *room;
-    struct web_visit visit;
+    struct present_room own = *room;
+    struct present_visit visit;
     json_t *document = NULL;
 
     own.team = team;
-    enum assay_err err = web_visit_begin(&visit, &own, STORE_NOW);
+    enum assay_err err = present_visit_begin(&visit, &own, STORE_NOW);
     if (err != ASSAY_OK) {
         return err;
     }
-    const bool is_shown = web_visit_shows_team(&visit, team);
+    const bool is_shown = present_visit_shows_team(&visit, team);
 
     err = partners_contact_write(
         visit.view, team, web_desk_node(room->desk),
         assay_bytes_of(room->team != NULL ? room->root_url : room->url),
         &document);
-    web_visit_end(&visit);
+    present_visit_end(&visit);
     if (err == ASSAY_E_NOT_FOUND && is_shown) {
         web_problem(response, 422,
                     "The desk has not added this node. One of its editors "
@@ -107,19 +107,19 @@ static enum assay_err write_contact(const struct web_room *room,
     return err == ASSAY_OK ? put_json(response, document) : err;
 }
 
-static enum assay_err answer_contact(const struct web_room *room,
+static enum assay_err answer_contact(const struct present_room *room,
                                      struct assay_bytes id,
                                      struct web_response *response)
 {
-    struct web_visit visit;
+    struct present_visit visit;
     struct assay_id team;
-    enum assay_err err = web_visit_begin(&visit, room, STORE_NOW);
+    enum assay_err err = present_visit_begin(&visit, room, STORE_NOW);
 
     if (err != ASSAY_OK) {
         return err;
     }
     err = find_team(&visit, id, &team);
-    web_visit_end(&visit);
+    present_visit_end(&visit);
     if (err == ASSAY_E_EXISTS) {
         web_problem(response, 409,
                     "Several desks share this room. Use one desk's link.");
@@ -128,7 +128,7 @@ static enum assay_err answer_contact(const struct web_room *room,
     return err == ASSAY_OK ? write_contact(room, &team, response) : err;
 }
 
-static enum assay_err take_request(const struct web_room *room,
+static enum assay_err take_request(const struct present_room *room,
                                    const struct web_request *request,
                                    struct web_response *response)
 {
@@ -155,14 +155,14 @@ static enum assay_err take_request(const struct web_room *room,
                : err;
 }
 
-static bool is_request(const struct web_room *room,
+static bool is_request(const struct present_room *room,
                        const struct web_request *request)
 {
     return strcmp(request->method, "POST") == 0 &&
            strcmp(path_of(room, request), PARTNERS_REQUESTS_PATH) == 0;
 }
 
-bool web_contacts_have(const struct web_room *room,
+bool web_contacts_have(const struct present_room *room,
                        const struct web_request *request)
 {
     struct assay_bytes id;
@@ -172,7 +172,7 @@ bool web_contacts_have(const struct web_room *room,
             is_contact(path_of(room, request), &id));
 }
 
-enum assay_err web_contacts_answer(const struct web_room *room,
+enum assay_err web_contacts_answer(const struct present_room *room,
                                    const struct web_request *request,
                                    struct web_response *response)
 {
@@ -197,7 +197,7 @@ bool web_contacts_is_for_heir(const struct web_request *request,
            !store_known_nodes_was_removed(view, &moved->team, &moved->node);
 }
 
-enum assay_err web_contacts_answer_heir(const struct web_room *room,
+enum assay_err web_contacts_answer_heir(const struct present_room *room,
                                         struct store_view *view,
                                         const struct store_hosting *moved,
                                         struct web_response *response)

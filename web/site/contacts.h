@@ -7,15 +7,15 @@
 #define ASSAY_WEB_SITE_CONTACTS_H
 
 #include "../request.h"
-#include "../room/room.h"
+#include "present/readers/room.h"
 #include "store/teams/hosted.h"
 
-bool web_contacts_have(const struct web_room *room,
+bool web_contacts_have(const struct present_room *room,
                        const struct web_request *request);
 
 /* For a room with a desk, on a thread that has no view open. */
 ASSAY_MUST_CHECK
-enum assay_err web_contacts_answer(const struct web_room *room,
+enum assay_err web_contacts_answer(const struct present_room *room,
                                    const struct web_request *request,
                                    struct web_response *response);
 
@@ -27,7 +27,7 @@ bool web_contacts_is_for_heir(const struct web_request *request,
 
 /* Answers with the desk's contact at that server, and says who has a copy. */
 ASSAY_MUST_CHECK
-enum assay_err web_contacts_answer_heir(const struct web_room *room,
+enum assay_err web_contacts_answer_heir(const struct present_room *room,
                                         struct store_view *view,
                                         const struct store_hosting *moved,
                                         struct web_response *response);

@@ -3,9 +3,9 @@
 
 #include "../html/messages.h"
 #include "../html/preview.h"
-#include "../room/visit.h"
 #include "answer.h"
 #include "links.h"
+#include "present/readers/visit.h"
 #include "store/captures/remote.h"
 #include "store/inputs.h"
 #include "store/workers.h"
@@ -50,7 +50,7 @@ struct finding {
 struct group {
     struct finding findings[GROUP_MAX];
     size_t count;
-    struct web_visit visit;
+    struct present_visit visit;
     struct store_inputs inputs;
     bool has_missed;
 };
@@ -123,7 +123,7 @@ static bool ask(const struct web_crawl *job, struct group *group,
     (void)store_patience_use(&patience);
     /* Without a visit, the request begins its own, and reports the failure. */
     if (group->visit.room == NULL &&
-        web_visit_begin(&group->visit, job->room, STORE_NOW) == ASSAY_OK) {
+        present_visit_begin(&group->visit, job->room, STORE_NOW) == ASSAY_OK) {
         group->visit.keeps_chains = true;
     }
     web_answer(job->room, &request, &finding->response);
@@ -169,7 +169,7 @@ static void write_group(struct web_crawl *job, struct group *group)
 {
     enum assay_err err = ASSAY_OK;
 
-    web_visit_end(&group->visit);
+    present_visit_end(&group->visit);
     assay_buffer_clear(&group->inputs.list);
     for (size_t i = 0; i < group->count; i++) {
         struct finding *finding = &group->findings[i];
@@ -300,7 +300,7 @@ static void renew_group(struct crawl *crawl, struct web_path *first)
     }
     if (group.visit.room != NULL) {
         store_damaged_merge(&crawl->job->damaged,
-                            web_visit_damaged(&group.visit));
+                            present_visit_damaged(&group.visit));
     }
     (void)pthread_mutex_unlock(&crawl->lock);
     write_group(crawl->job, &group);

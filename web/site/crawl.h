@@ -8,8 +8,8 @@
 
 #include "../api/whole_feed.h"
 #include "../request.h"
-#include "../room/room.h"
 #include "paths.h"
+#include "present/readers/room.h"
 #include "store/damaged.h"
 
 /* Takes one file, on any thread. */
@@ -17,7 +17,7 @@ typedef enum assay_err (*web_crawl_fn)(void *context, struct web_path *path,
                                        const struct web_response *response);
 
 struct web_crawl {
-    const struct web_room *room;
+    const struct present_room *room;
     uint64_t now_s;
     size_t thread_count;
     uint64_t commits; /* Of the ledger, when the paths were marked. */

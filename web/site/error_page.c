@@ -53,9 +53,9 @@ static const char *within_room(const char *path)
 
 static void write_with_look(struct web_page *page, unsigned status)
 {
-    struct web_visit visit;
+    struct present_visit visit;
 
-    if (web_visit_begin(&visit, page->room, STORE_NOW) != ASSAY_OK) {
+    if (present_visit_begin(&visit, page->room, STORE_NOW) != ASSAY_OK) {
         web_page_notice(page, status, key_of(status));
         return;
     }
@@ -64,10 +64,10 @@ static void write_with_look(struct web_page *page, unsigned status)
     page->is_nameless = false;
     web_page_notice(page, status, key_of(status));
     page->visit = NULL;
-    web_visit_end(&visit);
+    present_visit_end(&visit);
 }
 
-bool web_error_page(const struct web_room *room,
+bool web_error_page(const struct present_room *room,
                     const struct web_request *request,
                     const struct web_response *problem, bool may_read,
                     struct web_response *page_out)

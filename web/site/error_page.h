@@ -6,7 +6,7 @@
 #define ASSAY_WEB_SITE_ERROR_PAGE_H
 
 #include "../request.h"
-#include "../room/room.h"
+#include "present/readers/room.h"
 
 /*
  * Fills *page_out with a page in place of a problem (problem.h). False if the
@@ -14,7 +14,7 @@
  * path may be malformed, and needs no decoding. With may_read, the ledger is
  * asked for the room's name and look; the thread must then hold no view.
  */
-bool web_error_page(const struct web_room *room,
+bool web_error_page(const struct present_room *room,
                     const struct web_request *request,
                     const struct web_response *problem, bool may_read,
                     struct web_response *page_out);

@@ -99,7 +99,7 @@ static bool read_id(const char *path, struct assay_id *id_out,
 
 static enum assay_err find_suspects(struct hold *hold)
 {
-    const struct web_room *room = hold->update->room;
+    const struct present_room *room = hold->update->room;
     struct rooms rooms = {.now = {.ledger = room->ledger, .team = room->team}};
     enum assay_err err =
         store_view_begin(room->ledger, STORE_NOW, &rooms.now.view);

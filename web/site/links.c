@@ -4,8 +4,8 @@
 #include "../assets.h"
 #include "../html/messages.h"
 #include "../pages/site_files.h"
-#include "../room/visit.h"
 #include "paths.h"
+#include "present/readers/visit.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/wordings.h"
 #include "store/damaged.h"
@@ -223,8 +223,8 @@ static enum assay_err add_kept_awaited(struct web_links *links,
 enum assay_err web_links_add_wordless(struct web_links *links)
 {
     struct store_takedown takedown = {0};
-    struct web_visit visit = {0};
-    enum assay_err err = web_visit_begin(&visit, links->room, STORE_NOW);
+    struct present_visit visit = {0};
+    enum assay_err err = present_visit_begin(&visit, links->room, STORE_NOW);
 
     while (err == ASSAY_OK &&
            (err = store_takedown_next(visit.visibility->view, NULL,
@@ -240,7 +240,7 @@ enum assay_err web_links_add_wordless(struct web_links *links)
     if (err == ASSAY_OK) {
         err = add_kept_awaited(links, visit.visibility);
     }
-    web_visit_end(&visit);
+    present_visit_end(&visit);
     return assay_allow_not_found(err);
 }
 

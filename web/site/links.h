@@ -6,11 +6,11 @@
 #define ASSAY_WEB_SITE_LINKS_H
 
 #include "../request.h"
-#include "../room/room.h"
+#include "present/readers/room.h"
 
 /* Set room. The caller clears paths. */
 struct web_links {
-    const struct web_room *room;
+    const struct present_room *room;
     struct assay_buffer paths; /* Each ends in a zero. Some may come twice. */
 };
 

@@ -217,7 +217,7 @@ static void refuse(struct assay_bytes room, struct web_response *response)
     web_problem(response, 410, detail);
 }
 
-enum assay_err web_moved_answer(const struct web_room *room,
+enum assay_err web_moved_answer(const struct present_room *room,
                                 const struct web_request *request,
                                 struct web_response *response)
 {
@@ -243,7 +243,7 @@ enum assay_err web_moved_answer(const struct web_room *room,
     return err;
 }
 
-bool web_moved_answer_former(const struct web_room *room,
+bool web_moved_answer_former(const struct present_room *room,
                              const struct web_request *request,
                              struct web_response *response)
 {

@@ -65,7 +65,8 @@ static void add_machine(struct assay_buffer *all)
 }
 
 /* A random one, which fits no notes, if something can't be read. */
-static void find_setting(const struct web_room *room, struct store_view *view,
+static void find_setting(const struct present_room *room,
+                         struct store_view *view,
                          uint8_t setting_out[ASSAY_HASH_SIZE])
 {
     struct assay_buffer all = {0};
@@ -98,7 +99,7 @@ static void find_setting(const struct web_room *room, struct store_view *view,
 /* Takes the notes away, so that a run that breaks off leaves none. */
 static enum assay_err recall(struct run *run)
 {
-    const struct web_room *room = run->update->room;
+    const struct present_room *room = run->update->room;
     struct web_target *target = run->target;
     struct store_view *view = NULL;
     uint8_t setting[ASSAY_HASH_SIZE];

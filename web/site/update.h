@@ -6,11 +6,11 @@
 #ifndef ASSAY_WEB_SITE_UPDATE_H
 #define ASSAY_WEB_SITE_UPDATE_H
 
-#include "../room/room.h"
+#include "present/readers/room.h"
 #include "target.h"
 
 struct web_update {
-    const struct web_room *room;
+    const struct present_room *room;
     struct web_target *target; /* Open, for this run alone. */
     uint64_t now_s;
     bool is_full; /* Believe nothing of earlier runs. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "web/json/fields.h"
+#include "present/json/fields.h"
 
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/verdict.h"
@@ -12,7 +12,7 @@ static const uint8_t salt[ASSAY_SALT_SIZE] = {1};
 static uint8_t buffer[ASSAY_RECORD_MAX];
 static struct assay_cbor_writer writer;
 static struct assay_record record;
-static struct web_fields fields;
+static struct present_fields fields;
 
 static void begin(uint64_t kind)
 {
@@ -28,11 +28,11 @@ static void write_claim(const struct assay_claim *claim)
     assert_int_equal(assay_cbor_writer_finish(&writer, &record.body), ASSAY_OK);
 }
 
-static const struct web_field *find(const char *list, size_t index,
-                                    const char *name)
+static const struct present_field *find(const char *list, size_t index,
+                                        const char *name)
 {
     for (size_t i = 0; i < fields.count; i++) {
-        const struct web_field *field = &fields.items[i];
+        const struct present_field *field = &fields.items[i];
         bool is_list = list == NULL ? field->list == NULL
                                     : field->list != NULL &&
                                           strcmp(field->list, list) == 0;
@@ -47,10 +47,10 @@ static const struct web_field *find(const char *list, size_t index,
     return NULL;
 }
 
-static void assert_text(const struct web_field *field, const char *text)
+static void assert_text(const struct present_field *field, const char *text)
 {
     assert_non_null(field);
-    assert_int_equal(field->type, WEB_FIELD_TEXT);
+    assert_int_equal(field->type, PRESENT_FIELD_TEXT);
     assert_false(field->is_absent);
     assert_int_equal(field->text.len, strlen(text));
     assert_memory_equal(field->text.data, text, strlen(text));
@@ -68,10 +68,10 @@ static void a_claim_has_all_its_fields(void **state)
     claim.place_count = 1;
     claim.places[0].url = assay_bytes_of("https://a.example/");
     write_claim(&claim);
-    assert_int_equal(web_fields_of_body(&record, &fields), ASSAY_OK);
+    assert_int_equal(present_fields_of_body(&record, &fields), ASSAY_OK);
     assert_text(find(NULL, 0, "text"), "The sea is dry.");
     assert_true(find(NULL, 0, "speaker")->is_absent);
-    assert_int_equal(find(NULL, 0, "topics")->type, WEB_FIELD_LIST);
+    assert_int_equal(find(NULL, 0, "topics")->type, PRESENT_FIELD_LIST);
     assert_text(find("topics", 0, NULL), "sea");
     assert_text(find("topics", 1, NULL), "water");
     assert_text(find("places", 0, "url"), "https://a.example/");
@@ -95,8 +95,8 @@ static void the_largest_claim_has_room(void **state)
         claim.places[i].url = assay_bytes_of("https://a.example/");
     }
     write_claim(&claim);
-    assert_int_equal(web_fields_of_body(&record, &fields), ASSAY_OK);
-    assert_in_range(fields.count, ASSAY_LIST_MAX * 6, WEB_FIELDS_MAX);
+    assert_int_equal(present_fields_of_body(&record, &fields), ASSAY_OK);
+    assert_in_range(fields.count, ASSAY_LIST_MAX * 6, PRESENT_FIELDS_MAX);
     assert_text(find("topics", ASSAY_LIST_MAX - 1, NULL), "63");
 }
 
@@ -110,11 +110,11 @@ static void the_gist_is_what_the_record_says(void **state)
     claim.text = assay_bytes_of("The sea is dry.");
     claim.speaker = assay_bytes_of("A sailor");
     write_claim(&claim);
-    gist = web_fields_gist(&record);
+    gist = present_fields_gist(&record);
     assert_int_equal(gist.len, strlen("The sea is dry."));
     assert_memory_equal(gist.data, "The sea is dry.", gist.len);
     record.body = ASSAY_BYTES_NONE;
-    assert_null(web_fields_gist(&record).data);
+    assert_null(present_fields_gist(&record).data);
 }
 
 static void a_kind_of_a_newer_program_has_no_fields(void **state)
@@ -122,9 +122,9 @@ static void a_kind_of_a_newer_program_has_no_fields(void **state)
     (void)state;
     begin(999);
     record.body = assay_bytes_of("\xa1\x00\x01");
-    assert_int_equal(web_fields_of_body(&record, &fields), ASSAY_OK);
+    assert_int_equal(present_fields_of_body(&record, &fields), ASSAY_OK);
     assert_int_equal(fields.count, 0);
-    assert_int_equal(web_fields_of_grant(&record, &fields), ASSAY_OK);
+    assert_int_equal(present_fields_of_grant(&record, &fields), ASSAY_OK);
     assert_int_equal(fields.count, 0);
 }
 
@@ -133,8 +133,8 @@ static void a_body_that_breaks_its_rules_is_refused(void **state)
     (void)state;
     begin(ASSAY_KIND_CLAIM);
     record.body = assay_bytes_of("\xa1\x01\x02");
-    assert_int_not_equal(web_fields_of_body(&record, &fields), ASSAY_OK);
-    assert_null(web_fields_gist(&record).data);
+    assert_int_not_equal(present_fields_of_body(&record, &fields), ASSAY_OK);
+    assert_null(present_fields_gist(&record).data);
 }
 
 int main(void)

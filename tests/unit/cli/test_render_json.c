@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "web/json/chain.h"
+#include "present/json/chain.h"
 
 #include "formats/text/json_dump.h"
 #include "sample_chain.h"
@@ -12,7 +12,7 @@ static enum assay_err write_json(const struct store_chain *chain, FILE *out)
 {
     struct fmt_doc doc = {false};
 
-    return fmt_doc_write(&doc, web_chain_json(&doc, chain), out);
+    return fmt_doc_write(&doc, present_chain_json(&doc, chain), out);
 }
 
 static void assert_text_equals_tree(const struct store_chain *chain,
@@ -22,7 +22,7 @@ static void assert_text_equals_tree(const struct store_chain *chain,
     struct assay_buffer text = {0};
 
     fmt_json_dump(tree, FMT_JSON_COMPACT, &expected);
-    web_chain_dump(chain, &text);
+    present_chain_dump(chain, &text);
     assert_int_equal(text.len, expected.len);
     assert_memory_equal(text.data, expected.data, text.len);
     assay_buffer_clear(&expected);

@@ -20,7 +20,7 @@
 
 static struct test_ledger test;
 static struct node_config config;
-static struct web_room room;
+static struct present_room room;
 static struct node_server *server;
 static atomic_bool is_held;
 static atomic_int costly_count; /* Jobs that have got past their many reads. */
@@ -46,7 +46,7 @@ static void hold(void)
     stopped_count += !goes_on;
 }
 
-static void answer(void *context, const struct web_room *asked,
+static void answer(void *context, const struct present_room *asked,
                    const struct web_request *request,
                    struct web_response *response)
 {

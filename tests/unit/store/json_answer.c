@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "json_answer.h"
 
+#include "present/json/chain.h"
+#include "present/json/record.h"
 #include "testing.h"
-#include "web/json/chain.h"
-#include "web/json/record.h"
 
 static const char *id_at(const json_t *list, size_t index)
 {
@@ -57,7 +57,7 @@ static json_t *chain_of(struct store_view *view, const struct assay_id *id)
                      ASSAY_OK);
     struct fmt_doc doc = {false};
 
-    assert_int_equal(fmt_doc_write(&doc, web_chain_json(&doc, chain), file),
+    assert_int_equal(fmt_doc_write(&doc, present_chain_json(&doc, chain), file),
                      ASSAY_OK);
     rewind(file);
     json_t *document = json_loadf(file, 0, NULL);
@@ -76,7 +76,7 @@ char *json_answer(struct store_view *view, const struct assay_id *id)
 
     if (store_view_by_id(view, id, &row) == ASSAY_OK) {
         assert_int_equal(store_item_fill(view, &row, false, &item), ASSAY_OK);
-        web_record_put_whole(&doc, answer, view, &item);
+        present_record_put_whole(&doc, answer, view, &item);
         if (row.record.payload.kind == ASSAY_KIND_CLAIM) {
             json_object_set_new(answer, "chain", chain_of(view, id));
         }

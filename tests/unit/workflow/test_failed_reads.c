@@ -10,8 +10,8 @@
 static struct web_response get(struct desk *desk, const char *path,
                                struct store_reads *reads)
 {
-    const struct web_room room = {.ledger = desk->ledger,
-                                  .url = "https://harbor.example/"};
+    const struct present_room room = {.ledger = desk->ledger,
+                                      .url = "https://harbor.example/"};
     const struct web_request request = {
         .method = "GET", .path = path, .now_s = desk->now_s};
     struct web_response response = {0};

@@ -15,8 +15,8 @@ static char answer[1 << 20];
 /* The room's answer, until the next call. */
 static const char *get(struct desk *desk, const char *path)
 {
-    const struct web_room room = {.ledger = desk->ledger,
-                                  .url = "https://harbor.example/"};
+    const struct present_room room = {.ledger = desk->ledger,
+                                      .url = "https://harbor.example/"};
     const struct web_request request = {
         .method = "GET", .path = path, .now_s = desk->now_s};
     struct web_response response = {0};

@@ -10,8 +10,8 @@
 #include "formats/fields/body_values.h"
 #include "formats/url/split.h"
 #include "full_check.h"
-#include "web/json/chain.h"
-#include "web/json/record.h"
+#include "present/json/chain.h"
+#include "present/json/record.h"
 #include "workflow/export/claimreview.h"
 
 #include <sodium.h>
@@ -206,7 +206,7 @@ static json_t *newest_record_json(struct desk *desk, enum assay_kind kind)
 
     assert_int_equal(store_item_find(desk_view(desk), &record.id, &row, &item),
                      ASSAY_OK);
-    web_record_put_whole(&doc, object, desk_view(desk), &item);
+    present_record_put_whole(&doc, object, desk_view(desk), &item);
     return object;
 }
 
@@ -243,7 +243,7 @@ static void the_json_of_a_chain_has_every_field(void **state)
     assert_int_equal(
         store_chain_walk(desk_view(desk), NULL, &claim.id, &options, &chain),
         ASSAY_OK);
-    json_t *json = web_chain_json(&doc, chain);
+    json_t *json = present_chain_json(&doc, chain);
     assert_members(at_path(json, "claim"), fmt_claim_fields, &sent.claim);
     assert_members(at_path(json, "claim.places"), fmt_place_fields,
                    sent.claim.places);
