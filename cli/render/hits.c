@@ -134,7 +134,8 @@ static void write_findings(struct cli_term *term,
                       "stale: a source is in doubt");
             put_state(term, verdict->part == ASSAY_PART_STALE, "not counted");
             put_state(term, verdict->part == ASSAY_PART_WITHHELD,
-                      "taken down or hidden, not counted");
+                      chain->has_awaited ? "withheld, not counted"
+                                         : "taken down or hidden, not counted");
             end_with_link(term, verdict->verdict.review_url);
             if (verdict->part != ASSAY_PART_WITHHELD) {
                 write_headline(term, store_words_of(verdict)->headline);

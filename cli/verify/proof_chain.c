@@ -42,7 +42,18 @@ static bool is_desks(const struct assay_proof *proof,
            assay_id_equal(&item->validity.authority->team, desk);
 }
 
-/* A proof doesn't tell whether a withheld verdict is hidden or erased. */
+static bool has_takedown(const struct assay_proof *proof)
+{
+    for (size_t i = 0; i < assay_proof_record_count(proof); i++) {
+        if (assay_proof_record(proof, i)->payload.kind == ASSAY_KIND_TAKEDOWN) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A proof doesn't tell whether a withheld verdict is hidden or erased, nor
+ * whether another desk has only changed it. */
 static void note_loss(const struct assay_proof *proof,
                       struct store_chain *chain,
                       const struct store_chain_verdict *verdict)
@@ -58,7 +69,9 @@ static void note_loss(const struct assay_proof *proof,
     } else if (item->is_retracted || !verdict->is_published) {
         loss = STORE_STATE_RETRACTED;
     } else if (item->body != STORE_BODY_HELD) {
-        loss = STORE_STATE_TAKEN_DOWN;
+        chain->has_awaited = !is_desks(proof, item) && !has_takedown(proof) &&
+                             assay_proof_desk(proof) != nullptr;
+        loss = chain->has_awaited ? STORE_STATE_NONE : STORE_STATE_TAKEN_DOWN;
     }
     store_summary_note_loss(chain, loss, is_desks(proof, item));
 }
@@ -451,16 +464,6 @@ static void take_parts(const struct check *check)
         whole->has_rated_parts |= part.whole->summary.applied.check_count > 0;
         whole->parts[whole->part_count++] = part.whole;
     }
-}
-
-static bool has_takedown(const struct assay_proof *proof)
-{
-    for (size_t i = 0; i < assay_proof_record_count(proof); i++) {
-        if (assay_proof_record(proof, i)->payload.kind == ASSAY_KIND_TAKEDOWN) {
-            return true;
-        }
-    }
-    return false;
 }
 
 enum assay_err cli_proof_shown(const struct assay_proof *proof,

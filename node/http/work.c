@@ -58,6 +58,7 @@ static void answer(struct node_exchange *exchange, struct store_inputs *inputs,
     struct present_room room = *site->room;
     char url[NODE_ENDPOINT_TEXT_MAX + sizeof("http:///")];
 
+    room.is_local = !site->is_public;
     if (room.url == NULL) {
         (void)snprintf(url, sizeof(url), "http://%.*s/", (int)request->host.len,
                        (const char *)request->host.data);

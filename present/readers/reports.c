@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reports.h"
 
+#include "protocol/text.h"
 #include "store/desk/reports.h"
 #include "store/handle.h"
 #include "store/public/visibility.h"
@@ -9,6 +10,7 @@
 
 #include <sodium.h>
 #include <stdlib.h>
+#include <unictype.h>
 
 #define ID_LEN (STORE_REPORT_NAME_SIZE - 1)
 
@@ -46,6 +48,19 @@ static char *json_of(const struct present_report *report, const char *id)
     return text;
 }
 
+static bool is_blank(struct assay_bytes text)
+{
+    for (size_t pos = 0; pos < text.len;) {
+        const uint32_t c = assay_text_next(text, &pos);
+
+        if (c > ' ' && !uc_is_property_white_space(c) &&
+            !assay_text_is_hidden(c)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 bool present_reports_reach(const struct present_visit *visit,
                            const struct assay_id *team)
 {
@@ -63,7 +78,7 @@ enum assay_err present_reports_add(const struct present_visit *visit,
     if (!present_reports_reach(visit, &report->team)) {
         return ASSAY_E_AUTH;
     }
-    if (report->text.len == 0) {
+    if (is_blank(report->text)) {
         return ASSAY_E_MALFORMED;
     }
     if (report->text.len > PRESENT_REPORT_TEXT_MAX ||

@@ -17,6 +17,7 @@ struct present_room {
     const char *title;     /* NULL: none was configured. */
     const char *url;       /* The public address, ending in a slash; or NULL. */
     bool is_static;        /* Written as files: no queries, no forms. */
+    bool is_local;         /* Other sites may not read from it. */
     bool allows_private;   /* In the links that editors give. */
     struct web_desk *desk; /* Only in a node. */
     const struct assay_id *team; /* Whose room it is; NULL: the ledger's. */

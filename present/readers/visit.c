@@ -34,6 +34,7 @@ static enum assay_err begin(struct present_visit *visit,
     if (visibility != NULL) {
         visibility->ledger = room->ledger;
         visibility->team = room->team;
+        visibility->past_s = as_of_s != STORE_NOW ? as_of_s : 0;
         visibility->view = lent;
         visibility->shows_damaged_checks = lent != NULL;
         err = lent != NULL ? ASSAY_OK

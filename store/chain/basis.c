@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "basis.h"
 
+#include "../refs.h"
 #include "../teams/awaited.h"
 #include "../view_memo.h"
+#include "original.h"
+#include "protocol/record/earlier.h"
 #include "protocol/rules/review.h"
 #include "takedown.h"
 #include "version.h"
+#include "withheld.h"
 
 static enum assay_err find(struct store_view *view,
                            const struct assay_record *verdict,
@@ -86,6 +90,89 @@ static enum assay_err find_among(struct store_view *view,
     return ASSAY_E_NOT_FOUND;
 }
 
+/* Moves to the next published verdict that rests on another. */
+static bool next_borrower(struct store_view *view, const struct assay_id *basis,
+                          uint64_t *lsn, struct store_row *row_out)
+{
+    while (store_refs_next(view, basis, ASSAY_KIND_VERDICT, lsn, row_out) ==
+           ASSAY_OK) {
+        if (assay_record_names(&row_out->record, ASSAY_REL_RESTS_ON, basis) &&
+            store_is_published(view, &row_out->record.id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a proof has a later version of a verdict in any case. */
+static bool needs_later_version(struct store_view *view,
+                                const struct assay_id *id)
+{
+    struct store_row later;
+    struct store_row row;
+
+    for (uint64_t lsn = 0; store_refs_next(view, id, ASSAY_KIND_VERDICT, &lsn,
+                                           &later) == ASSAY_OK;) {
+        if (assay_names_earlier(&later.record, id) &&
+            (later.record.body.data != nullptr ||
+             next_borrower(view, &later.record.id, &(uint64_t){0}, &row))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool store_basis_passes_over_versions(struct store_view *view,
+                                      const struct assay_id *id)
+{
+    struct store_view *unmasked = store_view_lowest(view);
+    struct store_original original;
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool is_harmless = false;
+
+    if (store_view_by_id(view, id, &row) != ASSAY_OK ||
+        row.record.body.data != nullptr || row.is_erased ||
+        assay_record_about(&row.record, ASSAY_REL_RESTS_ON) != nullptr) {
+        return false;
+    }
+    while (unmasked != view && next_borrower(unmasked, id, &lsn, &row)) {
+        is_harmless =
+            store_item_fill(unmasked, &row, false, &item) == ASSAY_OK &&
+            !assay_basis_has_changed(&item.basis) &&
+            store_basis_follow(unmasked, &item, &original) == ASSAY_OK &&
+            !store_original_outdates(&original);
+        if (!is_harmless) {
+            return false;
+        }
+    }
+    return is_harmless && !needs_later_version(view, id);
+}
+
+static enum assay_err pass_over_versions(struct store_view *view,
+                                         struct assay_basis *first)
+{
+    struct assay_basis last = *first;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (int step = 1; err == ASSAY_OK && step < ASSAY_BASIS_STEPS_MAX &&
+                       last.state == ASSAY_BASIS_HOLDS;
+         step++) {
+        const struct assay_id team = last.team;
+
+        err = store_view_by_id(view, &last.newest, &row);
+        err = err == ASSAY_OK ? find(view, &row.record, &team, &last) : err;
+    }
+    if (err == ASSAY_OK && last.state == ASSAY_BASIS_SUPERSEDED &&
+        store_basis_passes_over_versions(view, &last.id)) {
+        first->state = ASSAY_BASIS_HOLDS;
+        first->is_stale = false;
+    }
+    return err;
+}
+
 /* A room masks what is taken down, so the ratings are read beneath the mask. A
  * verdict that differs from its basis is its desk's own, and stays. */
 enum assay_err store_basis_find(struct store_view *view,
@@ -97,6 +184,9 @@ enum assay_err store_basis_find(struct store_view *view,
     struct assay_basis whole;
     enum assay_err err = find(view, verdict, &of->team, basis_out);
 
+    if (err == ASSAY_OK && basis_out->is_stale && unmasked != view) {
+        err = pass_over_versions(view, basis_out);
+    }
     if (err != ASSAY_OK || basis_out->state != ASSAY_BASIS_HOLDS) {
         return err;
     }

@@ -32,4 +32,10 @@ enum assay_err store_basis_check(struct store_view *view,
                                  const struct assay_id *team,
                                  enum store_basis_obstacle *obstacle_out);
 
+/* Whether a room judges a basis without its later versions, which its proofs
+ * then leave out (RECORDS 9.7): it shows none of them, and beneath the mask
+ * they have kept the rating and outdated no borrower's words. */
+bool store_basis_passes_over_versions(struct store_view *view,
+                                      const struct assay_id *id);
+
 #endif

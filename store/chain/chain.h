@@ -372,6 +372,7 @@ struct store_chain {
     bool has_retracted; /* Or one has lost a sign-off. */
     bool has_erased;
     bool has_withheld; /* The filter leaves one out. */
+    bool has_awaited;  /* Only the proof of its change is here. */
     bool has_unjoined; /* Without a joint standing: one is on an earlier wording
                           that is not joined. */
     /* Where the desk's verdicts on this claim stand: a bit for each state. */

@@ -2,12 +2,15 @@
 #include "chain_findings.h"
 
 #include "../refs.h"
+#include "../teams/awaited.h"
+#include "../view_memo.h"
 #include "protocol/record/earlier.h"
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/holding.h"
 #include "stale_copy.h"
 #include "summary.h"
 #include "system/array.h"
+#include "takedown.h"
 
 #define FIRST_CAP 4
 
@@ -233,6 +236,16 @@ static enum assay_err see(struct store_chain_walk *walk,
     return err;
 }
 
+/* Whether its team has changed a verdict, and has not taken it down. */
+static bool is_awaited(struct store_view *view, const struct store_item *item)
+{
+    return store_awaited_reaches(view, &item->id, ASSAY_PROVED_AMENDED) ==
+               ASSAY_OK &&
+           store_takedown_of_verdict(view, &item->row->record,
+                                     &item->validity.authority->team) ==
+               ASSAY_E_NOT_FOUND;
+}
+
 /* Notes why readers no longer have a verdict, if they don't. */
 static void note_loss(struct store_chain_walk *walk,
                       const struct store_item *item,
@@ -251,11 +264,12 @@ static void note_loss(struct store_chain_walk *walk,
         return;
     }
     if (is_retracted && !item->is_blacked_out) {
-
         loss = STORE_STATE_RETRACTED;
     } else if (is_erased || item->is_blacked_out) {
-
         loss = STORE_STATE_ERASED;
+    } else if (is_awaited(store_view_lowest(walk->view), item)) {
+        loss = STORE_STATE_NONE;
+        walk->chain->has_awaited = true;
     }
     store_summary_note_loss(walk->chain, loss, seen->is_desks);
 }

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../refs.h"
 #include "../rows.h"
-#include "../teams/former.h"
 #include "chain_findings.h"
 #include "original.h"
 #include "protocol/record/earlier.h"
@@ -306,16 +305,6 @@ static enum assay_err fill_parts(struct store_chain_walk *walk,
     return err == ASSAY_OK ? fill_draft(walk, verdict) : err;
 }
 
-/* A room no longer shows its verdicts, but still gives it the credit. */
-static bool is_former_partner(const struct store_chain_walk *walk,
-                              const struct assay_id *team)
-{
-    struct store_former_state state = {.team = *team};
-
-    return store_former_state_get(store_view_lowest(walk->view), &state) ==
-           ASSAY_OK;
-}
-
 static enum assay_err fill_verdict(struct store_chain_walk *walk,
                                    const struct store_chain_findings *findings,
                                    size_t index,
@@ -332,11 +321,6 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
     verdict->is_accepted = finding->is_accepted;
     verdict->is_published = finding->is_published && !verdict->item.is_waiting;
     verdict->is_current = finding->is_current;
-    if (verdict->item.basis.state != ASSAY_BASIS_NONE &&
-        !store_chain_picks(walk, &verdict->item.basis.id) &&
-        !is_former_partner(walk, &verdict->item.basis.team)) {
-        verdict->item.basis_team_name = ASSAY_BYTES_NONE;
-    }
     verdict->is_superseded = finding->is_superseded;
     verdict->signoffs_needed = seen->signoffs_needed;
     verdict->signoffs_count = seen->signoffs_count;

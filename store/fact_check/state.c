@@ -159,6 +159,14 @@ bool store_state_is_lost(const struct store_chain *whole)
 bool store_state_lacks_text(const struct store_chain *whole)
 {
     for (size_t i = 0;
+         whole->state == STORE_STATE_NONE && i <= whole->joined_count; i++) {
+        const struct store_chain *claim = store_chain_at(whole, i);
+
+        if (claim->has_awaited && claim->current == whole->current) {
+            return true;
+        }
+    }
+    for (size_t i = 0;
          whole->state == STORE_STATE_NONE && i < whole->version_count; i++) {
         const struct store_chain_verdict *verdict = whole->versions[i].verdict;
 

@@ -97,17 +97,19 @@ static void look_for_awaited(struct question *question,
 }
 
 /* Only a takedown passes on to other records. Verdicts need the claim that they
- * have rated, so it stays if it was only reworded or withdrawn. */
+ * have rated, so it stays if it was only reworded or withdrawn. So does any
+ * record on a page from before the change. */
 static void look_for_awaited_change(struct question *question,
                                     const struct assay_record *record)
 {
-    const enum assay_proved_level least =
-        record->payload.kind == ASSAY_KIND_CLAIM ? ASSAY_PROVED_REMOVED
-                                                 : ASSAY_PROVED_AMENDED;
+    const struct store_visibility *room = question->visibility;
+    struct store_awaited change = {.on = record->id};
 
-    if (question->visibility->has_awaited &&
-        is_ok(question, store_awaited_reaches(question->visibility->view,
-                                              &record->id, least))) {
+    if (room->has_awaited &&
+        is_ok(question, store_awaited_find(room->view, &change)) &&
+        (change.level >= ASSAY_PROVED_REMOVED ||
+         (record->payload.kind != ASSAY_KIND_CLAIM &&
+          (room->past_s == 0 || change.time_s <= room->past_s)))) {
         look_for_awaited(question, &record->id, false);
     }
 }

@@ -191,7 +191,7 @@ enum assay_err store_in_use_list(struct store_view *view,
 {
     struct search search = {.view = view,
                             .team = &former->team,
-                            .takes_all = former->is_tied ||
+                            .takes_all = !former->is_indirect ||
                                          store_trust_has(view, &former->team) ||
                                          is_chosen(view, &former->team),
                             .formers = formers,

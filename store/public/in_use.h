@@ -19,12 +19,12 @@ struct store_use {
 };
 
 /* Fills an empty array, sorted by claim, with the team's records that have
- * words, their files, and its members' names. Unless the team still counts
- * here, it takes only those that another team's published record names, so that
- * asking about them gives no draft away. Of a team that had no tie, it leaves
- * out those that a partner names which is not among the formers, and has not
- * parted from it. Reads all of the team's records. The view's errors;
- * ASSAY_E_NOMEM. */
+ * words, their files, and its members' names. Pages of the past show all of a
+ * former partner's or ally's. Of another team that doesn't count here, it takes
+ * only those that a published record names, so that asking about them gives no
+ * draft away. It leaves out those that a partner names which is not among the
+ * formers, and has not parted from it. Reads all of the team's records. The
+ * view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_in_use_list(struct store_view *view,
                                  const struct store_former *former,

@@ -5,6 +5,8 @@
 #include "../teams/hosted.h"
 #include "../teams/omitted.h"
 #include "../teams/own_teams_cache.h"
+#include "../teams/team_list.h"
+#include "../teams/ties.h"
 #include "../teams/trust.h"
 #include "../view_cache.h"
 #include "protocol/id_table.h"
@@ -250,6 +252,7 @@ void store_visibility_cache_key(struct store_visibility *visibility,
                                 struct assay_buffer *key)
 {
     read_own(visibility);
+    SYSTEM_ARRAY_ADD(key, visibility->past_s);
     assay_buffer_add_byte(key, visibility->ignores_covers);
     assay_buffer_add_byte(key, visibility->ignores_hidden_teams);
     assay_buffer_add_byte(key, visibility->team != NULL);
@@ -259,6 +262,65 @@ void store_visibility_cache_key(struct store_visibility *visibility,
     for (size_t index = 0; index < visibility->own.count; index++) {
         SYSTEM_ARRAY_ADD(key, visibility->own.ids[index]);
     }
+}
+
+struct past {
+    struct store_visibility *room;
+    struct store_view *view;
+    struct store_teams counted; /* By its rosters and separations. */
+    struct store_team_list shown;
+};
+
+static bool picks_all(void *, const struct store_row *)
+{
+    return true;
+}
+
+/* A tie is no record, so a view of the past also has those that began later.
+ * Nor does it know that a roster has fallen since. */
+static enum assay_err add_if_tied(void *context, const struct store_tie *tie)
+{
+    struct past *past = context;
+    struct assay_alliance alliance;
+
+    if (!tie->counts || tie->since_s > past->room->past_s ||
+        store_teams_have(&past->room->chosen, &tie->team) ||
+        !store_teams_have(&past->counted, &tie->team) ||
+        (tie->sort == STORE_TIE_ALLY &&
+         !(store_visibility_is_ok(
+               past->room,
+               store_alliance_find(past->view, &tie->keeper, &alliance)) &&
+           store_why_withheld(past->room->view, &alliance.record,
+                              STORE_IS_FALLEN) == 0))) {
+        return ASSAY_OK;
+    }
+    return store_team_list_add(&past->shown, &tie->team);
+}
+
+static enum assay_err add_former_teams(struct store_visibility *room)
+{
+    struct past past = {.room = room};
+    enum assay_err err =
+        store_view_mask(room->view, room->past_s,
+                        (struct store_filter){.picks = picks_all}, &past.view);
+
+    if (err == ASSAY_OK) {
+        err = room->team != nullptr
+                  ? store_counted_by_desk(past.view, room->team, &past.counted)
+                  : store_counted_at_home(past.view, &room->own, &past.counted);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < room->chosen.count; i++) {
+        const struct assay_id *team = &room->chosen.ids[i];
+
+        err = store_team_list_add(&past.shown, team);
+        if (err == ASSAY_OK && store_visibility_is_room_of(room, team)) {
+            err = store_ties_walk(past.view, team, add_if_tied, &past);
+        }
+    }
+    store_view_end(past.view);
+    store_teams_clear(&past.counted);
+    store_teams_clear(&room->chosen);
+    return store_team_list_finish(&past.shown, err, &room->chosen);
 }
 
 static void read_teams(struct store_visibility *visibility)
@@ -278,6 +340,9 @@ static void read_teams(struct store_visibility *visibility)
             ? store_counted_by_desk(view, visibility->team, &visibility->chosen)
             : store_counted_at_home_cached(visibility->ledger, view,
                                            &visibility->chosen));
+    if (visibility->past_s != 0) {
+        store_visibility_is_ok(visibility, add_former_teams(visibility));
+    }
     store_visibility_cache_key(visibility, &key);
     if (!store_view_cache_get(view, STORE_QUESTION_COUNTED_TEAMS, &key,
                               counted)) {

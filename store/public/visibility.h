@@ -26,6 +26,7 @@ struct store_visibility {
     struct store_ledger *ledger;
     struct store_view *view;     /* With all bodies. */
     const struct assay_id *team; /* A desk's room; NULL: the ledger's. */
+    uint64_t past_s;     /* Set it to add the teams that were counted then. */
     bool ignores_covers; /* Set it to ask as if nothing were hidden or down. */
     bool ignores_hidden_teams; /* Set it if only records are to be covered. */
     bool admits_fallen_originals; /* For signing their copies again. */

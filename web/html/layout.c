@@ -136,7 +136,7 @@ static void write_masthead(struct web_page *page)
              "data-found='{search.found}'",
              web_page_title(page));
     if (page->room->is_static) {
-        WEB_HTML(html, " data-list='{~}list/'");
+        WEB_HTML(html, " data-list='{~}list/' data-similar='{search.similar}'");
     }
     WEB_HTML(html,
              "><input type='search' name='q' value='{}' dir='auto' "
@@ -183,6 +183,7 @@ static void write_footer(struct web_page *page)
     WEB_HTML(&page->html, "<p>{room.about} "
                           "{language.note}</p>"
                           "<a href='{~}list/'>{list.all}</a> "
+                          "<a href='{~}corrections/'>{list.corrections}</a> "
                           "<a href='{/}feed.atom'>{room.feed}</a>");
     if (!page->room->is_static) {
         WEB_HTML(&page->html, " <a href='{~}thread/'>{paste.title}</a>");

@@ -13,17 +13,18 @@
 static const struct list {
     const char *name;
     const char *heading_key;
+    const char *empty_key;
     unsigned standings;
     bool is_corrected;
     bool is_split_once;
 } lists[] = {
-    {"list", "list.all", 0, false, false},
-    {"checks", "list.checks", SEARCH_STANDINGS_CHECKED, false, true},
-    {"differ", "list.differ", SEARCH_STANDING_BIT(ASSAY_STANDING_CONTESTED),
-     false, false},
-    {"corrections", "list.corrections", 0, true, false},
-    {"open", "list.open", SEARCH_STANDING_BIT(ASSAY_STANDING_NONE), false,
-     true},
+    {"list", "list.all", "empty", 0, false, false},
+    {"checks", "list.checks", "empty", SEARCH_STANDINGS_CHECKED, false, true},
+    {"differ", "list.differ", "none",
+     SEARCH_STANDING_BIT(ASSAY_STANDING_CONTESTED), false, false},
+    {"corrections", "list.corrections", "none", 0, true, false},
+    {"open", "list.open", "none", SEARCH_STANDING_BIT(ASSAY_STANDING_NONE),
+     false, true},
 };
 
 static const struct list *find_list(struct assay_bytes name)
@@ -98,7 +99,7 @@ static void write_list(struct web_page *page, const struct list *list,
     cut_static(hits);
     if (hits->count == 0 && hits->next[0] == '\0' && !hits->is_behind &&
         present_visit_damaged(page->visit)->count == 0) {
-        WEB_HTML(&page->html, "<p>{list.empty}</p>");
+        WEB_HTML(&page->html, "<p>{}</p>", web_word("list", list->empty_key));
     }
     web_hits_write(page, hits, first);
     write_next(page, query->team, list->name, hits);

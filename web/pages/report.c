@@ -1,55 +1,60 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "report.h"
 
+#include "../html/rater.h"
 #include "../html/verdict_walk.h"
 #include "parts.h"
 #include "present/readers/reports.h"
+#include "protocol/reading/ascii.h"
 
 #define DESKS_MAX 32
 #define CLAIM_LEN_MAX 300
 
-/* One record of each desk that has a verdict, and of the claim's own desk. */
+/* Each desk that has a verdict, the claim's own desk, and the site's. */
 struct desks {
-    const struct store_item *items[DESKS_MAX + 1];
+    const struct assay_id *teams[DESKS_MAX + 2];
     size_t count;
 };
-
-static const struct assay_id *team_of(const struct store_item *item)
-{
-    return &item->validity.authority->team;
-}
 
 static bool has_desk(const struct desks *desks, const struct assay_id *team)
 {
     for (size_t i = 0; i < desks->count; i++) {
-        if (assay_id_equal(team, team_of(desks->items[i]))) {
+        if (assay_id_equal(team, desks->teams[i])) {
             return true;
         }
     }
     return false;
 }
 
+static void add_desk(const struct web_page *page, struct desks *desks,
+                     const struct assay_id *team)
+{
+    if (team != nullptr && present_visit_shows_team(page->visit, team) &&
+        !has_desk(desks, team)) {
+        desks->teams[desks->count++] = team;
+    }
+}
+
 static struct desks desks_of(const struct web_page *page,
                              const struct store_chain *chain)
 {
     const struct store_chain_verdict *verdicts[DESKS_MAX];
-    struct desks desks = {.count =
-                              web_verdict_teams(chain, DESKS_MAX, verdicts)};
-    for (size_t i = 0; i < desks.count; i++) {
-        desks.items[i] = &verdicts[i]->item;
+    const size_t count = web_verdict_teams(chain, DESKS_MAX, verdicts);
+    struct desks desks = {};
+    for (size_t i = 0; i < count; i++) {
+        add_desk(page, &desks, &verdicts[i]->item.validity.authority->team);
     }
-    if (present_visit_shows_team(page->visit, team_of(&chain->item)) &&
-        !has_desk(&desks, team_of(&chain->item))) {
-        desks.items[desks.count++] = &chain->item;
-    }
+    add_desk(page, &desks, &chain->item.validity.authority->team);
+    add_desk(page, &desks, present_visit_desk(page->visit));
     return desks;
 }
 
-static bool is_reached(const struct web_page *page,
-                       const struct store_item *item)
+static struct web_value name_of(struct web_page *page,
+                                const struct assay_id *team)
 {
-    return !page->room->is_static &&
-           present_reports_reach(page->visit, team_of(item));
+    return web_desk_name(
+        page, web_rater_label(page->visit, team,
+                              store_team_name(page->visit->view, team)));
 }
 
 static struct assay_bytes posted(const struct web_page *page, const char *name)
@@ -60,10 +65,10 @@ static struct assay_bytes posted(const struct web_page *page, const char *name)
 static void write_contacts(struct web_page *page, const struct desks *desks)
 {
     for (size_t i = 0; i < desks->count; i++) {
-        if (!is_reached(page, desks->items[i])) {
+        if (!present_reports_reach(page->visit, desks->teams[i])) {
             WEB_HTML(&page->html, "<li><small>{}</small>",
-                     web_item_desk(page, desks->items[i]));
-            web_part_contact(page, team_of(desks->items[i]));
+                     name_of(page, desks->teams[i]));
+            web_part_contact(page, desks->teams[i]);
             WEB_HTML(&page->html, "</li>\n");
         }
     }
@@ -76,11 +81,10 @@ static size_t write_choices(struct web_page *page, const struct desks *desks)
     size_t count = 0;
     (void)web_id_read(posted(page, "team"), ASSAY_ID_TEAM, &chosen);
     for (size_t i = 0; i < desks->count; i++) {
-        const struct store_item *item = desks->items[i];
-        if (is_reached(page, item)) {
-            web_part_option(&page->html, web_id(ASSAY_ID_TEAM, team_of(item)),
-                            assay_id_equal(&chosen, team_of(item)),
-                            web_item_desk(page, item));
+        const struct assay_id *team = desks->teams[i];
+        if (present_reports_reach(page->visit, team)) {
+            web_part_option(&page->html, web_id(ASSAY_ID_TEAM, team),
+                            assay_id_equal(&chosen, team), name_of(page, team));
             count++;
         }
     }
@@ -103,7 +107,7 @@ static void write_form(struct web_page *page, const struct desks *desks)
              "<textarea name='text' rows='7' dir='auto' required>\n"
              "{}</textarea></label>\n"
              "<label>{report.contact}<input name='contact' value='{}' "
-             "maxlength='200' autocomplete='email'></label>\n"
+             "maxlength='200' inputmode='email' autocomplete='email'></label>\n"
              "<p class='acts'><button class='primary'>{report.send}"
              "</button></p></form>\n",
              web_text(posted(page, "text")), web_text(posted(page, "contact")));
@@ -128,6 +132,17 @@ static enum assay_err keep(const struct web_page *page,
     return err;
 }
 
+/* Any script may be used, so this asks only for NAME@HOST.END without spaces.
+ */
+static bool may_be_address(struct assay_bytes text)
+{
+    const size_t at = assay_ascii_find(text, 0, "@");
+
+    return at > 0 && assay_ascii_find(text, at + 2, ".") + 1 < text.len &&
+           assay_ascii_find(text, at + 1, "@") >= text.len &&
+           assay_ascii_find(text, 0, " ") >= text.len;
+}
+
 /* Returns the variant of "report.refused", or NULL if the report was kept. */
 static const char *take(struct web_page *page, const struct store_chain *chain,
                         const struct desks *desks)
@@ -135,10 +150,14 @@ static const char *take(struct web_page *page, const struct store_chain *chain,
     struct present_report report = {
         .claim = chain->item.id,
         .text = posted(page, "text"),
-        .contact = posted(page, "contact"),
+        .contact = assay_ascii_trim(posted(page, "contact")),
         .time_s = page->request->now_s,
     };
     enum assay_err err = ASSAY_E_AUTH;
+    if (report.contact.len > 0 && !may_be_address(report.contact)) {
+        page->response->status = 400;
+        return "contact";
+    }
     if (web_id_read(posted(page, "team"), ASSAY_ID_TEAM, &report.team) &&
         has_desk(desks, &report.team)) {
         err = keep(page, report);

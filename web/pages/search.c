@@ -125,11 +125,11 @@ void web_search_page(struct web_page *page)
                                                                        : NULL,
         .topic = asked(page, "topic"),
         .rating = assay_rating_by_name(asked(page, "rating")),
+        .guesses = true,
         .is_joined_once = true,
         .spares_sources = true,
         .after = asked(page, "after"),
     };
-    query.guesses = !query.is_typing;
     query.limit = query.is_typing ? TYPING_COUNT : 0;
     (void)search_sort_by_name(asked(page, "sort"), &query.sort);
 
@@ -138,8 +138,10 @@ void web_search_page(struct web_page *page)
                                       .is_unlisted = true});
     WEB_HTML(&page->html, "<div class='narrow'><h1>{search.title}</h1>\n");
     if (query.topic.len > 0) {
-        WEB_HTML(&page->html, "<p class='said'>{field.topic} {}</p>",
-                 web_name(query.topic));
+        WEB_HTML(&page->html,
+                 "<p class='said'>{field.topic} {} · "
+                 "<a href='{/}feed.atom?topic={}'>{room.feed}</a></p>",
+                 web_name(query.topic), web_query(query.topic));
     }
     if (page->room->is_static) {
         WEB_HTML(

@@ -59,6 +59,7 @@ static void write_about(struct web_page *page, const struct assay_id *team,
         WEB_HTML(html, "</li>\n");
     }
     WEB_HTML(html,
+             "<li><a href='corrections/'>{list.corrections}</a></li>"
              "<li><a href='{/}team/{}/feed.atom'>{room.feed}</a></li>"
              "<li><a href='{/}api/v1/teams/{}/feed.json'>{team.data}</a>"
              "</li></ul>\n",

@@ -98,8 +98,9 @@ static void write_embed(struct web_page *page, const struct store_chain *chain)
              "\" title=\"{card.title}\" width=\"100%\" height=\"340\" "
              "style=\"border:0\"&gt;&lt;/iframe&gt;</code>");
     end_copy(page);
-    /* An integrity check needs a header that plain web servers don't send. */
-    if (!page->room->is_static && page->room->url != NULL) {
+    /* An integrity check needs a header that only a public node sends. */
+    if (!page->room->is_static && !page->room->is_local &&
+        page->room->url != NULL) {
         write_script_tag(page, chain);
     }
     WEB_HTML(&page->html, "</details>\n");

@@ -7,6 +7,7 @@
 #include "protocol/record/earlier.h"
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/publication.h"
+#include "store/chain/basis.h"
 #include "store/peers/proof_queue.h"
 #include "store/public/visibility.h"
 #include "store/refs.h"
@@ -127,6 +128,19 @@ static bool takes_back(struct making *making,
     return false;
 }
 
+static bool is_passed_over(struct making *making,
+                           const struct assay_record *verdict)
+{
+    const struct assay_id *id;
+
+    for (size_t at = 0; (id = assay_next_earlier(verdict, &at)) != nullptr;) {
+        if (store_basis_passes_over_versions(making->visit->view, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether a record is of a counted team, and was public. */
 static bool was_for_readers(struct making *making,
                             const struct assay_record *record)
@@ -160,8 +174,9 @@ static bool belongs(void *context, const struct store_row *row)
                is_on_own(making, &row->record) &&
                was_for_readers(making, &row->record);
     case ASSAY_KIND_VERDICT:
-        return was_for_readers(making, &row->record) ||
-               takes_back(making, &row->record);
+        return (was_for_readers(making, &row->record) ||
+                takes_back(making, &row->record)) &&
+               !is_passed_over(making, &row->record);
     default:
         return false;
     }

@@ -40,6 +40,14 @@ export async function checkCard(browser, { url, ledger, as }) {
     await screenshot(page, "article");
     assert.deepEqual(await page.context().cookies(), []);
   });
+  await check("a frame that is too low still shows the card's link", async () => {
+    const phone = await newPage(browser, { viewport: { width: 358, height: 120 } });
+    await phone.goto(`${url}card/${claim}/`);
+    const { y, height } = await phone.locator("a").boundingBox();
+    assert.ok(await phone.evaluate(() => document.body.offsetHeight > 140));
+    assert.ok(y + height <= 120, `The link ends at ${y + height}.`);
+    await phone.close();
+  });
   await check("an open card follows a correction and a hiding", async () => {
     await page.clock.pauseAt(Date.now() + 3_600_000);
     as("Harbor")(
@@ -118,6 +126,10 @@ export async function checkStatic(page, room) {
     await page.click(".answers a");
     await page.waitForURL(`${site}claim/${ids.arabic}/`);
     assert.ok(await page.$("[href='mailto:checks@inland.example']"));
+    await page.fill("[type=search]", "cargo doubled rumour");
+    await page.locator(`.answers .notice + ul a[href*=${ids.usual}]`).waitFor();
+    await page.fill("[type=search]", "cargo doubled 59");
+    await page.locator(".answers").getByText("No check found").waitFor();
     await page.fill("[type=search]", "CARGO doubled");
     await page.keyboard.press("Enter");
     await page.click("#found a");

@@ -76,6 +76,21 @@ export async function checkLooks(page, room) {
   for (const [name, path] of Object.entries(paths)) {
     await check(`accessible: ${name}`, () => lookAt(page, name, path));
   }
+  await check("a phone clips no hint or filter, in any language", async () => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    for (const folder of ["", "ar/", "de/", "es/", "fr/", "pt/"]) {
+      await page.goto(`${folder}search/?q=generative`);
+      const clipped = await page.$$eval("[type=search], select:not([name=team])", (all) =>
+        all.filter((field) => {
+          const copy = field.cloneNode(true);
+          copy.style.cssText = "position: absolute; width: auto; field-sizing: content";
+          copy.value = field.placeholder ?? field.value;
+          field.after(copy);
+          return copy.offsetWidth > field.offsetWidth + 1;
+        }).map((field) => field.name));
+      assert.deepEqual(clipped, [], folder);
+    }
+  });
   await page.setViewportSize(WIDE);
   await check("print is dark on white, without controls", async () => {
     await page.emulateMedia({ media: "print", colorScheme: "dark" });

@@ -57,7 +57,7 @@ await check("the sample's origin follows the reasons, without scripts", async ()
   await plain.goto(urlOf(sample["ai-roi-95"]));
   assert.match(await plain.innerText(".desks"), /Misleading\s+Why: The 95% is from one small study/);
   assert.deepEqual((await plain.locator("h2").allInnerTexts()).slice(0, 2),
-    ["What 2 desks found", "3 sources, and all lead to one"]);
+    ["What 2 desks found", "3 sources, and the one to which all lead"]);
   assert.match(await plain.innerText(".tree > li > p"), /^Origin The GenAI Divide .* mlq\.ai$/);
   assert.equal(await plain.locator(".tree > li > ul > li").count(), 3);
   const critique = plain.locator(`#${sample["study-critique"]}`);

@@ -201,6 +201,9 @@ await check("a room that doesn't show the original gives neither version", async
     const text = await visible();
     assert.ok(!text.includes(NOTE) && (it.gets || !text.includes("Quillwort")), text);
     assert.ok(it.name !== "a minor edit" || text.includes(THEIRS), text);
+    assert.doesNotMatch(text, /Unnamed desk/);
+    if (it.gets === OURS) assert.match(await page.title(), /^False/);
+    if (it.isStale) assert.doesNotMatch(await page.title(), /^False/);
     assert.equal(text.includes("Nora Sample (since corrected)"), !!it.speaker, text);
     if (it.isOwn) await expectData(2, { ...it, isUnnamed: true });
   }

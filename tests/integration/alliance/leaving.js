@@ -52,13 +52,27 @@ async function placesOfGulls() {
 const isEverywhere = () =>
   until("the check everywhere", async () => (await placesOfGulls()).length === PATHS.length + 2);
 
+/** Lets a second pass in which nothing is received. */
+async function nextSecond() {
+  const second = Math.floor(Date.now() / 1000) + 1;
+  await until("the next second", () => Date.now() / 1000 >= second + 1);
+  return second;
+}
+
+/** @param {number} time */
+const wasContested = async (time) =>
+  (await (await fetch(`${inland.link}api/v1/claims/${pier}/chain.json?as_of=${time}`)).text())
+    .includes('"contested"');
+
 await check("members stop showing a desk that has left", async () => {
   await isEverywhere();
+  const then = await nextSecond();
   await cliff.ann.leaveAlliance(harbor.team);
   await Promise.all([harbor, inland].map((desk) => counts(desk, "Harbor,Inland")));
   assert.deepEqual(await placesOfGulls(), []);
   assert.equal(await standing(inland, pier), "single");
   assert.deepEqual(await inland.ann.news(), []);
+  assert.deepEqual([await wasContested(then), await wasContested(await nextSecond())], [true, false]);
 });
 
 await check("the lists say so, and tell the keeper what to do", async () => {
@@ -86,9 +100,11 @@ await check("a new list keeps the desk, which counts again when it comes back", 
 });
 
 await check("expelling ends the row, and the desk can be admitted again", async () => {
+  const then = await nextSecond();
   await cliff.ann.leaveAlliance(harbor.team);
   await until("the row", async () => (await rows(harbor.ann)).length === 1);
   await harbor.ann.expelDesk(harbor.root, cliff.team);
+  assert.ok(await wasContested(then));
   assert.deepEqual([await leavers(harbor), await rows(harbor.ann)], ["", []]);
   assert.equal((await cliff.ann.joinAlliance(harbor.link, harbor.team)).is_granted, false);
   await admitAll();

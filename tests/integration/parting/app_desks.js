@@ -4,6 +4,9 @@
 import assert from "node:assert/strict";
 
 import { counts, judge, newDesk, newServer, publish } from "../alliance/servers.js";
+import { draft } from "../desk/support.js";
+import { launch, newPage } from "../../browser/harness.js";
+import { checkAt, resultOf } from "../../browser/verify/story.js";
 import { check, newLedger, until } from "../../driver/index.js";
 
 const NAME = "Quentor Vale";
@@ -27,6 +30,33 @@ await check("a former partner's room tells of a third desk's takedown", async ()
   await counts(coast, "Coast");
   await harbor.ann.takeDown(claim, "A minor.");
   await until("the takedown", async () => !(await page(coast, claim)).includes(NAME));
+});
+
+await check("the verifier agrees with a page that awaits a change", async () => {
+  const { claim: ferry, verdict } = await draft(harbor.ann, "The ferry is free.");
+  await harbor.ann.publish(verdict);
+  await until("the check", async () => (await page(inland, ferry)).includes("ferry"));
+  await harbor.ann.endPartner(inland.team);
+  await until("the refusal", () =>
+    /Harbor[^]*refused/.test(inland.ledger.attempt("peers").stdout) &&
+    !harbor.ledger.attempt("peers", "--json").stdout.includes('"is_synced": true'));
+  await harbor.ann.edit({ claim: ferry, from: verdict, verdict: { rationale: "More is known." },
+    cause: "new-facts", what: "News.", publish: true });
+  await until("the notice", async () => {
+    inland.ledger.attempt("sync");
+    return (await page(inland, ferry)).includes("has not received");
+  });
+  const browser = await launch();
+  const reader = await newPage(browser);
+  for (const each of [claim, ferry]) {
+    assert.equal(await checkAt(reader, `${inland.link}claim/${each}/`), "passed");
+  }
+  assert.match(await reader.innerText("#check"), /Verdict not available here/);
+  await reader.reload();
+  await reader.$eval(".notice", (it) => it.prepend("It is true. "));
+  await reader.press("#check a", "Enter");
+  assert.equal(await resultOf(reader), "failed page");
+  await browser.close();
 });
 
 await check("a member's laptop leaves the asking to its server", async () => {

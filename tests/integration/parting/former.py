@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """After a parting, a room learns of corrections by asking the author's public room."""
 
+import re
 import shutil
 
 from newsroom import (AWAITED, NAME, WAYS, Newsroom, has_heard, lend_one_for_each_way,
@@ -88,6 +89,30 @@ def the_side_that_was_left_tells_of_a_second_verdicts_change(folder, start):
     harbor.by_root("edit", claim, "--rating", "true", "--correction", "No.", "--publish")
     inland.sync()
     check(AWAITED in inland.page(claim) and harbor.link in inland.page(claim), "No notice.")
+
+
+def a_change_that_has_not_arrived_is_no_takedown(folder, start):
+    harbor, inland = scene(folder, start)
+    checks = [harbor.check(f"Bell {number} is gone.") for number in range(3)]
+    until(lambda: inland.ledger.has_record(checks[2][1]), "the checks")
+    leave(harbor, inland)
+    (updated, _), (corrected, _), (down, verdict) = checks
+    harbor.by_root("edit", updated, "--rationale", "More.", "--update", "News.", "--publish")
+    harbor.by_root("edit", corrected, "--rating", "true", "--correction", "No.", "--publish")
+    inland.sync()
+    for claim in updated, corrected:
+        check("<title>Verdict not available here" in inland.page(claim), "The title is wrong.")
+        check(not inland.shows(claim, "aken down") and not inland.shows(claim, "taken-down"),
+              "The room tells of a takedown.")
+        proof = inland.ledger.write("a.proof", inland.node.get(f"/api/v1/claims/{claim}/proof")[1])
+        for words in (("chain", claim, "--brief"), ("chain", claim, "--full"),
+                      ("chain", claim, "--json"), ("search", "bell"), ("verify", proof)):
+            text = inland.ledger.attempt(*words).stdout
+            check("is gone" in text and not re.search("taken.down", text, re.I), text)
+    harbor.by_root("edit", down, "--rationale", "More.", "--update", "News.", "--publish")
+    harbor.by_root("takedown", verdict, "--reason", "Libel.")
+    inland.sync()
+    check("<title>Verdict taken down" in inland.page(down), "A takedown isn't told.")
 
 
 def the_side_that_was_left_says_when_the_author_is_gone(folder, start):
@@ -440,12 +465,8 @@ def one_setting_turns_it_off(folder, start):
     check(inland.shows(claim, NAME) and CUT_OFF in inland.page(claim), "It has asked.")
 
 
-def a_draft_is_no_reason_to_ask(folder, start):
+def a_desk_without_checks_is_not_asked(folder, start):
     harbor, inland = scene(folder, start)
-    inland.by_root("team", "profile", "--hold", "yes")
-    claim, verdict = harbor.check("The mill has burnt.")
-    until(lambda: inland.ledger.has_record(verdict), "the check")
-    inland.by_root("verdict", "add", claim, "--rating", "true", "--rationale", "Not yet.")
     inland.part_from(harbor)
     harbor.node.end()
     check("could not be asked" not in " ".join(inland.sync().split()), "It has tried to ask.")
@@ -492,9 +513,10 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       a_thiefs_changes_end_with_the_revocation, objections_and_notes_go_too,
       an_erasure_after_a_withdrawal_arrives, a_members_name_goes,
       copied_reasons_dont_cost_our_page, copied_reasons_are_outdated_by_an_update,
+      a_change_that_has_not_arrived_is_no_takedown,
       a_sources_minor_edit_is_no_change, the_side_that_was_left_tells_of_a_second_verdicts_change,
       the_side_that_was_left_says_when_the_author_is_gone,
       a_restored_ledger_asks_about_everything_again, a_desks_file_has_the_proofs,
-      a_repaired_ledger_goes_on_asking, one_setting_turns_it_off, a_draft_is_no_reason_to_ask,
+      a_repaired_ledger_goes_on_asking, one_setting_turns_it_off, a_desk_without_checks_is_not_asked,
       the_author_sees_a_former_partner_as_unknown, partners_again_get_the_correction_itself,
       the_proof_of_changes_has_no_words_and_no_draft])

@@ -2,8 +2,9 @@
 """A room's owner: choices, confirmed names, readers' reports, split claims."""
 
 import re
+import urllib.parse
 
-from driver import check, main, same, until
+from driver import check, main, new_desk, request, same, until
 from driver.web import Web, answer
 from integration.publishing.drafts import NAMES, Check, refuses_key, words_at
 from integration.room.public import ReadingRoom
@@ -80,7 +81,7 @@ def a_report_reaches_its_team_alone(folder, start):
     refuses_key(room, "only an editor", "ben", "room", "reports", "--done", report["id"])
     room.run("room", "reports", "--closed", code=1)
     room.run("room", "reports", "--done", report["id"])
-    room.get(f"/claim/{claim}/report/", {"team": room.team, "text": text, "contact": "kim-reader"})
+    room.get(f"/claim/{claim}/report/", {"team": room.team, "text": text, "contact": "kim-reader@a.example"})
     room.by("cyd", "room", "reports", "--done", room.json("room", "reports")["reports"][0]["id"])
     check(not words_at(room, ["wrong-year", "kim-reader"]), "the report is still on the disk")
     room.run("room", "reports", code=1)
@@ -88,6 +89,39 @@ def a_report_reaches_its_team_alone(folder, start):
     same([(each["claim"], each["closed_by_name"]) for each in closed],
          [(claim, None), (claim, NAMES["cyd"])])
     check("Closed by the operator" in room.run("room", "reports", "--closed"), "nobody closed it")
+
+
+def a_report_needs_words_and_can_always_go_to_the_sites_desk(folder, start):
+    room = ReadingRoom(folder, start)
+    other, claim = room.other_team("Inland", ("claim", "add", "--text", "The ferry is free."))
+    room.run("trust", "add", other)
+    path = f"/claim/{claim}/report/"
+    same(re.findall(r"<option value=.(team1\w+)", room.get(path)[1].decode()), [room.team])
+    for text, contact, status in ((" \r\n\u00a0\u200b", "", 400), ("Wrong.", "call me", 400),
+                                  ("Wrong.", "kim@", 400), ("Wrong.", " kïm@a.example ", 200)):
+        same(room.get(path, {"team": room.team, "text": text, "contact": contact})[0], status)
+    same([each["contact"] for each in room.json("room", "reports")["reports"]], ["kïm@a.example"])
+
+
+def links_lead_to_corrections_and_feeds_and_a_search_guesses(folder, start):
+    room = ReadingRoom(folder, start)
+    room.by("harbor", "team", "profile", "--hold", "no")
+    claim = room.by("cyd", "claim", "add", "--text", "ASML needs a magnet.", "--topic", "chips")
+    room.by("cyd", "verdict", "add", claim, "--rating", "true", "--rationale", "So.")
+    for path, words in (("/", 'href="./corrections/"'), (f"/team/{room.team}/", 'href="corrections/"'),
+                        ("/search/?topic=chips", "feed.atom?topic=chips"),
+                        ("/differ/", "No check belongs in this list"),
+                        ("/search/?q=ASML+magnet+usage&typing=1", claim)):
+        until(lambda: words in room.get(path)[1].decode(), f"{path}: {words}")
+
+
+def a_room_that_is_not_public_offers_no_script(folder, start):
+    desk = new_desk(folder)
+    claim = desk.add_claim("The ferry is free.")
+    start(desk).ready()
+    url = urllib.parse.urlsplit(desk.run("open", claim, "--no-browser"))
+    page = request(url.netloc, url.path).data
+    check(b"&lt;iframe" in page and b"embed-1.js" not in page, page)
 
 
 def a_split_claim_is_listed_once(folder, start):
@@ -138,4 +172,6 @@ def a_split_claim_is_listed_once(folder, start):
 
 main([choices_outlast_a_repair, only_the_teams_own_file_confirms,
       each_report_stands_once_under_its_desk,
-      a_report_reaches_its_team_alone, a_split_claim_is_listed_once])
+      a_report_reaches_its_team_alone, a_report_needs_words_and_can_always_go_to_the_sites_desk,
+      links_lead_to_corrections_and_feeds_and_a_search_guesses,
+      a_room_that_is_not_public_offers_no_script, a_split_claim_is_listed_once])

@@ -48,7 +48,7 @@ PUBLIC = "Magnets need rare earths."
 DRAFT = "The mayor owns the ferry."
 HIDDEN = "A pupil broke the window."
 ERASED = "A neighbour forged the will."
-CONTACT = "Call me at 5550123"
+CONTACT = "reader5550123@mail.example"
 PAGE = "<p>All about magnets."
 
 ids = {}

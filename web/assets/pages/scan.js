@@ -10,6 +10,9 @@ import { loadPage } from "./load.js";
 const POST_WORDS = 6;
 const POST_SHARE = 0.7;
 
+// Of so many words, a guess overlooks one that is no number.
+const GUESS_WORDS = 3;
+
 /** @type {Map<string, Document>} */
 const pages = new Map();
 
@@ -21,9 +24,10 @@ function wordsOf(text) {
 
 /**
  * @param {string} text
+ * @param {boolean} guesses
  * @returns {(entry: Element) => boolean}
  */
-function matcher(text) {
+function matcher(text, guesses) {
   const address = pageKey(text.trim());
   const isAsked = placeFilter(text.trim());
   const words = wordsOf(text);
@@ -35,7 +39,12 @@ function matcher(text) {
     const spaced = wordsOf(entry.textContent).join(" ");
     // "14nm" finds "14 nm".
     const all = `${spaced} ${spaced.replace(/(\d) (?=\D)/g, "$1")}`;
-    if (words.every((word) => all.includes(word))) return words.length > 0;
+    const lacking = words.filter((word) => !all.includes(word));
+    if (lacking.length === 0) return words.length > 0;
+    if (guesses) {
+      return words.length >= GUESS_WORDS && lacking.length === 1 &&
+        !/\p{N}/u.test(lacking[0]);
+    }
     if (words.length < POST_WORDS) return false;
     const claim = wordsOf(entry.querySelector(".claim")?.textContent);
     const shared = claim.filter((word) => words.includes(word));
@@ -49,9 +58,10 @@ function matcher(text) {
  * @param {string} text
  * @param {number} limit
  * @param {AbortSignal} [signal]
+ * @param {boolean} [guesses]
  */
-export async function scan(url, text, limit, signal) {
-  const matches = matcher(text);
+export async function scan(url, text, limit, signal, guesses = false) {
+  const matches = matcher(text, guesses);
   const found = [];
   while (url && found.length < limit && !signal?.aborted) {
     const page = pages.get(url) ?? (await loadPage(url, signal));

@@ -17,11 +17,16 @@ const PAGE_COUNT = 100;
  * @returns {Promise<(Node | string)[]>}
  */
 async function find(form, words, limit, signal) {
-  const { list, none = "", failed = "" } = form.dataset;
+  const { list, none = "", similar = "", failed = "" } = form.dataset;
   try {
     if (list) {
       const { scan } = await import("./scan.js");
-      return [(await scan(list, words, limit, signal)) ?? none];
+      const exact = await scan(list, words, limit, signal);
+      if (exact) return [exact];
+      const guessed = await scan(list, words, limit, signal, true);
+      const notice = Object.assign(document.createElement("p"),
+        { className: "notice", textContent: similar });
+      return guessed ? [notice, guessed] : [none];
     }
     const query = new URLSearchParams({ q: words, typing: "1" });
     const page = await loadPage(`${form.action}?${query}`, signal);

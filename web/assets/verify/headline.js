@@ -124,7 +124,11 @@ function reasonsForNone(rules, joint) {
     .filter((each) => rules.isAccepted(each) && wasPublic(rules, each));
   const losses = lossesOf(rules, past);
   if (losses.length > 0) {
-    return losses;
+    // Another desk may only have changed its verdict.
+    const kinds = [...rules.proof.records.values()].map(({ kind }) => kind);
+    const mayBeAwaited = rules.desk && losses[0] === "taken-down" &&
+      !kinds.includes(KIND.takedown);
+    return mayBeAwaited ? ["unavailable", ...losses] : losses;
   }
   const parts = surveyParts(rules, claims[0]);
   const isStale = joint.stale.some((each) => subjectOf(each) === claims[0].id);

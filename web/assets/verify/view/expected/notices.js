@@ -8,12 +8,15 @@ import { joinedClaims, successorsOf } from "../../rules/joining.js";
 import {
   isSameButForBlackouts, originalOf, publicTimeOf, unmended, wasPublic,
 } from "../../rules/publication.js";
-import { tidy } from "../shown.js";
+import { marked, tidy } from "../shown.js";
 import { NOTICES_MAX, notesAtTop } from "./changes.js";
 import { join, link, optional, required, signed } from "./page.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, Page } from "./page.js" */
+
+const DAY_S = 86_400;
+const DAYS_MAX = 20_000;
 
 /** @type {(page: Page) => Item} */
 function fileNotice(page) {
@@ -170,6 +173,43 @@ function takedown(page) {
   return !claim.body && optional([...lines, say("down.title")]);
 }
 
+/**
+ * Whether a line says that a desk's change has not arrived, or can't, as in
+ * web/pages/other_desks.c. Only the room knows the day and the desk's site.
+ * @type {(page: Page, record: SignedRecord, shown: string) => boolean}
+ */
+function tellsOfDesk(page, record, shown) {
+  const { rules, say } = page;
+  const name = page.deskName(record);
+  const [address] = /https?:[^\s\uFDD1]+\/claim\/claim1\w+\//.exec(shown) ?? [];
+  const end =
+    address && marked(`link ${address}`, say("awaited.link", { name }));
+  /** @type {(key: string, date: string) => string} */
+  const lineOf = (key, date) => tidy(join([say(key, { name, date }), end]));
+  const since =
+    Math.min(...[...rules.proof.records.values()].map((it) => it.time));
+
+  return ["awaited.text", "awaited.cut-off"].some((key) => {
+    const fits =
+      lineOf(key, "\0").split("\0").every((it) => shown.includes(it));
+    for (let time = Date.now() / 1000 + DAY_S, step = 0;
+      fits && time > since - DAY_S && step < DAYS_MAX; time -= DAY_S, step++) {
+      if (shown === lineOf(key, page.day(Math.floor(time)))) return true;
+    }
+    return false;
+  });
+}
+
+/** At most one line for each other desk. @type {(page: Page) => Item[]} */
+function otherDesks(page) {
+  const { rules } = page;
+  const records = [...new Map([...rules.proof.records.values()]
+    .filter((each) => !rules.isDesks(each))
+    .map((each) => [rules.authorOf(each)?.team, each])).values()];
+  return records.map(() => optional((shown) =>
+    records.some((each) => tellsOfDesk(page, each, shown))));
+}
+
 /** @type {(page: Page) => Item[]} */
 export function stateNotices(page) {
   const { rules, say, claim } = page;
@@ -181,6 +221,7 @@ export function stateNotices(page) {
     // The proof has no wording of a team that the room doesn't show.
     !rules.isAccepted(claim) && optional([say("claim.corrected-elsewhere")]),
     takedown(page),
+    ...otherDesks(page),
   ];
 }
 
