@@ -16,7 +16,7 @@ ctest sets the environment. To run a script without ctest, set:
 
     PYTHONPATH             tests:tests/conformance/interop
     ASSAY_BIN, ASSAYD_BIN  the programs; by default those of build/debug
-    ASSAY_SET_CLOCK        libassay_set_clock.so, if the test has a Clock
+    ASSAY_SET_CLOCK        libassay_set_clock.so; by default that of the same build
     ASSAY_TEST_TIMEOUT     the seconds after which a wait fails; by default 120
     ASSAY_ONLY             runs only the tests whose names contain this text
 """

@@ -4,12 +4,13 @@
 import os
 import pathlib
 import struct
+import sys
 import time
 
-from .programs import SOURCE, preloading
+from .programs import ASSAY, preloading
 
-LIBRARY = os.environ.get(
-    "ASSAY_SET_CLOCK", f"{SOURCE}/build/debug/tests/driver/libassay_set_clock.so")
+BUILD = pathlib.Path(ASSAY).parents[1]
+LIBRARY = os.environ.get("ASSAY_SET_CLOCK", f"{BUILD}/tests/driver/libassay_set_clock.so")
 
 
 class Clock:
@@ -30,6 +31,7 @@ class Clock:
         with self.path.open("r+b") as file:
             file.seek(8 * index)
             file.write(struct.pack("=q", value))
+        sys.audit("driver.clock", struct.unpack("=5q", self.path.read_bytes()))
 
     def set(self, ahead_s):
         """Sets the wall clock ahead of the real time, as if that time had passed."""

@@ -5,6 +5,7 @@ import queue
 import re
 import signal
 import subprocess
+import sys
 import threading
 
 from . import http_client
@@ -41,6 +42,7 @@ class Node:
             errors="backslashreplace",
             **popen,
         )
+        sys.audit("driver.started", self.process.pid, self.process.args)
         self.lines = queue.Queue()
         self.found = None  # What its ready file said.
         self.seen = []

@@ -5,6 +5,7 @@ import json
 import os
 import pathlib
 import subprocess
+import sys
 
 from . import json_form
 from .checks import TIMEOUT_S, NothingFound, check, fail
@@ -20,6 +21,7 @@ def execute(command, code=None, stdin=None, text=True, timeout=TIMEOUT_S,
     given = {"stdin": subprocess.DEVNULL} if stdin is None else {"input": stdin}
     done = subprocess.run(command, capture_output=True, text=text, check=False,
                           timeout=timeout, **given, **more)
+    sys.audit("driver.printed", done.stdout)  # For stories/runner/script.py.
     if code is not None:
         codes = code if isinstance(code, tuple) else (code,)
         why = (f"exit {done.returncode}, wanted {code}: {command}: "

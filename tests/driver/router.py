@@ -59,6 +59,10 @@ class Host:
             link set dev eth0 up
             route add default via {self.router}\n""")
 
+    def remove(self):
+        system("ip", "link", "delete", self.name)
+        system("ip", "netns", "delete", self.name)
+
     def __repr__(self):
         return self.name
 

@@ -23,6 +23,5 @@ assay_script_test(NAME website_large LABELS extra TIMEOUT 600
   COMMAND env ASSAY_TEST_TIMEOUT=480 ${python} large.py)
 assay_script_test(NAME website_desk
   COMMAND sh ../../browser/run.sh desk.js)
-assay_script_test(NAME website_year LABELS extra COMMAND ${python} year.py)
 assay_script_test(NAME website_proposals LABELS extra
   COMMAND sh ../../browser/run.sh proposals.js)

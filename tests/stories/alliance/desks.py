@@ -28,9 +28,9 @@ def bytes_of(name):
 class Desk(Host):
     """Its checks begin as drafts, as in the desk app."""
 
-    def __init__(self, number, programs=TODAY):
+    def __init__(self, number, programs=TODAY, folder=FOLDER):
         super().__init__(number)
-        self.ledger = Ledger(FOLDER, self.name, programs)
+        self.ledger = Ledger(folder, self.name, programs)
         self.link = f"http://{self.host}:8420/"
         self.title = f"Desk {number}"
         self.has_room = True
@@ -42,6 +42,13 @@ class Desk(Host):
         self.start()
         self.wait_until_ready()
         self.node = self.ledger.run("status").split()[0]
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        stop([self], signal.SIGKILL)
+        self.remove()
 
     def run(self, *words, code=0):
         """A command that may call other machines."""

@@ -1,6 +1,3 @@
 # SPDX-License-Identifier: Apache-2.0
-# Short stories of one check with drafts and schedules, against a model of what
-# the desk last approved.
-set(stories "${ASSAY_PYTHON3}" -B stories.py)
-assay_script_test(NAME drafts_few TIMEOUT 600 COMMAND ${stories} --few)
-assay_script_test(NAME drafts LABELS extra TIMEOUT 3000 COMMAND ${stories})
+assay_stories(drafts_few TIMEOUT 600 PLAY --set few --quick)
+assay_stories(drafts LABELS extra TIMEOUT 3000)

@@ -1,20 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """A desk's server, a laptop and a partner, and each act as the manual has it."""
 
-import json
 import shutil
-import time
 
-from driver import Clock, Ledger, check, until
+from driver import check, until
+from stories.shared.reading import current_verdict, listed
+from stories.shared.world import HOUR_S, carry
 
-import model
+from . import model
 
-HOUR = 3600
 BELL = "The bell has rung."
-
-
-def listed(ledger, what):
-    return json.loads(ledger.run("--json", "list", what, code=(0, 1)))["records"]
 
 
 def claims(ledger):
@@ -29,58 +24,44 @@ def options(fields):
 class Desk:
     """Ben is a checker. Eve edits on the server and Lou on the laptop."""
 
-    def __init__(self, folder, start):
-        self.start, self.clock = start, Clock(folder)
-        self.began, self.ahead_s = int(time.time()), 0
-        self.server, self.laptop, self.partner = (
-            Ledger(folder, name, env=self.clock.env).init()
-            for name in ("server", "laptop", "partner"))
-        self.server.new_team("Harbor", "--signoffs", 1)
+    def __init__(self, world):
+        self.world, self.began = world, world.now_s()
+        self.server, self.laptop = world.desk("harbor", "--signoffs", 1), world.ledger("laptop")
         self.server.add_member("ben", "checker", by="harbor")
         for ledger, editor in (self.server, "eve"), (self.laptop, "lou"):
             self.server.add_member(editor, "editor", "--signoffs", 0, by="harbor")
             ledger.editor = editor
         self.server.by("harbor", "desk", "add")
-        self.partner.new_team("Valley")
-        self.partner.trust(self.server.team)
-        self.partner.run("import", self.server.export("export", "--all"))
+        self.partner = world.desk("valley").trust(self.server.team)
+        carry(self.server, self.partner)
         self.partner.run("room", "show", self.server.team)
         self.schedule = None
-
-    def serve(self, ledger):
-        node = self.start(ledger, "--allow=open", "--http=127.0.0.1:0")
-        node.ready()
-        return node
 
     def part(self):
         """The laptop becomes a desk node, gets everything, and goes away."""
         shutil.copytree(self.server.path / "keys", self.laptop.path / "keys", dirs_exist_ok=True)
         self.laptop.trust(self.server.team)
-        self.laptop.run("import", self.server.export("export", "--all", "--unpublished"))
+        carry(self.server, self.laptop, "--unpublished")
         self.laptop.by("lou", "desk", "add")
-        self.server.run("import", self.laptop.export("export", "--all", "--unpublished"))
+        carry(self.laptop, self.server, "--unpublished")
 
     def sync(self, ledger, other):
-        node = self.serve(other)
-        ledger.run("sync", node.address())
-        node.end()
-
-    def wait(self, seconds):
-        self.ahead_s += seconds
-        self.clock.set(self.ahead_s)
+        self.world.serve(other)
+        ledger.run("sync", other.node.address())
+        other.node.end()
 
     def time_of(self, hour):
-        return self.began + hour * HOUR - 600
+        return self.began + hour * HOUR_S - 600
 
     def pass_hours(self, ledger, now, count=1):
         """A second schedule, for a bit later, tells when the node has done its work."""
         bell = ledger.add_claim(f"{BELL} {now}", by=ledger.editor)
         last = ledger.by(ledger.editor, "publish", bell, "--at", self.time_of(now + count) + 60)
-        node = self.serve(ledger)
-        self.wait(count * HOUR)
+        node = self.world.serve(ledger).desk.node
+        self.world.pass_time(count * HOUR_S)
 
         def has_rung():
-            self.clock.skip(1)  # The node waits for the nodes that it remembers.
+            self.world.clock.skip(1)  # The node waits for the nodes that it remembers.
             return any("event=published" in line and last in line for line in node.drained())
 
         until(has_rung, "the hour passes", pause_max_s=0.02)
@@ -106,8 +87,7 @@ class Desk:
             return self.command_on_draft(ledger, meant, act, fields)
         claim, kind = self.claim_id(ledger, meant), act.rstrip("+")
         if act == "retract":
-            verdict = next(each["id"] for each in listed(ledger, "verdicts")
-                           if each["version"]["state"] == "current")
+            verdict = current_verdict(listed(ledger, "verdicts"))
             return ledger.editor, ["retract", verdict, "--versions", "--reason=We erred."]
         words = {"first": ["verdict", "add", claim], "restate": ["claim", "correct", claim],
                  "announce": ["publish", claim],

@@ -5,9 +5,10 @@ import json
 import pathlib
 
 from driver import check, found_in
+from stories.shared.reading import listed
 
-import model
-from desk import claims, listed
+from . import model
+from .desk import claims
 
 LISTS = ["/", "/list/", "/feed.atom", "/corrections/", "/corrections/feed.atom"]
 MARKERS = model.markers([model.typed(act, turn, "") for act in model.ACTS for turn in range(26)])
@@ -21,7 +22,7 @@ def forbidden(text, meant, allowed):
 def judge_export(ledger, meant):
     text = pathlib.Path(ledger.export("export", "--all")).read_bytes().decode(errors="replace")
     wrong = forbidden(text, meant, meant.approved | meant.escaped)
-    check(not wrong, f"the export of the {ledger.path.name} has {wrong}")
+    check(not wrong, f"the export of {ledger.path.name} has {wrong}")
 
 
 def counting(chain):
@@ -30,11 +31,13 @@ def counting(chain):
             for each in chain["verdicts"] if each["version"]["state"] == "current"]
 
 
-def judge_room(node, wordings, meant):
-    room = f"the room of the {node.ledger.path.name}"
+def judge_room(desk, ledger, meant):
+    """Starts the ledger's node."""
+    served, room = desk.world.serve(ledger), f"the room of {ledger.path.name}"
+    wordings = [each["id"] for each in claims(desk.server)]
     chains = [f"/api/v1/claims/{each}/chain.json" for each in wordings]
     pages = [f"/claim/{each}/" for each in wordings]
-    texts = {path: node.get(path)[1].decode() for path in LISTS + pages + chains}
+    texts = {path: served.page(path) for path in LISTS + pages + chains}
     for path, text in texts.items():
         wrong = forbidden(text, meant, set() if meant.is_down else meant.approved)
         check(not wrong, f"{room} has {wrong} at {path}")
@@ -48,12 +51,10 @@ def judge_room(node, wordings, meant):
 
 
 def judge_readers(desk, meant):
-    wordings = [each["id"] for each in claims(desk.server)]
-    node = desk.serve(desk.server)
-    judge_room(node, wordings, meant)
-    desk.partner.run("sync", node.address())
-    node.end()
-    judge_room(desk.serve(desk.partner), wordings, meant)
+    judge_room(desk, desk.server, meant)
+    desk.partner.run("sync", desk.server.node.address())
+    desk.server.node.end()
+    judge_room(desk, desk.partner, meant)
     desk.partner.node.end()
     judge_export(desk.partner, meant)
     wrong = found_in(desk.partner, MARKERS - meant.approved - meant.escaped)

@@ -183,6 +183,12 @@ class Check:
         for draft in self.drafts:
             draft.hour = None
 
+    def hold_schedules(self):
+        """After a restore, an editor has to schedule them again."""
+        self.is_plan_left |= any(each.hour for each in self.drafts)
+        for draft in self.drafts:
+            draft.hour = None
+
     def hour(self):
         self.now += 1
         for draft in [each for each in self.drafts if each.hour == self.now]:

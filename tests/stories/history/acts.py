@@ -4,7 +4,7 @@
 import csv
 import io
 
-import model
+from . import model
 
 COLUMNS = ["claim", "word", "url", "published", "speaker", "assay-headline",
            "rationale", "sources"]

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Compares what a surface says with the model."""
 
-import model
+from . import model
 
 
 def differences(story, check, seen):

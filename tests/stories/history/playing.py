@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Plays many stories in one ledger, turn by turn, and notes the ids of each."""
 
-import json
 import random
 
-from driver import new_desk
+from stories.runner import area
+from stories.shared.reading import listed, subject
+from stories.shared.world import carry
 
-import model
-from acts import ACTS, Move, importing, row
+from . import model
+from .acts import ACTS, Move, importing, row
 
 
 def invented(letters, syllables=6):
@@ -16,13 +17,13 @@ def invented(letters, syllables=6):
                    for _ in range(syllables)).title()
 
 
-class Story:
-    """One check. In "a,b|c", b and c are done on two nodes that are apart."""
+class Story(area.Story):
+    """One check."""
 
     def __init__(self, title):
-        self.title = title
-        self.acts = title.replace("|", ",").split(",")
-        self.apart = 2 if "|" in title else 0
+        super().__init__(title)
+        self.turn = 0
+        self.apart = False  # Its last two acts have missed each other.
         letters = random.Random(title)
         self.town, surname, self.quay = (invented(letters) for _ in range(3))
         self.surname, self.name = surname, f"Tilda {surname}"
@@ -37,8 +38,6 @@ class Story:
         self.claims = {}  # The words and the speaker of each wording.
         self.late = set()  # The ids of an edit that missed a withdrawal or a black-out.
         self.are_concurrent = False  # Two edits that missed each other both count.
-        self.failures = []  # (surface, kind, detail)
-        self.is_lost = False  # An act went wrong, so the model no longer applies.
 
     def fill(self, words):
         words = words.replace(model.NAME, self.name)
@@ -55,41 +54,32 @@ class Story:
         """The desk's own tools show a late edit when they are asked for it."""
         return [each for each in ids if each not in self.late]
 
-    def fail(self, surface, kind, detail=""):
-        self.failures.append((surface, kind, str(detail)))
 
-
-def listed(ledger, kind):
-    """Oldest first."""
-    records, page = [], []
-    while True:
-        found = json.loads(ledger.run("list", kind, "--json", "--limit", 200, *page, code=(0, 1)))
-        records += found["records"]
-        if not found.get("next"):
-            return records[::-1]
-        page = ["--after", found["next"]]
-
-
-def subject(record):
-    return next(each["id"] for each in record["about"] if each["relation"] == "on")
-
-
-class Stage:
+class Desks(area.Area):
     """The desk's server, an editor's laptop, and a partner."""
 
-    def __init__(self, folder, stories):
-        self.stories = stories
-        self.server = new_desk(folder, "harbor")
-        self.server.add_member("editor", "editor", "--signoffs", 0, by="harbor")
-        self.partner = new_desk(folder, "valley").trust(self.server.team)
+    Story = Story
+
+    def __init__(self, world, stories):
+        super().__init__(world, stories)
+        self.desk = world.desk("harbor")
+        self.desk.add_member("editor", "editor", "--signoffs", 0, by="harbor")
+        self.partner = world.desk("valley").trust(self.desk.team)
         self.laptop = None
+        self.ends = [(self.desk, self.partner)]  # One pair for each order of arrival.
         self.owners = {}  # The story of each id.
+        first = model.FIRST.findings[0]
+        rows = [row(story, first.rating, first.headline, model.BEGINNING) for story in stories]
+        self.desk.by("harbor", *importing(self.desk, rows))
+        self.note_ids(self.desk)
+        for story in stories:
+            story.handle, story.finding_ids = story.wordings[0], story.verdicts[:]
 
     def note_ids(self, ledger):
         """Returns the stories that have new wordings, verdicts or sources."""
         changed = set()
         for kind in ("claims", "verdicts", "sources"):
-            for record in listed(ledger, kind):
+            for record in reversed(listed(ledger, kind)):
                 if record["id"] not in self.owners:
                     changed.add(self.note(kind, record))
         return changed
@@ -115,26 +105,14 @@ class Stage:
         self.owners[name] = story
         return story
 
-    def begin(self):
-        first = model.FIRST.findings[0]
-        rows = [row(story, first.rating, first.headline, model.BEGINNING) for story in self.stories]
-        self.server.by("harbor", *importing(self.server, rows))
-        self.note_ids(self.server)
-        for story in self.stories:
-            story.handle, story.finding_ids = story.wordings[0], story.verdicts[:]
-
-    def moves(self, ledger, turns):
-        """The moves of (story, turn) pairs. They aim at what is known now."""
-        moves = [Move(story, story.acts[turn], turn,
-                      self.partner if story.acts[turn] == "borrow" else ledger)
-                 for story, turn in turns if not story.is_lost]
-        if any(move.act == "borrow" for move in moves):
-            self.partner.run("import", ledger.export("export", "--all"))
-        return moves
+    def move(self, ledger, story, act):
+        """It aims at what is known now."""
+        story.turn += 1
+        return Move(story, act, story.turn - 1, self.partner if act == "borrow" else ledger)
 
     def do(self, ledger, moves, commands=None):
         """Runs the commands, and notes each move's outcome."""
-        keys = {self.server: "harbor", self.laptop: "editor", self.partner: "valley"}
+        keys = {self.desk: "harbor", self.laptop: "editor", self.partner: "valley"}
         ends = [move.ledger.attempt(*(commands[move] if commands else ACTS[move.act](move)),
                                     by=keys[move.ledger]) for move in moves]
         known = set(self.owners)
@@ -146,11 +124,17 @@ class Stage:
             is_done = is_done and move.applies != model.CANNOT
             move.outcome = (move.act, move.meant) if is_done else (None, move.before)
 
-    def play_together(self, turn):
-        moves = self.moves(self.server, [(story, turn) for story in self.stories
-                                         if turn < len(story.acts) - story.apart])
-        if moves:
-            self.do(self.server, moves)
+    def act(self, turn):
+        if "|" in next(iter(turn.values())):
+            self.play_apart({story: step.split("|") for story, step in turn.items()})
+            self.meet()
+        else:
+            self.play_together([self.move(self.desk, *each) for each in turn.items()])
+
+    def play_together(self, moves):
+        if any(move.act == "borrow" for move in moves):
+            carry(self.desk, self.partner)
+        self.do(self.desk, moves)
         for move in moves:
             story = move.story
             act, story.check = move.outcome
@@ -162,16 +146,16 @@ class Stage:
             if act == "blackout":
                 story.handle = story.wordings[-1]
 
-    def play_apart(self):
-        self.laptop = self.server.copy("laptop")
-        stories = [story for story in self.stories if story.apart]
-        here = self.moves(self.server, [(story, len(story.acts) - 2) for story in stories])
-        there = self.moves(self.laptop, [(story, len(story.acts) - 1) for story in stories])
+    def play_apart(self, pairs):
+        self.laptop = self.desk.copy("laptop")
+        here = [self.move(self.desk, story, act) for story, (act, _) in pairs.items()]
+        there = [self.move(self.laptop, story, act) for story, (_, act) in pairs.items()]
         commands = {move: ACTS[move.act](move) for move in there}
-        self.do(self.server, here)
+        self.do(self.desk, here)
         self.do(self.laptop, there, commands)
         for one, other in zip(here, there):
             story, acts = one.story, {one.act, other.act}
+            story.apart = True
             story.right = model.merged(one.before, one.outcome, other.outcome)
             story.are_concurrent = (acts <= model.MINOR or acts <= model.CORRECTIONS
                                     or acts == {"blackout"})
@@ -179,16 +163,8 @@ class Stage:
                 if removal in (*model.WITHDRAWALS, "blackout") and removal != move.act:
                     story.late |= move.ids
 
-    def play(self):
-        """Returns a pair of a desk's ledger and a partner's for each order of arrival."""
-        self.begin()
-        for turn in range(3):
-            self.play_together(turn)
-        if not any(story.apart for story in self.stories):
-            self.partner.run("import", self.server.export("export", "--all"))
-            return [(self.server, self.partner)]
-        self.play_apart()
-        desks = [self.server, self.laptop]
+    def meet(self):
+        desks = [self.desk, self.laptop]
         partners = [self.partner, self.partner.copy("valley-2")]
         files = [each.export("export", "--all") for each in desks]
         for partner, order in zip(partners, (files, files[::-1])):
@@ -197,7 +173,7 @@ class Stage:
         files = [each.export("export", "--all", "--unpublished") for each in desks]
         for desk, file in zip(desks, files[::-1]):
             desk.run("import", file)
-        return list(zip(desks, partners))
+        self.ends = list(zip(desks, partners))
 
 
 def judge_act(move, is_done, end):
@@ -214,4 +190,3 @@ def judge_act(move, is_done, end):
         story.fail(surface, "doesn't name the part that stays", said)
     if move.applies == model.MUST and not is_done:
         story.fail(surface, "is refused or has no effect", said)
-        story.is_lost = True

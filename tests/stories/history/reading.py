@@ -9,26 +9,13 @@ part_notices (each note with the rating that it names), notes (without those) an
 import html
 import re
 
-import model
+from stories.shared.reading import RATING, badge, claim_in, first, plain, rating_of, review_facts
 
-RATING = r"(?:mostly[ -])?(?:true|false)"
+from . import model
+
 PAST = 'class="past'  # An id can have these four letters, too.
 STATES = {"Verdict retracted": "retracted", "Claim withdrawn": "withdrawn",
           "Withdrawn": "withdrawn"}
-
-
-def first(pattern, text):
-    found = re.search(pattern, text, re.S)
-    return found[1] if found else None
-
-
-def plain(markup):
-    return markup and html.unescape(re.sub(r"<[^>]+>", "", markup))
-
-
-def rating_of(label):
-    is_rating = label and re.fullmatch(RATING, label, re.I)
-    return label.lower().replace(" ", "-") if is_rating else None
 
 
 def reasons(text):
@@ -54,8 +41,8 @@ def notices(header):
 
 def entry(markup):
     """An entry of a list, or the header of a page."""
-    label = plain(first(r'<span class="finding[^>]*>(.*?)</span>', markup))
-    return {"words": plain(first(r'<span class="claim"[^>]*>(.*?\.)</span>', markup)),
+    label = badge(markup)
+    return {"words": claim_in(markup),
             "speaker": plain(first(r"Claimed by (?:<a[^>]*>)?<bdi>(.*?)</bdi>", markup)),
             "headline": plain(first(r'class="headline"[^>]*>(.*?)</[pb]>', markup)),
             "rating": rating_of(label), "state": STATES.get(label, label)}
@@ -134,11 +121,8 @@ def summary(claim):
 
 
 def claim_review(review):
-    return {"words": review["claimReviewed"], "headline": review.get("name"),
-            "speaker": review["itemReviewed"].get("author", {}).get("name"),
-            "reasons": reasons(review.get("reviewBody")),
-            "last_note": last_note(review.get("correction", {}).get("text")),
-            "one_rating": rating_of(review["reviewRating"]["alternateName"])}
+    return {**review_facts(review), "reasons": reasons(review.get("reviewBody")),
+            "last_note": last_note(review.get("correction", {}).get("text"))}
 
 
 def edit_preview(text):

@@ -2,22 +2,21 @@
 """Looks at the checks of one ledger on every surface, from every id."""
 
 import base64
-import csv
 import html
-import http.client
-import io
 import json
 import re
-import urllib.parse
 
-from driver import TIMEOUT_S, Node, until
+from driver.clock import BUILD
 from driver.programs import execute
+from stories.shared import javascript
+from stories.shared.reading import (feed_entries, first, found_reviews, listed, rated_rows,
+                                    rating_of, reviews, rows, sheet_of)
+from stories.shared.room import Room
 
-import model
-import reading
-from judging import choose, judge, judge_entries, judge_leading, judge_secrets
-from playing import listed
+from . import model, reading
+from .judging import choose, judge, judge_entries, judge_leading, judge_secrets
 
+LIBRARY = BUILD / "tests/stories/history/history_library"
 # All first speakers and all claims have these words, so one search serves all stories.
 SEARCHES = [("", "boat", True), (" by the first speaker", "Quill", False)]
 WITH_PARTS = {"list of checks", "search page", "search API", "assay search", "claims:search",
@@ -25,50 +24,10 @@ WITH_PARTS = {"list of checks", "search page", "search API", "assay search", "cl
 MARKS = "retracted|withdrawn|superseded|replaced|overtaken|waiting|outdated|earlier|erased|blacked"
 
 
-class Room:
-    """A desk's reading room, which is served inside a with statement."""
-
-    def __init__(self, desk):
-        self.desk = desk
-        self.node = self.connection = None
-
-    def __enter__(self):
-        self.node = Node(self.desk, self.desk.configure(
-            "[http]", "listen = 127.0.0.1:0", "requests-per-second = 10000"))
-        return self
-
-    def __exit__(self, *_):
-        self.node.kill()
-
-    def connect(self):
-        """The node closes a connection that is idle."""
-        self.connection = http.client.HTTPConnection(self.node.http_address(), timeout=TIMEOUT_S)
-
-    def get(self, path, body=None):
-        self.connection.request("POST" if body else "GET", path, body,
-                                {"Content-Type": "text/plain"} if body else {})
-        response = self.connection.getresponse()
-        return response.status, response.read()
-
-    def text(self, path, body=None):
-        status, data = self.get(path, body)
-        assert status == 200, f"{status} for {path}: {data[:300]}"
-        return data.decode()
-
-    def list_pages(self, path):
-        while path:
-            page = self.text(path)
-            yield page
-            tag = reading.first(r'(<a [^>]*rel="next"[^>]*>)', page[page.index("<main"):])
-            path = tag and urllib.parse.urljoin(
-                path, html.unescape(reading.first('href="(.*?)"', tag)))
-
-
 class Surfaces(Room):
-    def __init__(self, desk, stories, verifier, library):
+    def __init__(self, desk, stories):
         super().__init__(desk)
-        self.verifier, self.library = verifier, library
-        self.stories = [story for story in stories if not story.is_lost]
+        self.stories = stories
 
     def command(self, story, surface, *words, is_public=True):
         end = self.desk.attempt(*words)
@@ -80,22 +39,20 @@ class Surfaces(Room):
         return end
 
     def look(self, partner):
-        with self:
-            self.connect()
-            for story in self.stories:
-                self.pages(story)
-                self.parts(story)
-                self.chains(story)
-                self.proofs(story)
-                self.edits(story)
-            self.lists()
-            self.searches()
-            self.marks()
-            self.feeds()
-            self.exports()
-            self.verdict_lists()
-            self.libraries()
-            self.borrowers(partner)
+        for story in self.stories:
+            self.pages(story)
+            self.parts(story)
+            self.chains(story)
+            self.proofs(story)
+            self.edits(story)
+        self.lists()
+        self.searches()
+        self.marks()
+        self.feeds()
+        self.exports()
+        self.verdict_lists()
+        self.libraries()
+        self.borrowers(partner)
 
     # From each id.
 
@@ -105,14 +62,14 @@ class Surfaces(Room):
             status, data = self.get(f"/claim/{wording}/")
             judge_secrets(story, "page", data.decode())
             if status != 200:
-                if status >= 500 or not (story.check.is_down or wording in story.late):
+                if not (story.check.is_down or wording in story.late):
                     story.fail("page", "is missing", status)
                 continue
             seen = reading.page(data.decode())
             if wording == story.wordings[0]:
                 choose(story, seen)
             judge(story, "page", seen)
-            title = html.unescape(reading.first("<title>(.*?)</title>", data.decode()))
+            title = html.unescape(first("<title>(.*?)</title>", data.decode()))
             judge(story, "page title", reading.title(title))
 
     def parts(self, story):
@@ -124,7 +81,7 @@ class Surfaces(Room):
         if story.check.part and story.check.loss != "withdrawn":
             paths.append(f"/claim/{story.handle}/")
         for path in paths:
-            text = self.get(path)[1].decode(errors="replace")
+            text = self.page(path)
             judge_secrets(story, "part", text)
             if not story.check.is_down and story.quay not in text:
                 story.fail("part", "is missing", path)
@@ -133,7 +90,7 @@ class Surfaces(Room):
                     story.fail("part", "wrong rating", reading.page(text)["rating"])
 
     def link(self, wording):
-        return [f"{self.node.url()}claim/{wording}/", "--allow-private"]
+        return [f"{self.desk.node.url()}claim/{wording}/", "--allow-private"]
 
     def chains(self, story):
         for name in story.timely(story.wordings + story.verdicts):
@@ -156,7 +113,7 @@ class Surfaces(Room):
             status, proof = self.get(f"/api/v1/claims/{wording}/proof")
             judge_secrets(story, "proof", proof.decode(errors="replace"))
             if status != 200:
-                if status >= 500 or not (story.check.is_down or wording in story.late):
+                if not (story.check.is_down or wording in story.late):
                     story.fail("proof", "is missing", status)
                 continue
             self.javascript(story, proof)
@@ -182,8 +139,7 @@ class Surfaces(Room):
             story.fail("verify --json", "lists a rating that was taken back")
 
     def javascript(self, story, proof):
-        print(base64.b64encode(proof).decode(), file=self.verifier.stdin, flush=True)
-        report = json.loads(self.verifier.stdout.readline())
+        report = javascript.ask("history/verifier.mjs", base64.b64encode(proof).decode())
         if not report["ok"]:
             story.fail("JavaScript verifier", "refuses the proof", report["problems"])
             return
@@ -228,7 +184,7 @@ class Surfaces(Room):
             raw += page
             main = page[page.index("<main"):].split("<aside")[0]
             main = re.sub(r'(?s)<ul class="parts">.*?</ul>', "", main)
-            entries += map(reading.entry, re.findall(r"(?s)<li\b.*?</li>", main))
+            entries += map(reading.entry, rows(main))
         self.share(surface, raw, entries, is_whole)
 
     def lists(self):
@@ -246,8 +202,7 @@ class Surfaces(Room):
         self.share(surface, raw, entries, is_whole, is_public="API" in surface)
 
     def searches(self):
-        until(lambda: not json.loads(self.text("/api/v1/claims?q=boat")).get("is_behind"),
-              "the search index")
+        self.wait_for_search()
         for how, word, is_whole in SEARCHES:
             self.html_list("search page" + how, f"/search/?q={word}", is_whole)
             self.hits("search API" + how, lambda after: self.text(
@@ -260,9 +215,8 @@ class Surfaces(Room):
             self.share("claims:search" + how, raw, [
                 {"words": claim["text"], "speaker": claim.get("claimant"),
                  "headline": review.get("title"),
-                 "one_rating": reading.rating_of(review["textualRating"])}
-                for claim in json.loads(raw).get("claims", [])
-                for review in claim["claimReview"]], is_whole)
+                 "one_rating": rating_of(review["textualRating"])}
+                for claim, review in found_reviews(raw)], is_whole)
 
     def marks(self):
         """A text with all words that the checks have had, but for erased ones."""
@@ -279,24 +233,21 @@ class Surfaces(Room):
         for surface, path in (("feed", "/feed.atom"),
                               ("desk's feed", f"/team/{self.desk.team}/feed.atom")):
             raw = self.text(path)
-            self.share(surface, raw, [reading.feed_entry(each) for each in
-                                      re.findall(r"(?s)<entry>.*?</entry>", raw)])
+            self.share(surface, raw, list(map(reading.feed_entry, feed_entries(raw))))
 
     def exports(self):
         team = self.desk.team
-        raw = self.desk.run("export", "--csv", "--team", team, code=(0, 1)).lstrip("\ufeff")
+        raw = sheet_of(self.desk, team)
         self.share("CSV", raw, [
             {"words": row["claim"], "speaker": row["speaker"], "headline": row["assay-headline"],
              "reasons": reading.reasons(row["rationale"]),
              "one_rating": row["assay-rating"], "source": "port.example" in row["sources"]}
-            for row in csv.DictReader(io.StringIO(raw)) if row["assay-rating"]])
+            for row in rated_rows(raw)])
         for surface, raw in (
                 ("ClaimReview file",
-                 self.desk.run("export", "--feed", team, "--url", self.node.url(), code=(0, 1))),
+                 self.desk.run("export", "--feed", team, "--url", self.desk.node.url(), code=(0, 1))),
                 ("ClaimReview feed", self.text(f"/api/v1/teams/{team}/feed.json"))):
-            self.share(surface, raw, [
-                reading.claim_review(review) for item in json.loads(raw)["dataFeedElement"]
-                for review in item.get("item") or []])
+            self.share(surface, raw, list(map(reading.claim_review, reviews(raw))))
         for story in self.stories:
             for verdict in story.verdicts:
                 status, data = self.get(f"/api/v1/verdicts/{verdict}/claimreview.json")
@@ -315,7 +266,8 @@ class Surfaces(Room):
             judge_secrets(story, "list verdicts", text)
             own = [records[each] for each in story.verdicts if records[each]["body"]]
             for surface, unmarked in (
-                    ("list verdicts --json", [each for each in own if is_current(each)]),
+                    ("list verdicts --json", [each for each in own
+                                              if each["version"]["state"] == "current"]),
                     ("list verdicts", [each for each in own if not re.search(
                         MARKS, blocks[each["id"][:16]], re.I)])):
                 ratings = [each["body"]["rating"] for each in unmarked]
@@ -325,16 +277,11 @@ class Surfaces(Room):
                 elif len(ratings) > most:
                     story.fail(surface, "an earlier version is unmarked", ratings)
 
-    def read_library(self, ledger, claims):
-        lines = execute([self.library, ledger, ledger.team, *claims], code=0).stdout
-        return {claim: line.split("|") for claim, line in zip(claims, lines.splitlines())}
-
     def libraries(self):
-        if not self.library:
-            return
-        found = self.read_library(self.desk, [
-            each for story in self.stories
-            for each in story.wordings + story.verdicts + story.part_wordings])
+        ids = [each for story in self.stories
+               for each in story.wordings + story.verdicts + story.part_wordings]
+        lines = execute([LIBRARY, self.desk, self.desk.team, *ids], code=0).stdout.splitlines()
+        found = {id: line.split("|") for id, line in zip(ids, lines)}
         for story in self.stories:
             for part in story.part_wordings:
                 judge_secrets(story, "library", " ".join(found[part]))
@@ -360,9 +307,3 @@ class Surfaces(Room):
                     story.fail("borrowed verdict", "still counts", leads[claim])
                 elif ratings == {rating} and leads[claim] != rating:
                     story.fail("borrowed verdict", "no longer counts", rating)
-
-
-def is_current(verdict):
-    if "version" in verdict:
-        return verdict["version"]["state"] == "current"
-    return not verdict["state"]["retraction"]

@@ -2,14 +2,13 @@
 """Longer stories of single faults, each with a sheet and with a website."""
 
 import functools
-import pathlib
 
 from driver import check, main, same
 from driver.ledger import files_with
 from integration.archives.importing import exported_rows
-
-import model
-from sources import BYSTANDER, Sheet, Website
+from stories.importing import model
+from stories.importing.sources import BYSTANDER, Sheet, Website
+from stories.shared.world import World
 
 SECRET = "Zebrafinch has misread the bill."
 
@@ -230,7 +229,7 @@ def a_typing_fix_brings_no_rejected_import_back(story):
 
 
 def a_stale_sheet_undoes_no_correction_of_the_website(folder, _):
-    story = Story(Website(pathlib.Path(folder) / "desk"))
+    story = Story(Website(World(folder)))
     head = "Claim,Rating,URL,Speaker\n"
     cells = f"{story.row['claim']},False,{story.desk.site.url}/bridge,"
     story.change(rating="true")
@@ -243,7 +242,7 @@ def with_both(test):
     @functools.wraps(test)
     def run(folder, _):
         for source in Sheet, Website:
-            desk = source(pathlib.Path(folder) / source.name)
+            desk = source(World(folder))
             test(Story(desk))
             desk.run("check", "--complete")
     return run

@@ -3,6 +3,8 @@
 
 import re
 
+from stories.runner.area import expect
+
 NAME, BAR = "Quorn", "█████"
 CLAIM_WORD, TITLE_WORD = "Zobiton", "Zobiland"  # No id has these letters.
 RATINGS = "true misleading mostly-true unproven mostly-false outdated mixed satire".split()
@@ -18,15 +20,6 @@ AT_SOURCE = "rating reasons typo number speaker unname link unlink move pull ret
 IN_ASSAY = "edit rename draft approve discard retract takedown undo blackout erase".split()
 ANSWERS = ["import", "withdraw", "skip"]
 WAYS_OUT = ["approve", "discard", "undo", *ANSWERS]
-
-
-class Wrong(Exception):
-    """Has the kind of a failure, and its details."""
-
-
-def expect(condition, kind, details=""):
-    if not condition:
-        raise Wrong(kind, str(details))
 
 
 def number(row):

@@ -5,10 +5,11 @@ import json
 import shutil
 
 from driver import found_in
+from stories.runner.area import expect
+from stories.shared.reading import last_lsn, open_questions
 
-import model
-from model import expect
-from sources import BYSTANDER
+from . import model
+from .sources import BYSTANDER
 
 WAITS = 5
 
@@ -16,13 +17,11 @@ WAITS = 5
 class Play:
     """What is known of a story at one desk. A copy of it goes with a copy of the ledger."""
 
-    def __init__(self):
+    def __init__(self, desk):
         self.meant = model.Check()
         self.bystander = dict(BYSTANDER)
         self.questions = []
-        self.outcome = None
-
-    def begin(self, desk):
+        self.outcome = None  # What readers get, and cron's exit code. None ends the story.
         desk.keep(self.meant.source, self.bystander)
         self.judge_readers(desk, self.cron(desk, "--quiet"))
 
@@ -48,13 +47,10 @@ class Play:
         expect(questions or word != "skip", "no question takes the answer skip")
         if questions:
             self.meant.do(word, [each["doubt"] for each in questions])
-            count = self.count(desk)
+            count = last_lsn(desk)
             self.cron(desk, *(f"--answer={each['key']}={word}" for each in questions))
-            expect(word != "skip" or self.count(desk) == count, "skip signs something")
+            expect(word != "skip" or last_lsn(desk) == count, "skip signs something")
         return bool(questions)
-
-    def count(self, desk):
-        return json.loads(desk.run("--json", "stats"))["last_lsn"]
 
     def judge_printed(self, text, where):
         found = [word for word in self.meant.removed_words if word in text]
@@ -70,11 +66,11 @@ class Play:
 
     def follow(self, desk):
         """The import after an act, and the next one."""
-        count, is_news = self.count(desk), bool(self.meant.owed() or self.meant.optional)
+        count, is_news = last_lsn(desk), bool(self.meant.owed() or self.meant.optional)
         if self.meant.removed_words:
             self.cron(desk, "--json", "--dry-run")
         done = self.cron(desk, "--quiet")
-        has_signed = self.count(desk) != count
+        has_signed = last_lsn(desk) != count
         if has_signed:
             self.judge_leaks(desk)
         self.judge_readers(desk, done)
@@ -82,7 +78,7 @@ class Play:
             expect(done.stdout + done.stderr, "cron doesn't say what waits")
             self.pass_by(desk)
         elif is_news:
-            count = self.count(desk)
+            count = last_lsn(desk)
             self.judge_rest(desk, self.cron(desk, "--quiet"), count)
         else:
             self.judge_rest(desk, done, count)
@@ -95,13 +91,12 @@ class Play:
         done = self.cron(desk, "--json")
         expect(done.returncode == WAITS, "a waiting change is told only once")
         self.judge_readers(desk, done)
-        self.questions = [each for each in json.loads(done.stdout)["questions"]
-                          if not each["answer"]]
+        self.questions = open_questions(done.stdout)
 
     def judge_rest(self, desk, done, count):
         said = done.stdout + done.stderr
         expect(not done.returncode and not said, "cron is not quiet when nothing is new", said)
-        expect(self.count(desk) == count, "cron signs when nothing is new")
+        expect(last_lsn(desk) == count, "cron signs when nothing is new")
 
     def judge_readers(self, desk, done):
         rows, ratings = desk.for_readers()

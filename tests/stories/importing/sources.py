@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """A desk that keeps two checks in a sheet or on a website, and lets cron import them."""
 
-import json
 import shutil
 
 from integration.archives.importing import exported_rows, sheet
 from integration.website.newsdesk import FERRY, Newsdesk, review
+from stories.runner.area import expect
+from stories.shared.reading import current_verdict, listed
 
-import model
+from . import model
 
 BYSTANDER = {**model.FIRST, "claim": FERRY, "headline": "What a ticket costs",
              "reasons": "Only on Sundays.", "speaker": "Zoë Marsh", "address": "/ferry",
@@ -27,23 +28,18 @@ def links(row):
 class Desk(Newsdesk):
     """Eve is an editor, and Ben a checker."""
 
-    is_told = False  # Each command is printed.
-
-    def __init__(self, folder):
+    def __init__(self, world):
+        folder = world.folder / self.name
         folder.mkdir()
         super().__init__(folder)
+        world.website(self.site)
         self.add_member("eve", "editor", "--signoffs", 0, by="ann")
         self.add_member("ben", "checker", "--signoffs", 1, by="ann")
         self.map = folder / "import.map"
         self.map.touch()
 
     def told(self, *words, by="eve"):
-        done = self.attempt(*words, by=by, cwd=self.folder)
-        if self.is_told:
-            output = done.stderr if "--json" in words else done.stdout + done.stderr
-            print(f"{self.name}$ assay {' '.join(map(str, words))} --as {by}\n"
-                  f"{output}exit {done.returncode}")
-        return done
+        return self.attempt(*words, by=by, cwd=self.folder)
 
     def imports(self, *words):
         return self.told("import", *self.source(), "--own", "--map", self.map, "--publish", *words)
@@ -59,14 +55,13 @@ class Desk(Newsdesk):
 
     def records(self, kind):
         """Of the check, the newest first."""
-        found = json.loads(self.run("--json", "list", kind))["records"]
-        return [each for each in found if each["body"]
+        return [each for each in listed(self, kind) if each["body"]
                 and not any(BYSTANDER[name] in str(each["body"]) for name in ("claim", "reasons"))]
 
     def draft(self, meant):
         found = [each for each in self.records("verdicts") if each["state"]["is_waiting"]
                  and meant.barred(meant.draft["reasons"]) in each["body"]["rationale"]]
-        model.expect(found, "the checker's draft is lost")
+        expect(found, "the checker's draft is lost")
         return found[0]
 
     def words_of(self, act, meant):
@@ -76,8 +71,7 @@ class Desk(Newsdesk):
                 return ["retract", draft["id"], "--reason=It is not ready."]
             return ["publish" if draft["speaker"]["role"] == "editor" else "endorse", draft["id"]]
         if act == "retract":
-            verdict = next(each["id"] for each in self.records("verdicts")
-                           if each["version"]["state"] == "current")
+            verdict = current_verdict(self.records("verdicts"))
             return ["retract", verdict, "--versions", "--reason=We erred."]
         fields = [f"--{name.replace('reasons', 'rationale')}={text}"
                   for name, text in meant.typed(act).items()]

@@ -5,6 +5,7 @@ import re
 import shlex
 
 from driver import Ledger, check, free_port, until
+from stories.shared.upheavals import revoke
 
 
 def hinted(text, pattern):
@@ -73,14 +74,7 @@ class Desk:
         member.role = role
 
     def remove(self, whom, *options):
-        """As a script does, by the hint. Returns all that was said."""
-        first = self.ann.attempt("team", "revoke", whom, "--skip-unreached", *options)
-        if first.returncode == 0:
-            return first.stderr
-        check(first.returncode == 2, first.stderr)
-        lasts = re.findall(r"--last (\w{20,})", first.stderr)
-        self.ann.run("team", "revoke", whom, *(f"--last={each}" for each in lasts))
-        return first.stderr + self.ann.said
+        return revoke(self.ann, whom, *options)
 
     def heading(self, claim, ledger=None):
         """What readers get first; None if they get no check."""

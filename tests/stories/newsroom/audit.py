@@ -15,7 +15,9 @@ import re
 from driver.ledger import read_files
 from stories.newsroom.model import RATINGS
 from stories.newsroom.pictures import check_pictures
-from stories.newsroom.world import DAY_S, URL, expect
+from stories.newsroom.world import URL
+from stories.runner.area import expect
+from stories.shared.world import DAY_S
 
 MARKER = r"qz[a-j]*\d{8}x"
 

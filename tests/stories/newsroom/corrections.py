@@ -3,12 +3,12 @@
 verifier requires it there."""
 
 import html
-import json
-import pathlib
 import re
-import subprocess
 
-from driver import SOURCE, check, main, new_desk, same
+from driver import check, main, same
+from stories.shared import room
+from stories.shared.javascript import misjudged
+from stories.shared.world import World
 
 CORRECTED, UPDATED = "Corrected (our error)", "Updated (new facts)"
 TAKEN_BACK = "Another rating was taken back"
@@ -26,14 +26,15 @@ def notices_in(markup):
     return [plain(div or p) for div, p in found]
 
 
-class Room:
+class Room(room.Room):
     """A desk with one check, which was rated False."""
 
     def __init__(self, folder, start):
-        self.desk = new_desk(folder, "harbor")
+        world = World(folder)
+        world.start = start
+        super().__init__(world.desk("harbor"))
         self.claim, self.first = self.check("The ferry is free on Sundays.")
-        self.node = start(self.desk, self.desk.configure(
-            "[http]", "listen = 127.0.0.1:0", "requests-per-second = 10000"))
+        world.serve(self.desk)
         self.pages = []
 
     def check(self, text):
@@ -50,21 +51,11 @@ class Room:
     def retract(self, verdict, reason, *options):
         self.desk.run("retract", verdict, "--reason", reason, *options)
 
-    def get(self, path):
-        status, data = self.node.get(path)
-        same(status, 200)
-        return data
-
-    def page(self):
-        """The verifier gets it, too."""
-        page = self.get(f"/claim/{self.claim}/").decode()
-        shown, = re.findall(r'data-claim="(\w+)"', page)
-        proof = self.get(f"/api/v1/claims/{shown}/proof").hex()
-        self.pages.append({"name": f"page {len(self.pages)}", "html": page, "proof": proof})
-        return page
-
     def expect(self, *notices):
-        header = re.search(r"(?s)<main.*?<header(.*?)</header>", self.page())[1]
+        """The verifier gets the page, too."""
+        page = self.text(f"/claim/{self.claim}/")
+        self.pages.append(self.with_proof(f"page {len(self.pages)}", page))
+        header = re.search(r"(?s)<main.*?<header(.*?)</header>", page)[1]
         same(notices_in(header), list(notices))
 
     def lie(self, pattern, other=""):
@@ -74,10 +65,7 @@ class Room:
         self.pages.append({**honest, "name": pattern, "html": page, "isLie": True})
 
     def verify(self):
-        script = pathlib.Path(__file__).with_name("verify_pages.mjs")
-        done = subprocess.run(["sh", SOURCE / "tests/browser/run.sh", script, self.node.url()],
-                              input=json.dumps(self.pages), text=True, check=False)
-        check(done.returncode in (0, 77), "the browser's verifier is wrong")
+        same(misjudged(self, self.pages), {})
 
 
 def a_correction_outlasts_an_update_a_rewording_and_a_retraction(folder, start):
@@ -90,7 +78,7 @@ def a_correction_outlasts_an_update_a_rewording_and_a_retraction(folder, start):
     room.lie(r'(?s)<div class="notice"><b>Corrected.*?</div>')
     room.lie("The rating was <bdi>False", "The rating was <bdi>Mixed")
     room.lie(r'<p class="small">The rating was.*?</p>')
-    entry = plain(room.get("/corrections/").decode())
+    entry = plain(room.text("/corrections/"))
     check(UPDATED in entry and CORRECTED in entry, entry)
     last = room.edit("--text", "The ferry is free on holidays.", "--correction", "We misquoted.")
     room.expect(f"{CORRECTED} We misquoted.", first, "Claim corrected Read the first wording")
@@ -162,7 +150,7 @@ def the_notes_of_all_rewordings_stay(folder, start):
                 "Claim corrected Read the first wording It was Judge Alder. It was Deputy Marsh.")
     room.lie(r'<p class="prose" dir="auto">It was Deputy Marsh.</p>')
     room.verify()
-    feed = room.get(f"/api/v1/teams/{room.desk.team}/feed.json").decode()
+    feed = room.text(f"/api/v1/teams/{room.desk.team}/feed.json")
     check("We misread the tariff." in feed, feed)
 
 
@@ -213,7 +201,7 @@ def a_correction_of_a_part_shows_on_its_whole(folder, start):
         f"{UPDATED} · Harbor There is a second boat.",
         f"{CORRECTED} · Harbor We had the winter timetable. The rating was False."])
     room.lie(r'(?s)<div class="notice"><b>Corrected.*?</div>')
-    check("A part was corrected" in room.get("/").decode(), "the front page doesn't tell")
+    check("A part was corrected" in room.text("/"), "the front page doesn't tell")
     room.verify()
 
 

@@ -2,7 +2,7 @@
 """Holds a command's dry run against what the command then does."""
 
 from stories.newsroom.audit import headline_in
-from stories.newsroom.world import expect
+from stories.runner.area import expect
 
 STATE = ("stands", "is_waiting", "retraction", "erasure")
 

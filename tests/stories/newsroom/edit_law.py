@@ -13,7 +13,7 @@ import json
 import re
 
 from stories.newsroom.laws import MESSAGES, text_of
-from stories.newsroom.world import expect
+from stories.runner.area import expect
 
 LISTS = "", "checks/", "corrections/"
 ID = r"(claim|source|verdict|record|capture)1[a-z0-9]{50,}"

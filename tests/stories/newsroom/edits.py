@@ -11,19 +11,20 @@ every check. Both verifiers must pass the pages that come of it."""
 import functools
 import itertools
 import json
-import pathlib
 import re
-import shutil
-import subprocess
 import sys
 import time
 
-from driver import SOURCE, Clock, Ledger, check, main
+from driver import check, main, same
 from integration.publishing.drafts import hire_staff
 from integration.website.sites import HTML, Site, sitemap
 from stories.newsroom import edit_law as law
 from stories.newsroom.forged_edits import forged_pages
-from stories.newsroom.world import DAY_S, MORNING_S, Fault, expect
+from stories.runner.area import Fault, expect
+from stories.shared.javascript import misjudged
+from stories.shared.reading import answers, open_questions
+from stories.shared.room import Room
+from stories.shared.world import DAY_S, World
 
 MINOR = "text note topic title headline url rationale lang review-url".split()
 NEVER_MINOR = ["speaker", "said", "rating", "stance"]
@@ -255,9 +256,8 @@ def part(it):
 def take_in(it, *words):
     """Answers each question with import."""
     words = "import", *words, "--own", "--publish"
-    plan = json.loads(it.desk.attempt("--json", *words, "--dry-run", by="harbor").stdout)
-    it.desk.by("harbor", *words,
-               *(f"--answer={each['key']}=import" for each in plan.get("questions", [])))
+    plan = it.desk.attempt("--json", *words, "--dry-run", by="harbor").stdout
+    it.desk.by("harbor", *words, *answers(open_questions(plan)))
     it.claim = it.desk.json("search", it.values["text"])["hits"][0]["id"]
 
 
@@ -297,25 +297,17 @@ STATES = (draft, waiting, scheduled, taken_down, withdrawn, verdict_withdrawn, e
           blacked_out, part)
 
 
-class Story:
+class Story(World):
     def __init__(self, folder, start, many):
+        super().__init__(folder)
         self.start, self.many = start, many
-        self.clock, self.ahead_s = Clock(folder), 0
-        self.pass_time(DAY_S - self.now_s() % DAY_S + MORNING_S)
-        self.desk, self.valley = (Ledger(folder, name, env=self.clock.env).init()
-                                  for name in ("desk", "valley"))
+        self.pass_night()
+        self.desk, self.valley = self.ledger("desk"), self.ledger("valley")
         hire_staff(self.desk, ("--signoffs", "1"))
         self.desk.trust(self.valley.new_team("Valley"))
         self.valley.trust(self.desk.team)
         self.site = Site()
         self.checks, self.wholes, self.faults, self.pages = [], {}, [], []
-
-    def now_s(self):
-        return int(time.time()) + self.ahead_s
-
-    def pass_time(self, seconds):
-        self.ahead_s += seconds
-        self.clock.set(self.ahead_s)
 
     def at_valley(self, *words):
         self.valley.run("import", self.desk.export())
@@ -323,17 +315,16 @@ class Story:
         self.desk.run("import", self.valley.export())
         return id
 
-    def serve(self, ledger, url):
-        self.start(ledger, ledger.configure(
-            "[http]", "listen = 127.0.0.1:0", f"url = {url}", "requests-per-second = 10000")).ready()
+    def serve(self, ledger):
+        return super().serve(ledger, f"url = https://{ledger.path.name}.example/")
 
     def begin(self, states):
         for state in states:
             self.checks.append(Check(self, state.__name__))
             state(self.checks[-1])
             self.pass_time(5)
-        self.serve(self.desk, "https://harbor.example/")
-        self.serve(self.valley, "https://valley.example/")
+        self.serve(self.desk)
+        self.serve(self.valley)
         self.look(self.checks)
 
     def look(self, checks):
@@ -386,24 +377,16 @@ class Story:
 
     def restore(self):
         """The rest of the story plays in a ledger that comes from a backup."""
-        backup = f"{self.desk}.backup"
-        self.desk.node.end()
-        self.desk.run("backup", "--all", backup)
-        shutil.rmtree(self.desk)
-        self.desk.run("restore", backup)
-        self.desk.run("resume")
-        self.serve(self.desk, "https://harbor.example/")
+        self.upheave("restore", self.desk)
         self.expect_no_change(self.checks, "restored")
 
     def shown(self):
         return [it for it in self.checks if it.is_shown and not it.is_down]
 
     def save_page(self, name, ledger, page):
-        shown, = re.findall(r'data-claim="(\w+)"', page)
-        proof = ledger.node.get(f"/api/v1/claims/{shown}/proof")[1]
-        told = ledger.run("verify", ledger.write("proof", proof))
+        self.pages.append(Room(ledger).with_proof(name, page))
+        told = ledger.run("verify", ledger.write("proof", bytes.fromhex(self.pages[-1]["proof"])))
         check("withdrawn" not in told, f"{name}: {told}")
-        self.pages.append({"name": name, "html": page, "proof": proof.hex()})
 
     def save_pages(self):
         for it in self.shown():
@@ -412,10 +395,7 @@ class Story:
                 self.save_page(f"{it.state} at {room}", ledger, view.page)
 
     def verify_in_browser(self):
-        script = pathlib.Path(__file__).with_name("verify_pages.mjs")
-        done = subprocess.run(["sh", SOURCE / "tests/browser/run.sh", script, self.desk.node.url()],
-                              input=json.dumps(self.pages), text=True, check=False)
-        check(done.returncode in (0, 77), "the browser's verifier is wrong")
+        same(misjudged(Room(self.desk), self.pages), {})
 
 
 def obeys(it, fields, pattern, cause, room, before, after):

@@ -2,7 +2,7 @@
 """An article on Harbor's website, which is signed, moved and pulled.
 
 Only fixed weeks play these actions, so their weight is 0: the model knows neither
-a verdict's earlier addresses nor the saved article. tests/integration/website/year.py plays
+a verdict's earlier addresses nor the saved article. stories/website plays
 a website at random."""
 
 import json
@@ -11,7 +11,8 @@ from stories.newsroom.audit import readers_view
 from stories.newsroom.importing import ANSWERS
 from stories.newsroom.model import Check, Verdict
 from stories.newsroom.turn import action
-from stories.newsroom.world import expect
+from stories.runner.area import expect
+from stories.shared.reading import answers, open_questions
 from integration.website.sites import HTML, Site, sitemap
 
 STATED_DAY = "2021-03-04"
@@ -45,9 +46,7 @@ class Article:
         words = ["import", f"{self.site.url}/", "--own", "--allow-private",
                  *["--publish"] * (turn.who == "root")]
         plan = turn.machine().run(*turn.signer(), "--json", *words, "--dry-run", code=(0, 3, 5))
-        return words + [
-            f"--answer={each['key']}={ANSWERS.get(each['doubt'], 'import')}"
-            for each in json.loads(plan or "{}").get("questions", [])]
+        return words + answers(open_questions(plan), **ANSWERS)
 
     def sign(self, turn):
         turn.world.office.by("harbor", *self.words(turn))

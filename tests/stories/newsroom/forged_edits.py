@@ -2,13 +2,11 @@
 """Edits that an altered client calls minor, although a rating, speaker or number has
 changed. Readers are told of the change, and a page that hides it fails the verifier."""
 
-import contextlib
-
 from driver import check
 from stories.newsroom import forged
-from stories.newsroom.browser import Browser
 from stories.newsroom.edit_law import events_on
 from stories.newsroom.laws import MESSAGES
+from stories.shared.javascript import call_desk
 
 MINOR_EDIT_OF = 39
 RATING_NUMBERS = {"false": 6, "true": 1}
@@ -21,7 +19,7 @@ FORGED = {"text": "It has 6 wide lanes.", "speaker": "Bob Ray", "rating": "true"
 class Edit:
     """A check, and a new wording and verdict that call themselves minor."""
 
-    def __init__(self, desk, browser, ahead_s, values):
+    def __init__(self, desk, ahead_s, values):
         claim = desk.by("harbor", "claim", "add", "--text=It has 5 lanes.", "--speaker=Ann Lee")
         verdict = desk.add_verdict(claim, "false", "We saw 4.", "--publish", by="harbor")
         last, = desk.json("log", "--limit=1")["records"]
@@ -32,9 +30,8 @@ class Edit:
             (19, {1: RATING_NUMBERS[values["rating"]], 4: values["rationale"]},
              [(forged.ON, None), (forged.SUPERSEDES, verdict), (MINOR_EDIT_OF, verdict)])]
         file = f"{desk}.forged"
-        browser.ask(key_file=str(desk.path / "keys/harbor.key"), grant=desk.team, name="save",
-                    given=[{"records": records, "log": heads, "heads": heads}, file],
-                    ahead_s=ahead_s)
+        call_desk(key_file=str(desk.path / "keys/harbor.key"), grant=desk.team, name="save",
+                  given=[{"records": records, "log": heads, "heads": heads}, file], ahead_s=ahead_s)
         desk.run("import", file)
         new = [each["id"] for each in reversed(desk.json("log", "--limit=3")["records"])]
         self.ids = [claim, verdict, *new]
@@ -64,13 +61,12 @@ def check_is_told(desk, edit, field):
 
 def forged_pages(desk, ahead_s):
     """Gives pages for verify_pages.mjs. The first shows that a lie is well made."""
-    with contextlib.closing(Browser()) as browser:
-        honest, twin = (Edit(desk, browser, ahead_s, HONEST) for _ in range(2))
-        pages = [{"name": "a twin", "html": honest.page_for(twin, None), "proof": twin.proof.hex()}]
-        for field, value in FORGED.items():
-            edit = Edit(desk, browser, ahead_s, {**HONEST, field: value})
-            check_is_told(desk, edit, field)
-            pages += [{"name": f"forged {field}", "html": edit.page, "proof": edit.proof.hex()},
-                      {"name": f"forged {field}, shown as minor", "isLie": True,
-                       "html": honest.page_for(edit, field), "proof": edit.proof.hex()}]
+    honest, twin = (Edit(desk, ahead_s, HONEST) for _ in range(2))
+    pages = [{"name": "a twin", "html": honest.page_for(twin, None), "proof": twin.proof.hex()}]
+    for field, value in FORGED.items():
+        edit = Edit(desk, ahead_s, {**HONEST, field: value})
+        check_is_told(desk, edit, field)
+        pages += [{"name": f"forged {field}", "html": edit.page, "proof": edit.proof.hex()},
+                  {"name": f"forged {field}, shown as minor", "isLie": True,
+                   "html": honest.page_for(edit, field), "proof": edit.proof.hex()}]
     return pages

@@ -6,7 +6,8 @@ import json
 from driver import found_in
 from stories.newsroom.model import MEMBERS, Check, Verdict
 from stories.newsroom.turn import action
-from stories.newsroom.world import expect
+from stories.runner.area import expect
+from stories.shared.reading import answers, open_questions
 
 STATED_DAY = "2020-01-02"
 # Other questions get import. Nobody brings a removed check back.
@@ -42,10 +43,8 @@ def import_row(turn, sheet, row):
     else:
         words = [*turn.signer(), "--json", "import", world.office.write("sheet.csv", text),
                  "--own", *["--publish"] * (turn.who == "root")]
-        plan = json.loads(world.office.attempt(*words, "--dry-run").stdout)
-        answers = [f"--answer={each['key']}={ANSWERS.get(each['doubt'], 'import')}"
-                   for each in plan.get("questions", [])]
-        done = json.loads(world.office.attempt(*words, *answers).stdout)
+        questions = open_questions(world.office.attempt(*words, "--dry-run").stdout)
+        done = json.loads(world.office.attempt(*words, *answers(questions, **ANSWERS)).stdout)
     world.settle()
     return done.get("is_waiting") and done["import"]
 

@@ -11,12 +11,12 @@ The fourth, that an edit changes only what was edited, is in edit_law.py.
 A check is known by a verdict that its desk has published."""
 
 import collections
-import html
 import json
 import re
 
 from driver import SOURCE
-from stories.newsroom.world import expect
+from stories.runner.area import expect
+from stories.shared.reading import badge, plain, subject
 
 MESSAGES = json.loads((SOURCE / "web/assets/messages/en.json").read_text(encoding="utf-8"))
 STATES = {words: key.removeprefix("finding.") for key, words in MESSAGES.items()
@@ -37,19 +37,17 @@ def rooms_of(world):
 
 def checks_of(room):
     """The claim of each verdict that a desk has published, by the verdict's id."""
-    return {id: next(it["id"] for it in each["about"] if it["relation"] == "on")
-            for id, each in room.machine.records().items()
+    return {id: subject(each) for id, each in room.machine.records().items()
             if each["kind"] == "verdict" and each["speaker"]["team"] == room.team and
             each["state"]["stands"] and not each["state"]["is_waiting"]}
 
 
 def text_of(markup):
-    return html.unescape(re.sub("<[^>]*>", "", markup)).strip()
+    return plain(markup).strip()
 
 
 def badge_in(markup):
-    badge = re.search(r'<span class="finding.*?</span>', markup, re.S)
-    return badge and text_of(badge[0])
+    return (words := badge(markup)) and words.strip()
 
 
 def on_page(room, claim):

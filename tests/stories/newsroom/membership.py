@@ -6,7 +6,7 @@ import json
 from stories.newsroom import forged
 from stories.newsroom.audit import found_on
 from stories.newsroom.turn import action, any_check
-from stories.newsroom.world import expect, has_command
+from stories.runner.area import expect
 
 # Desk calls that take the id of a record, or nothing.
 READS = ("blacked-out-in bundle bytes chain checks-with end imports log markup matches media-facts "
@@ -45,10 +45,9 @@ def steal(turn, check):
     """A thief signs with the editor's key. After its revocation, all is as before."""
     world, id = turn.world, check.current().id
     kept = last_good(world)
-    misdeeds = [[forged.retraction(each.id, True) for each in (check.current(), *check.verdicts)]]
-    if has_command("takedown"):
-        misdeeds += [[forged.retraction(each) for each in check.takedowns] or [forged.takedown(id)],
-                     [forged.separation(world.teams["valley"])]]
+    misdeeds = [[forged.retraction(each.id, True) for each in (check.current(), *check.verdicts)],
+                [forged.retraction(each) for each in check.takedowns] or [forged.takedown(id)],
+                [forged.separation(world.teams["valley"])]]
     thief = turn.by("editor", "altered" if turn.way in ("node", "altered") else "raw")
     thief.attempt(True, None, records=turn.pick(misdeeds), is_same=True)
     world.pass_time(5)
@@ -71,7 +70,7 @@ def part(turn):
         turn.way = "command"
     if ends:
         ways = (["partner", "remove", valley], ["endPartner", valley],
-                has_command("takedown") and [forged.separation(valley)])
+                [forged.separation(valley)])
     else:
         ways = (["partner", "add", world.valley.url, "--allow-private"],
                 ["askPartner", world.valley.url, valley],

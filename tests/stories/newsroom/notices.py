@@ -12,7 +12,7 @@ from driver import check, main, new_desk, new_ledger, same
 from integration.faults.ledgers import database
 from stories.newsroom import edit_law as law
 from stories.newsroom.edits import WORDS, Story
-from stories.newsroom.world import DAY_S
+from stories.shared.world import DAY_S
 
 # Each step has its own names to black out.
 IN_CLAIM, IN_NOTE = ("Cyra", "Cleo", "Cato"), ("Nils", "Nora", "Nemo")
@@ -146,7 +146,7 @@ def the_past_stays_told(folder, start):
     checks = [Check(story.desk, *each) for each in itertools.product(PASTS, ORDERS)]
     for _ in itertools.zip_longest(*(it.past(it) for it in checks)):
         story.pass_time(DAY_S)
-    story.serve(story.desk, "https://harbor.example/")
+    story.serve(story.desk)
     told = {it: told_of(it) for it in checks}
     check(all(each["list"] or it.past is published for it, each in told.items()), told)
     for at in range(3):
@@ -168,7 +168,7 @@ def the_past_stays_told(folder, start):
 
 def past_versions_keep_what_is_theirs(folder, start):
     story = Story(folder, start, 0)
-    story.serve(story.desk, "https://harbor.example/")
+    story.serve(story.desk)
     replaced, hidden = checks = [Check(story.desk, corrected, ()) for _ in range(2)]
     noted = {it: list(corrected(it))[-1] for it in checks}
 
@@ -199,7 +199,7 @@ def a_lost_verdict_is_not_called_unchecked(folder, start):
     file.write_bytes(file.read_bytes().replace(it.words[0].encode(), b"damaged"))
     it.desk.run("check", "--repair", code=1)
     check("the verdict's text is missing here" in it.desk.run("chain", it.claim), "the terminal")
-    story.serve(it.desk, "https://harbor.example/")
+    story.serve(it.desk)
     for page in it.page(), it.hits():
         check("Verdict not available here" in page and "No desk here has" not in page, page)
     story.save_page(it.state, it.desk, it.page())
@@ -209,7 +209,7 @@ def a_lost_verdict_is_not_called_unchecked(folder, start):
 def search_and_lists_tell_the_same(folder, start):
     """A search for a claim's words reads its sources only if they matter."""
     story = Story(folder, start, 0)
-    story.serve(story.desk, "https://harbor.example/")
+    story.serve(story.desk)
     for count in 1, 40:
         it = Check(story.desk, published, ())
         notes = [next(WORDS) for _ in range(count)]
@@ -246,7 +246,7 @@ def notices_of(it):
 def many_moves_keep_the_notice(folder, start):
     """More versions than a page of verdicts has room for, at last on an old wording."""
     story = Story(folder, start, 0)
-    story.serve(story.desk, "https://harbor.example/")
+    story.serve(story.desk)
     it = Check(story.desk, corrected, (move,))
     for _ in corrected(it):
         story.pass_time(DAY_S)
@@ -278,7 +278,7 @@ def many_desks_keep_the_notice(folder, start):
     """Their current verdicts fill a page."""
     story = Story(folder, start, 0)
     desk, others = story.desk, new_ledger(folder, "others")
-    story.serve(desk, "https://harbor.example/")
+    story.serve(desk)
     checks = [Check(desk, past, ()) for past in (changed, retracted)]
     for _ in itertools.zip_longest(*(it.past(it) for it in checks)):
         story.pass_time(DAY_S)

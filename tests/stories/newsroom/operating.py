@@ -9,7 +9,7 @@ from http.client import IncompleteRead
 from driver import TIMEOUT_S
 from stories.newsroom.audit import audit, check_mirror, check_secrets, room_pages
 from stories.newsroom.turn import action
-from stories.newsroom.world import expect
+from stories.runner.area import expect
 
 PATIENCE_S = 5  # For so long a restored node waits for a peer to connect.
 

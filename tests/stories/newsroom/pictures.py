@@ -9,7 +9,7 @@ import subprocess
 
 from PIL import Image
 
-from stories.newsroom.world import expect
+from stories.runner.area import expect
 
 # Of room.css.
 COLOURS = {"true": (0x1B, 0x6B, 0x3E), "false": (0xA8, 0x28, 0x1F),

@@ -4,9 +4,8 @@
 import importlib
 import re
 
-from driver import SOURCE, check
+from driver import SOURCE, check, run
 from stories.newsroom.turn import ACTIONS
-from stories.newsroom.world import help_text
 
 MODULES = ("writing", "editing", "importing", "taking_back", "membership", "operating",
            "witnesses", "vectors", "following")
@@ -62,7 +61,7 @@ def load_actions():
     for name in MODULES:
         importlib.import_module(f"stories.newsroom.{name}")
     routes = (SOURCE / "web/desk/desk.c").read_text(encoding="utf-8")
-    check_table(set(re.findall(r"^  (\S+(?: \S+)?)  ", help_text(), re.M)),
+    check_table(set(re.findall(r"^  (\S+(?: \S+)?)  ", run("help"), re.M)),
                 [name for each in ACTIONS.values() for name in each.commands],
                 COMMANDS_WITHOUT_MODEL)
     check_table(set(re.findall(r'\{"([\w-]+)",\s+web_\w+,', routes)),

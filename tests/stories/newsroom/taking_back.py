@@ -6,7 +6,7 @@ from stories.newsroom import forged
 from stories.newsroom.audit import readers_view
 from stories.newsroom.model import EDITORS, Check
 from stories.newsroom.turn import action, any_check
-from stories.newsroom.world import expect, has_command
+from stories.runner.area import expect
 from stories.newsroom.writing import clear_hour, public_sources
 
 OPERATORS = ("operator", "operator", *EDITORS)
@@ -88,7 +88,7 @@ def drop(turn, check):
                 each.joined = [each]
 
 
-@action(2, fits=lambda _: has_command("takedown"), commands="takedown")
+@action(2, fits=any_check, commands="takedown")
 def take_down(turn, check):
     """Readers don't see a draft, so there is nothing to take down."""
     wording, reason = turn.pick(check.public_wordings() or check.wordings), secret_reason(turn)
@@ -107,8 +107,7 @@ def show_again(turn, check):
         check.takedowns = []
 
 
-@action(2, fits=lambda check: has_command("blackout") and not check.is_blacked_out,
-        commands="blackout")
+@action(2, fits=lambda check: not check.is_blacked_out, commands="blackout")
 def black_out(turn, check):
     """An editor's verdict needs a sign-off, so she needs the keeper's code, which
     only the app asks for. Others can black out a draft that is all their own,
@@ -176,7 +175,6 @@ def order(turn, *words):
     view = readers_view(world, turn.model, turn.check)
     before = out_of_reach(turn)
     turn.way = "node"
-    turn.count()
     laptop = turn.machine()
     laptop.attempt(*words, code=(0, 1, 3))
     wait_until_heard(turn, laptop)

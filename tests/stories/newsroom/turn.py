@@ -20,7 +20,7 @@ from stories.newsroom.audit import check_rooms, readers_view
 from stories.newsroom.dry_runs import run_foreseen
 from stories.newsroom.laws import Laws
 from stories.newsroom.model import EDITORS, MEMBERS, RATINGS, Text
-from stories.newsroom.world import expect
+from stories.runner.area import expect
 
 WAYS = ("command", "desk", "raw", "node", "altered")
 UNALTERED = {"raw": "desk", "altered": "node"}
@@ -30,9 +30,6 @@ DRAFT_KINDS = ("claim", "source", "verdict", "link", "challenge", "carry")
 Step = collections.namedtuple("Step", "action who way number")
 Action = collections.namedtuple("Action", "play weight usual fits commands calls")
 ACTIONS = {}
-
-# How often each (action, role, way, state) was tried.
-TRIED = collections.Counter()
 
 
 def action(weight, usual=EDITORS, fits=None, commands="", calls=""):
@@ -133,17 +130,12 @@ class Turn:
         world.settle(machine)
         return done.returncode and done.stderr
 
-    def count(self):
-        for state in self.check.states() if self.check else ["none"]:
-            TRIED[self.step.action, self.who, self.way, state] += 1
-
     def perform(self, words, call, records, is_foreseen):
         """Gives the refusal, if there is one."""
         if self.who == "operator":
             self.way = "command"
         if not records:
             self.way = UNALTERED.get(self.way, self.way)
-        self.count()
         if self.way in UNALTERED:
             return self.send_forged(records)
         if self.way == "desk" and call:

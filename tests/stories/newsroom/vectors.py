@@ -4,7 +4,7 @@
 import functools
 
 from stories.newsroom.turn import action
-from stories.newsroom.world import expect
+from stories.runner.area import expect
 from integration.search import word_model
 
 server = functools.cache(word_model.WordModel)

@@ -2,7 +2,7 @@
 """Valley vouches for Harbor's verdicts, and gives readers a second opinion."""
 
 from stories.newsroom.turn import action
-from stories.newsroom.world import expect
+from stories.runner.area import expect
 
 
 def witnesses_of(world, claim):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The machines of a week, their one clock, and waiting until they are in step.
+"""The machines of a week, and waiting until they are in step.
 
     office   Harbor's own node, with its members' keys
     server   hosts Harbor, and the neighbour Dune as a guest; it has no keys
@@ -11,18 +11,16 @@ All nodes follow all teams, so that they have a record whether they count it or
 not. founding.py fills the ledgers once, and each week gets a copy."""
 
 import collections
-import functools
 import itertools
 import json
 import os
-import pathlib
 import shutil
 import time
 
-from driver import TIMEOUT_S, Clock, Ledger, Node, free_port, run
+from driver import TIMEOUT_S, Ledger, free_port
+from stories.runner.area import expect
+from stories.shared.javascript import call_desk
 
-DAY_S = 86400
-MORNING_S = 6 * 3600
 URL = "https://harbor.example/"
 
 # The number of the last write follows a mutex, whose size depends on the machine.
@@ -34,25 +32,6 @@ HOST = "127.{}.{}.{}".format(*(os.getpid() + (1 << 16)).to_bytes(3, "big"))
 
 # name is that of the key file, and key the id.
 Person = collections.namedtuple("Person", "name key grant")
-
-
-class Fault(Exception):
-    """Its first argument names the kind of fault."""
-
-
-def expect(condition, kind, *details):
-    if not condition:
-        raise Fault(kind, *details)
-
-
-@functools.cache
-def help_text():
-    return run("help")
-
-
-def has_command(name):
-    return f"\n  {name} " in help_text()
-
 
 ADDRESSES = {}
 
@@ -142,12 +121,10 @@ def lacks(ours, theirs, gets_drafts):
     return [id for id, each in theirs.items() if is_due(id, each["state"])]
 
 
-class World:
-    def __init__(self, folder, browser):
-        self.folder = pathlib.Path(folder)
-        self.browser = browser
-        self.clock = Clock(folder)
-        self.ahead_s = 0
+class Newsroom:
+    def __init__(self, world):
+        self.world, self.folder, self.clock = world, world.folder, world.clock
+        self.now_s, self.pass_time, self.pass_night = world.now_s, world.pass_time, world.pass_night
         self.machines = []
         self.office, self.server, self.valley, self.mirror, self.laptop = map(
             self.new_machine, ("office", "server", "valley", "mirror", "laptop"))
@@ -170,17 +147,11 @@ class World:
         return self.machines[-1]
 
     def open(self, founded):
-        """A week begins in the morning, far from a change of the date."""
         self.people, self.teams = dict(founded.people), founded.teams
         self.node_ids = dict(founded.node_ids)
-        self.pass_time(self.tomorrow_s() + MORNING_S - self.now_s())
+        self.pass_night()
         for machine in self.office, self.valley, self.server:
             self.start(machine)
-
-    def close(self):
-        for machine in self.machines:
-            if machine.node:
-                machine.node.kill()
 
     def running(self):
         return [each for each in (self.office, self.server, self.valley) if each.node]
@@ -199,7 +170,7 @@ class World:
             "[policy]", "follow = " + "\n ".join(self.teams.values()),
             "[http]", f"listen = {machine.http}", f"url = {url}", "requests-per-second = 10000",
             "[network]", "private-links = yes", network, self.settings)
-        Node(machine, "--allow=open", config, listen=[machine.listen]).ready()
+        self.world.start(machine, "--allow=open", config, listen=[machine.listen]).ready()
 
     def restart(self, machine):
         self.close_laptop()
@@ -242,27 +213,17 @@ class World:
     def in_browser(self, role, name, *given, reads=None, at=None):
         """Calls a function of client.mjs, after reading the claim `reads`."""
         person = self.people[role]
-        return self.browser.ask(
+        return call_desk(
             url=f"{(at or self.server).url}desk/api/", key_file=str(self.key_file(person)),
-            grant=person.grant, name=name, given=given, reads=reads, ahead_s=self.ahead_s)
+            grant=person.grant, name=name, given=given, reads=reads, ahead_s=self.world.ahead_s)
 
     def value_of(self, *call, **more):
         answer = self.in_browser(*call, **more)
         expect("value" in answer, "the client is refused", call, answer)
         return answer["value"]
 
-    def now_s(self):
-        return int(time.time()) + self.ahead_s
-
-    def tomorrow_s(self):
-        return (self.now_s() // DAY_S + 1) * DAY_S
-
     def today(self):
         return time.strftime("%Y-%m-%d", time.gmtime(self.now_s()))
-
-    def pass_time(self, seconds):
-        self.ahead_s += seconds
-        self.clock.set(self.ahead_s)
 
     def wait(self, obstacle, kind, hurries=True):
         """Polls until obstacle() gives nothing. Meanwhile the nodes' timers run

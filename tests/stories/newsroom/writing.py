@@ -9,7 +9,8 @@ from stories.newsroom import forged
 from stories.newsroom.model import MEMBERS, Check, Verdict
 from stories.newsroom.pictures import make_video
 from stories.newsroom.turn import action, any_check
-from stories.newsroom.world import DAY_S, expect, has_command
+from stories.runner.area import expect
+from stories.shared.world import DAY_S
 
 WRITERS = ("checker", "checker", *MEMBERS)
 NIGHTS_MAX = 6  # Erased text is kept aside for seven days.
@@ -194,7 +195,7 @@ def approve(turn, check):
 @action(3, fits=lambda check: check.pending)
 def schedule(turn, check):
     """For one o'clock in the coming night."""
-    if going := sign_off(turn, check, turn.world.tomorrow_s() + 3600):
+    if going := sign_off(turn, check, (turn.world.now_s() // DAY_S + 1) * DAY_S + 3600):
         check.schedule, = turn.new_ids("schedule")
         check.planned = going
 
@@ -314,7 +315,7 @@ def choose_word(turn):
 def name_site(turn):
     """Only an editor's site record names the site. No command signs one."""
     world = turn.world
-    if turn.who == "operator" or not has_command("takedown"):
+    if turn.who == "operator":
         return
     records = world.office.records()
     name = f"Site number {len(records)} of {turn.who}"

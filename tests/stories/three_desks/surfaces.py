@@ -1,15 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Looks at the stories on every surface of one desk's room."""
 
-import csv
-import io
 import json
 import re
-import subprocess
 
-from driver import SOURCE, check, until
-from reading import claim_review, first, plain, rating_of
-from surfaces import Room
+from stories.shared.reading import (first, found_reviews, plain, rated_rows, rating_of,
+                                    review_facts, reviews, rows, sheet_of)
+from stories.shared.room import Room
 
 from . import model, reading
 from .following import FeedReader, Follower
@@ -28,27 +25,25 @@ class Surfaces(Room):
                         ("feed of corrections", None, FeedReader(self, "/corrections/feed.atom"))]
         self.readers += [("desk's feed", desk, FeedReader(self, f"/team/{ledger.team}/feed.atom"))
                          for desk, ledger in stage.desks.items()]
-        self.pages = []  # (story, what the browser verifies)
+        self.due = []  # The stories that are looked at.
+        self.follow()
 
     def stories(self, text=None):
-        return [story for story in self.stage.stories
-                if not story.is_lost and (text is None or story.town in text)]
+        return [story for story in self.due if text is None or story.town in text]
 
     def follow(self):
-        self.connect()
         self.follower.poll()
         for *_, reader in self.readers:
             reader.poll()
 
-    def look(self):
-        self.connect()
-        for story in self.stories():
+    def look(self, stories):
+        self.due = stories
+        for story in stories:
             for name, ids in story.wordings.items():
                 for at, wording in enumerate(ids):
-                    self.page(story, name, at)
+                    self.claim_page(story, name, at)
                     self.others(story, wording)
-        until(lambda: not json.loads(self.text(f"/api/v1/claims?q={WORD}")).get("is_behind"),
-              "the search index")
+        self.wait_for_search()
         self.lists()
         self.feeds()
         self.google()
@@ -64,11 +59,11 @@ class Surfaces(Room):
 
     # From each wording.
 
-    def page(self, story, name, at):
+    def claim_page(self, story, name, at):
         world, wording = story.world, story.wordings[name][at]
         status, data = self.get(f"/claim/{wording}/")
         if status != 200:
-            if status >= 500 or not world.claims[name].is_down:
+            if not world.claims[name].is_down:
                 story.fail("page", "is missing", f"at {self.name}: {status} for {name}{at}")
             return
         markup, givens = data.decode(), []
@@ -85,8 +80,8 @@ class Surfaces(Room):
         for given in givens:
             judge_speaker(story, "page", self.name, given, body)
         for each in re.findall(r'(?s)<script type="application/ld\+json">(.*?)</script>', head):
-            reviews = json.loads(each)
-            for review in reviews if isinstance(reviews, list) else [reviews]:
+            found = json.loads(each)
+            for review in found if isinstance(found, list) else [found]:
                 self.review(story, "page's ClaimReview", review)
         self.require_own(story, name, at, [each for each in givens if each.speaker])
         self.require_reasons(story, name, at, body)
@@ -128,8 +123,9 @@ class Surfaces(Room):
 
     def keep_page(self, story, markup):
         shown = first(r'data-claim="(\w+)"', markup)
-        if shown and not any(page["name"] == f"{self.name}/{shown}" for _, page in self.pages):
-            self.pages.append((story, {"name": f"{self.name}/{shown}", "html": markup}))
+        name = f"{self.name}/{shown} after {story.title_of(story.played)}"
+        if shown and name not in self.stage.pages and not self.stage.world.options.quick:
+            self.stage.pages[name] = story, self.with_proof(name, markup)
 
     def others(self, story, wording):
         status, data = self.get(f"/card/{wording}/")
@@ -144,7 +140,7 @@ class Surfaces(Room):
             story.fail("follower of changes", "keeps an old answer",
                        f"at {self.name}: {sorted(differences.items())}")
         # The desk's own commands still show what it keeps from readers.
-        if "takedown" not in story.title:
+        if "takedown" not in str(story.played):
             text = self.desk.run("chain", wording, "--brief", "--team", self.desk.team, code=(0, 1))
             self.judge(story, "short chain", reading.short_chain(text), text)
 
@@ -170,17 +166,17 @@ class Surfaces(Room):
                         and world.is_listed(verdict, self.name)):
                     require(story, surface, self.name, verdict, givens, world.statements(verdict))
 
-    def rows(self, path):
-        return [row for page in self.list_pages(path) for row in reading.rows(page)]
+    def all_rows(self, path):
+        return [row for page in self.list_pages(path) for row in rows(page)]
 
     def lists(self):
-        self.share("front page", reading.rows(self.text("/")), reading.row)
+        self.share("front page", rows(self.text("/")), reading.row)
         for path in ("/list/", "/checks/", "/differ/", "/corrections/", "/open/"):
-            self.share(f"list {path}", self.rows(path), reading.row)
-        self.share("search page", self.rows(f"/search/?q={WORD}"), reading.row)
+            self.share(f"list {path}", self.all_rows(path), reading.row)
+        self.share("search page", self.all_rows(f"/search/?q={WORD}"), reading.row)
         for desk, ledger in self.stage.desks.items():
-            self.share("desk's page", reading.rows(self.text(f"/team/{ledger.team}/")), reading.row)
-            found = self.share("desk's list", self.rows(f"/team/{ledger.team}/checks/"),
+            self.share("desk's page", rows(self.text(f"/team/{ledger.team}/")), reading.row)
+            found = self.share("desk's list", self.all_rows(f"/team/{ledger.team}/checks/"),
                                reading.row)
             self.require_all("desk's list", found, [desk])
 
@@ -198,15 +194,14 @@ class Surfaces(Room):
     def google(self):
         found = {story: [] for story in self.stories()}
         text = self.text(f"/api/v1alpha1/claims:search?query={WORD}&pageSize=200")
-        for claim in json.loads(text).get("claims", []):
+        for claim, review in found_reviews(text):
             for story in self.stories(claim["text"]):
-                for review in claim["claimReview"]:
-                    given = Given(review["publisher"]["name"].lower(),
-                                  rating_of(review["textualRating"]),
-                                  reading.words_in(claim["text"]), claim.get("claimant"))
-                    found[story].append(given)
-                    self.judge(story, "claims:search", [given],
-                               json.dumps({**claim, "claimReview": review}), [given.desk])
+                given = Given(review["publisher"]["name"].lower(),
+                              rating_of(review["textualRating"]),
+                              reading.words_in(claim["text"]), claim.get("claimant"))
+                found[story].append(given)
+                self.judge(story, "claims:search", [given],
+                           json.dumps({**claim, "claimReview": review}), [given.desk])
         for story, givens in found.items():
             self.require_once(story, givens)
 
@@ -225,7 +220,7 @@ class Surfaces(Room):
                 require(story, "claims:search", self.name, verdict, givens, statements)
 
     def review(self, story, surface, review):
-        seen, desk = claim_review(review), review["author"]["name"].lower()
+        seen, desk = review_facts(review), review["author"]["name"].lower()
         given = Given(desk, seen["one_rating"], reading.words_in(seen["words"]), seen["speaker"])
         self.judge(story, surface, [given], json.dumps(review), [desk])
         return given
@@ -233,32 +228,12 @@ class Surfaces(Room):
     def exports(self):
         for desk, ledger in self.stage.desks.items():
             found = {story: [] for story in self.stories()}
-            feed = json.loads(self.text(f"/api/v1/teams/{ledger.team}/feed.json"))
-            for review in sum((each.get("item") or [] for each in feed["dataFeedElement"]), []):
+            for review in reviews(self.text(f"/api/v1/teams/{ledger.team}/feed.json")):
                 for story in self.stories(review["claimReviewed"]):
                     found[story].append(self.review(story, "ClaimReview feed", review))
             self.require_all("ClaimReview feed", found, [desk])
-            sheet = self.desk.run("export", "--csv", "--team", ledger.team, code=(0, 1))
-            for row in csv.DictReader(io.StringIO(sheet.lstrip("\ufeff"))):
-                for story in self.stories(row["claim"]) if row["assay-rating"] else []:
+            for row in rated_rows(sheet_of(self.desk, ledger.team)):
+                for story in self.stories(row["claim"]):
                     given = Given(row["desk"].lower(), row["assay-rating"],
                                   reading.words_in(row["claim"]), row["speaker"] or None)
                     self.judge(story, "CSV", [given], json.dumps(row), [given.desk])
-
-
-def verify_in_browser(rooms):
-    owners, pages = {}, []
-    for room in rooms:
-        room.connect()
-        for story, page in room.pages:
-            proof = room.get(f"/api/v1/claims/{page['name'].split('/')[1]}/proof")[1]
-            owners[page["name"]] = story
-            pages.append({**page, "proof": proof.hex()})
-    end = subprocess.run(
-        ["sh", SOURCE / "tests/browser/run.sh", SOURCE / "tests/stories/newsroom/verify_pages.mjs",
-         rooms[0].node.url()], input=json.dumps(pages), text=True, capture_output=True, check=False)
-    wrong = re.findall(r"(?m)^(\w+/claim1\w+) (.*)", end.stdout)
-    check(end.returncode in (0, 77) or (wrong and not end.stderr), end.stdout + end.stderr)
-    for name, found in wrong:
-        owners[name].fail("browser's verifier", "objects: " + first(r'"code":"(.*?)"', found),
-                          f"at {name[:20]}: {found}")

@@ -1,24 +1,25 @@
 # SPDX-License-Identifier: Apache-2.0
 """A year of a website in virtual time: the ledger says what the site says.
 
-In each round the editors do a few things (year_site.py), the site may go down,
-cron imports it several times, and then a person accepts all proposals. Once a
-year the ledger is restored from a backup, and once the desk moves to a new one.
+A story begins with a seed. Without steps, it draws twelve months. NAME.N is one of the editors'
+acts (magazine.py) on the article N. In "outage.N" and "flicker.N", cron imports while the site
+or an article is away. In "month", it imports several times, and a person accepts all proposals.
 
-The model keeps what each article said when proposals were last accepted. It is
-compared with the static site, as a reader gets it."""
+The model keeps what each article said when proposals were last accepted. It is compared with the
+static site, as a reader gets it."""
 
-import argparse
 import json
 import random
 import re
-import shutil
 
-from driver import Clock, Ledger, check, fail, main, same
-from integration.website.sites import DAY, NOW
-from integration.website.year_site import OUTAGES, RATINGS, Finding, Magazine, number_of
+from driver import check, fail, same
+from stories.runner.area import UPHEAVAL, Area
+from stories.shared.reading import answers, open_questions
+from stories.shared.world import DAY_S, HOUR_S
 
-HOUR = 3600
+from .magazine import OUTAGES, RATINGS, WEIGHTS, Finding, Magazine, number_of
+
+MONTHS = 12
 ARTICLE_NOTE = "The desk's article."
 REREAD_COUNT = 30  # Articles that a visit reads again without a reason.
 
@@ -103,26 +104,62 @@ class Room:
                         frozenset(urls), verdict["published"])
 
 
-class Year:
-    def __init__(self, folder, seed):
-        self.random = random.Random(seed)
-        self.site = Magazine(self.random)
-        self.model = Model()
-        self.clock = Clock(folder)
-        self.desk = Ledger(folder, "first", env=self.clock.env).init()
-        self.team = self.desk.new_team("Harbor")
-        self.story = []
+class Stage(Area):
+    @staticmethod
+    def titles(choice):
+        return choice.seeded()
+
+    def __init__(self, world, stories):
+        super().__init__(world, stories)
+        self.site = world.website(Magazine(random.Random(int(stories[0].opening))))
+        self.desk, self.model = world.desk("harbor"), Model()
+        self.began_s = self.site.now
+        self.has_worked = False  # The last act of an editor has fitted its article.
+        for _ in range(6):
+            self.site.publish()
+        self.month()
+
+    def steps(self, story):
+        return story.steps or self.drawn(random.Random(story.title))
+
+    def drawn(self, chance):
+        upheavals = dict(zip(chance.sample(range(MONTHS), 3), ("restore", "move", "rotate")))
+        for month in range(MONTHS):
+            if chance.random() < 0.15:
+                yield f"flicker.{chance.choice(self.site.online()).number}"
+            number, left = None, chance.randint(1, 6)
+            while left:
+                if number is None or chance.random() < 0.6:
+                    number = chance.randrange(len(self.site.articles))
+                yield f"{chance.choices(list(WEIGHTS), list(WEIGHTS.values()))[0]}.{number}"
+                left -= self.has_worked
+            if month in upheavals:
+                yield UPHEAVAL + upheavals[month]
+            if chance.random() < 0.3:
+                yield f"outage.{chance.randrange(2 * len(OUTAGES))}"
+            yield "month"
+
+    def act(self, step):
+        name, *numbers = step.split(".")
+        if name in WEIGHTS:
+            self.has_worked = self.site.work(name, int(*numbers))
+        else:
+            getattr(self, name)(*map(int, numbers))
+
+    def upheave(self, name):
+        super().upheave(name)
+        if self.is_settled:
+            self.compare()
 
     def take_in(self, *words):
         """The manual's line for cron, an hour later. Gives the open questions."""
-        self.site.now += HOUR
-        self.clock.set(self.site.now - NOW)
-        done = self.desk.attempt(
+        self.is_settled = False  # Until the model has accepted it, too.
+        self.site.now += HOUR_S
+        self.world.pass_time(self.site.now - self.began_s - self.world.ahead_s)
+        return open_questions(self.desk.run(
             "import", f"{self.site.url}/", "--own", "--allow-private", "--json",
             "--map", self.desk.folder / "site.map", *words,
-            code=(0, 3, 4, 5) if self.site.outage else (0, 5))
-        report = json.loads(done.stdout or "{}")
-        return [each for each in report.get("questions", []) if not each["answer"]]
+            code=(0, 3, 4, 5) if self.site.outage else (0, 5)))
 
     def count(self, kind=None):
         records = json.loads(self.desk.run("--json", "log", "--limit", "100000"))["records"]
@@ -145,10 +182,7 @@ class Year:
         for _ in range(4):
             if not questions:
                 return
-            self.story.append("  accept " + ", ".join(each["doubt"] for each in questions))
-            questions = self.take_in(*(
-                f"--answer={each['key']}={'withdraw' if each['doubt'] == 'gone' else 'import'}"
-                for each in questions))
+            questions = self.take_in(*answers(questions, gone="withdraw"))
         fail(f"the questions don't end: {questions}")
 
     def compare(self):
@@ -170,36 +204,21 @@ class Year:
             check(len(stating) == 1, f"{len(stating)} corrections of {number} say {note!r}")
             check(any(note in room.page(claim) for claim in claims), f"no page has {note!r}")
 
-    def go_down(self):
-        name = self.random.choice(list(OUTAGES))
-        keeps_lists = self.random.random() < 0.5
-        self.story.append(f"  down: {name}{', but for its lists' * keeps_lists}")
-        self.site.go_down(name, keeps_lists)
+    def outage(self, number):
+        self.site.go_down(list(OUTAGES)[number // 2], keeps_lists=number % 2)
         self.run_cron()
         self.site.come_back()
 
-    def pull_for_a_while(self):
+    def flicker(self, number):
         """The article is back before anybody has answered."""
-        article = self.random.choice(self.site.online())
-        article.status = self.random.choice([404, 410])
-        self.story.append(f"  {article.path} answers {article.status} for a while")
-        self.run_cron()
-        article.status = 200
-        same(self.take_in(), [])
+        article = self.site.articles[number % len(self.site.articles)]
+        if self.is_settled and not self.site.has_changed and article.status == 200:
+            article.status = self.site.random.choice([404, 410])
+            self.run_cron()
+            article.status = 200
+            same(self.take_in(), [])
 
-    def restore(self):
-        old, self.desk = self.desk, Ledger(self.desk.folder, "restored", env=self.clock.env)
-        old.run("backup", "--all", old.folder / "backup")
-        self.desk.run("restore", old.folder / "backup")
-
-    def move(self):
-        old, self.desk = self.desk, Ledger(self.desk.folder, "moved", env=self.clock.env).init()
-        old.run("desk", "backup", old.folder / "harbor.desk", "--team", self.team)
-        self.desk.run("desk", "restore", old.folder / "harbor.desk")
-        shutil.copytree(old.path / "keys", self.desk.path / "keys", dirs_exist_ok=True)
-        self.desk.trust(self.team)
-
-    def settle(self):
+    def month(self):
         self.accept(self.run_cron())
         self.model.accept(self.site)
         self.site.begin_round()
@@ -207,53 +226,8 @@ class Year:
         same(self.take_in(), [])
         check(self.count() == before, "an unchanged site gets something signed")
         self.compare()
+        self.is_settled = True
+        self.site.now += 365 * DAY_S // MONTHS
 
-    def play_round(self, upheaval):
-        if self.random.random() < 0.15:
-            self.pull_for_a_while()
-        article = None
-        for _ in range(self.random.randint(1, 6)):
-            name, article = self.site.work(article)
-            self.story.append(f"  {name}: {article.path} ({article.status}), "
-                              f"{len(self.site.articles)} articles")
-        if upheaval:
-            self.story.append(f"  {upheaval.__name__} the desk")
-            upheaval()
-        if self.random.random() < 0.3:
-            self.go_down()
-        self.settle()
-
-    def play(self, rounds):
-        for _ in range(6):
-            self.site.publish()
-        self.settle()
-        upheavals = dict(zip(self.random.sample(range(rounds), 2), (self.restore, self.move)))
-        for number in range(rounds):
-            self.story.append(f"round {number}")
-            self.site.now += 365 * DAY // rounds
-            self.play_round(upheavals.get(number))
+    def finish(self):
         self.desk.run("check", "--complete")
-
-
-def year_of(seed, rounds):
-    def test(folder, _):
-        year = Year(folder, seed)
-        try:
-            year.play(rounds)
-        except Exception:
-            print("\n".join(year.story))
-            raise
-        finally:
-            year.site.shutdown()
-            year.site.server_close()
-
-    test.__name__ = f"seed {seed}"
-    return test
-
-
-parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-parser.add_argument("--seed", type=int, default=1, help="the first seed")
-parser.add_argument("--seeds", type=int, default=1, help="how many years to play")
-parser.add_argument("--rounds", type=int, default=12, help="in a year; at least 2")
-options = parser.parse_args()
-main(year_of(options.seed + n, options.rounds) for n in range(options.seeds))

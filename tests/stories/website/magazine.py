@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A website whose editors work at random, for year.py. It knows nothing of Assay."""
+"""A website whose editors change its articles. It knows nothing of Assay."""
 
 import collections
 import copy
@@ -12,6 +12,11 @@ THINGS = ("ferry", "bridge", "library", "tram", "harbor pool", "night bus", "mus
 
 # What a reader of the article learns, apart from its address.
 Finding = collections.namedtuple("Finding", "claim rating speaker sources date")
+
+# How often editors do each act. Few articles can be restored.
+WEIGHTS = {"publish": 3, "clone": 1, "clone_and_rewrite": 1, "rename": 3, "correct": 1,
+           "rename_without_redirect": 2, "correct_with_note": 2, "add_note": 0.5, "reword": 0.5,
+           "remove_speaker": 1, "remove_source": 0.5, "replace_source": 0.5, "pull": 2, "restore": 12}
 
 NOT_FOUND = 404, HTML, "<html><title>Not found</title><h1>Not found</h1>"
 OUTAGES = {
@@ -56,6 +61,7 @@ class Magazine(Site):
         # If one of two equal articles goes while the other appears, nobody
         # can tell that from a move. So one article of a claim does so at most.
         self.movers = {}
+        self.has_changed = False
         self.untraceable = set()  # Renamed without a redirect.
 
     def may_come_or_go(self, article):
@@ -150,26 +156,17 @@ class Magazine(Site):
         article.status = 200
         return True
 
-    WEIGHTS = {publish: 3, clone: 1, clone_and_rewrite: 1, rename: 3, rename_without_redirect: 2,
-               correct: 1, correct_with_note: 2, add_note: 0.5, reword: 0.5, remove_speaker: 1,
-               remove_source: 0.5, replace_source: 0.5, pull: 2, restore: 2}
-
-    def work(self, last=None):
-        """Does one thing, often to the last article again; gives both."""
-        while True:
-            act, = self.random.choices(list(self.WEIGHTS), list(self.WEIGHTS.values()))
-            fitting = [each for each in self.articles
-                       if (each.status != 200) == (act is Magazine.restore)]
-            if not fitting:
-                continue
-            is_again = last in fitting and self.random.random() < 0.4
-            article = last if is_again else self.random.choice(fitting)
-            self.now += 60
-            before = copy.deepcopy(vars(article))
-            if act(self, article) is not False:
-                if vars(article) != before:
-                    article.modified = self.now
-                return act.__name__, article
+    def work(self, name, number):
+        """Returns whether the act has fitted the article."""
+        article = self.articles[number % len(self.articles)]
+        self.now += 60
+        before = copy.deepcopy(vars(article))
+        if (article.status != 200) != (name == "restore") or getattr(self, name)(article) is False:
+            return False
+        if vars(article) != before:
+            article.modified = self.now
+        self.has_changed = True
+        return True
 
     def go_down(self, name, keeps_lists):
         """A cache may go on serving the home page, the feed and the sitemap."""

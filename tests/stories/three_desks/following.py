@@ -2,9 +2,8 @@
 """Two programs that keep a copy of what a room says."""
 
 import json
-import re
 
-import reading
+from stories.shared.reading import feed_entries, first
 
 
 def answer(room, claim):
@@ -52,8 +51,8 @@ class FeedReader:
         self.entries, self.listed = {}, {}
 
     def poll(self):
-        self.listed = {reading.first("<id>(.*?)</id>", entry): entry for entry in
-                       re.findall(r"(?s)<entry>.*?</entry>", self.room.text(self.path))}
+        self.listed = {first("<id>(.*?)</id>", entry): entry
+                       for entry in feed_entries(self.room.text(self.path))}
         self.entries.update(self.listed)
 
     def left_behind(self):

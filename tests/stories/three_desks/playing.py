@@ -3,29 +3,22 @@
 
 import random
 
-from driver import new_desk
-from playing import invented, listed, subject
+from stories.history.playing import invented
+from stories.runner import area
+from stories.shared.reading import listed, subject
 
 from . import model
 
-TWINS = "twins:"
 
-
-class Story:
+class Story(area.Story):
     def __init__(self, title):
-        self.title = title
-        self.acts = [act.split(".") for act in title.removeprefix(TWINS).split(",")]
-        self.world = model.World(title.startswith(TWINS))
+        super().__init__(title)
+        self.world = model.World(self.opening == "twins")
         letters = random.Random(title)
         self.town, self.surname = invented(letters), invented(letters, 4)
         self.codes = [invented(letters) for _ in range(5)]  # One is in each text.
         self.wordings = {}  # The ids of each claim.
         self.verdicts = {}  # The newest id of each verdict of the model.
-        self.failures = []
-        self.is_lost = False  # An act went wrong, so the model no longer applies.
-
-    def fail(self, surface, kind, detail=""):
-        self.failures.append((surface, kind, str(detail)))
 
     def name_in(self, name):
         return "█████" if self.world.claims[name].has_had("blackout") else self.surname
@@ -40,19 +33,26 @@ class Story:
                 f"{code} officials met {self.name_in(verdict.claim)} at {code} station."]
 
 
-class Stage:
-    def __init__(self, folder, stories):
-        self.stories = stories
-        self.desks = {name: new_desk(folder, name) for name in model.DESKS}
+class Desks(area.Area):
+    Story = Story
+
+    def __init__(self, world, stories):
+        super().__init__(world, stories)
+        self.desks = {name: world.desk(name) for name in model.DESKS}
+        self.desk = self.desks["harbor"]
         for desk in self.desks.values():
             desk.trust(*(each.team for each in self.desks.values() if each is not desk))
         self.known = set()
+        for story in stories:
+            for verdict in story.world.verdicts:
+                self.add_claim(story, verdict.claim)
+                self.add_verdict(story, verdict)
+        self.exchange({})
 
     def run(self, story, desk, *words):
         end = self.desks[desk].attempt(*words)
-        if end.returncode != 0 and not story.is_lost:
+        if end.returncode != 0 and not story.failures:
             story.fail(f"assay {words[0]}", "is refused", end.stderr)
-            story.is_lost = True
         return end.stdout.strip()
 
     def add_claim(self, story, name):
@@ -67,7 +67,13 @@ class Stage:
         self.run(story, verdict.desk, "verdict", "add", story.wordings[verdict.claim][-1],
                  *story.text(verdict), *basis, "--publish")
 
-    def act(self, story, desk, verb, name):
+    def act(self, turn):
+        acts = {story: step.split(".") for story, step in turn.items()}
+        for story, act in acts.items():
+            self.do(story, *act)
+        self.exchange(acts)
+
+    def do(self, story, desk, verb, name):
         """Each act is done as the manual tells a user to do it."""
         world, claim = story.world, story.wordings[name][-1]
         held = world.held(desk, name)
@@ -98,7 +104,8 @@ class Stage:
                 "takedown": ["takedown", claim if world.claims[name].is_down else verdict,
                              "--reason", "A lawyer wrote."]}[verb])
 
-    def exchange(self):
+    def exchange(self, acts):
+        self.note_ids(acts)
         files = {desk: desk.export("export", "--all") for desk in self.desks.values()}
         for desk in files:
             for other, file in files.items():
@@ -106,38 +113,23 @@ class Stage:
                     desk.run("import", file)
 
     def news(self, desk, kind):
-        records = [each for each in listed(desk, kind) if each["id"] not in self.known]
+        records = [each for each in listed(desk, kind)[::-1] if each["id"] not in self.known]
         self.known.update(each["id"] for each in records)
         return records
 
-    def note_ids(self, turn):
+    def note_ids(self, acts):
         """Also checks that the desks have signed what the model says."""
         for desk, ledger in self.desks.items():
             for record in self.news(ledger, "claims"):
                 story = next(each for each in self.stories if each.town in record["body"]["text"])
-                if turn is not None and story.acts[turn][1] in ("mend", "speaker", "number"):
-                    story.wordings[story.acts[turn][2]].append(record["id"])
+                if acts and acts[story][1] in ("mend", "speaker", "number"):
+                    story.wordings[acts[story][2]].append(record["id"])
             places = {wording: (story, name, at) for story in self.stories
                       for name, ids in story.wordings.items() for at, wording in enumerate(ids)}
             for record in self.news(ledger, "verdicts"):
                 story, name, at = places[subject(record)]
                 held = story.world.held(desk, name)
                 story.verdicts[held] = record["id"]
-                is_meant = turn is None or name == story.acts[turn][2]
-                if not (is_meant and held and held.wording == at) and not story.is_lost:
+                is_meant = not acts or story in acts and name == acts[story][2]
+                if not (is_meant and held and held.wording == at) and not story.failures:
                     story.fail("act", "signs a verdict that was not meant", f"{desk}, {name}{at}")
-                    story.is_lost = True
-
-    def turns(self):
-        """Yields after the beginning, and after each turn."""
-        for story in self.stories:
-            for verdict in story.world.verdicts:
-                self.add_claim(story, verdict.claim)
-                self.add_verdict(story, verdict)
-        for turn in [None, *range(max(len(story.acts) for story in self.stories))]:
-            for story in self.stories:
-                if turn is not None and turn < len(story.acts) and not story.is_lost:
-                    self.act(story, *story.acts[turn])
-            self.note_ids(turn)
-            self.exchange()
-            yield

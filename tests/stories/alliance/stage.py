@@ -8,18 +8,20 @@ corrected, blacked out, taken down or erased. After the heal, no room may show w
 taken back, and no node may have another desk's draft. The desk is never told that
 another has what it lacks, and after the heal it is told that all its partners and allies
 have it.
-"""
 
-import argparse
+A story begins with its seed, and perhaps with the number of desks, as in "7.40:"."""
+
 import dataclasses
 import json
 import random
 
-from desks import Alliance, Desk, hears, start, stop
-
 from driver import check, files_with, same, until
 from driver.router import Faults, enter
+from stories.runner.area import Area
 
+from .desks import Alliance, Desk, hears, start, stop
+
+STEPS = "publish borrow import_archives leave expel separate cut_off take_back heal drop"
 WAYS = ["correct", "reword", "black out", "take down", "erase"]
 
 
@@ -32,13 +34,26 @@ class Check:
     way: str = ""
 
 
-class World:
-    def __init__(self, chance, count):
-        self.chance, self.faults = chance, Faults()
-        self.desks = [Desk(number) for number in range(count)]
+class Stage(Area):
+    sample_size = 3
+    jobs = 1  # All stories have the same addresses.
+    prepare = staticmethod(enter)
+
+    @staticmethod
+    def titles(choice):
+        return [f"{opening} {STEPS}" for opening in choice.seeded()]
+
+    def __init__(self, world, stories):
+        super().__init__(world, stories)
+        self.seed, count = map(int, [*stories[0].opening.split("."), 16][:2])
+        self.chance = chance = random.Random(self.seed)
+        self.desks = [world.cleanup.enter_context(Desk(number, folder=world.folder))
+                      for number in range(count)]
         self.checks, self.partners, self.alliances = [], set(), []
+        self.taken, self.mend = [], None  # The checks that were taken back; the end of a cut.
+        self.lacking_count = self.far_count = 0
         self.former = set()  # Pairs that have worked together.
-        self.thrifty = chance.sample(self.desks, count // 3)
+        self.thrifty = self.some_desks()
         stop(self.thrifty)
         for desk in self.thrifty:
             desk.settings = ["[policy]", "named-quota = 300"]
@@ -67,25 +82,36 @@ class World:
         return [other for other in self.desks if other is not desk
                 and any(desk in group and other in group for group in groups)]
 
-    def publish(self, desk):
-        name = f"Pupil{len(self.checks):03}x"
-        desk.ledger.run("claim", "add", "--text", f"Unpublished-{desk.name}- stays here.")
-        self.checks.append(Check(desk, name, *desk.publish(f"{name} sank the ferry.")))
+    def act(self, step):
+        getattr(self, step)()
 
-    def borrow(self, made):
-        """One of the desk's partners or allies does, whose own then fetch the check."""
-        borrower = self.chance.choice(self.ties_of(made.desk))
-        until(lambda: has_words(borrower, made.verdict), f"{borrower} gets {made}")
-        borrower.rate(made.claim, "We agree.", "--rests-on", made.verdict)
-        for desk in self.ties_of(borrower):
-            if frozenset((desk, borrower)) in self.partners:
-                until(lambda: has_words(desk, made.claim), f"{desk} fetches {made}")
+    def publish(self):
+        for desk in self.desks:
+            name = f"Pupil{len(self.checks):03}x"
+            desk.ledger.run("claim", "add", "--text", f"Unpublished-{desk.name}- stays here.")
+            self.checks.append(Check(desk, name, *desk.publish(f"{name} sank the ferry.")))
 
-    def import_archive(self, desk):
-        rows = "".join(f"Pier {n} of {desk.name} cost {n} pounds,false,https://{desk.name}.example/"
-                       f"{n},2020-01-02,We checked it.\n" for n in range(400))
-        sheet = desk.ledger.write(f"{desk.name}.csv", "claim,rating,url,published,rationale\n" + rows)
-        desk.ledger.run("import", sheet, "--own", "--publish", "--yes")
+    def borrow(self):
+        """One of each desk's partners or allies does, whose own then fetch the check."""
+        for made in self.checks:
+            borrower = self.chance.choice(self.ties_of(made.desk))
+            until(lambda: has_words(borrower, made.verdict), f"{borrower} gets {made}")
+            borrower.rate(made.claim, "We agree.", "--rests-on", made.verdict)
+            for desk in self.ties_of(borrower):
+                if frozenset((desk, borrower)) in self.partners:
+                    until(lambda: has_words(desk, made.claim), f"{desk} fetches {made}")
+            made.desk.ledger.run("claim", "add", "--text", f"Unpublished-{made.desk}- is new.")
+            made.desk.publish(f"Holders lack this part of the log of {made.desk}.")
+
+    def some_desks(self):
+        return self.chance.sample(self.desks, len(self.desks) // 3)
+
+    def import_archives(self):
+        for desk in self.some_desks():
+            rows = "".join(f"Pier {n} of {desk} cost {n} pounds,false,https://{desk}.example/{n},"
+                           "2020-01-02,We checked it.\n" for n in range(400))
+            sheet = desk.ledger.write(f"{desk}.csv", "claim,rating,url,published,rationale\n" + rows)
+            desk.ledger.run("import", sheet, "--own", "--publish", "--yes")
 
     def take_out(self, alliance):
         desk = self.chance.choice(alliance.members[1:])
@@ -123,6 +149,40 @@ class World:
         one.run("partner", "remove", other.team)
         self.partners.remove(pair)
         self.former.add(pair)
+
+    def cut_off(self):
+        self.mend = Faults().refuse(self.some_desks())
+        self.world.cleanup.callback(self.heal)
+
+    def heal(self):
+        if self.mend:
+            self.mend = self.mend()
+
+    def take_back(self):
+        self.taken = self.checks
+        for number, made in enumerate(self.taken):
+            take_back(made, WAYS[(self.seed + number) % len(WAYS)])
+        self.lacking_count = sum(not check_delivery(self, made) for made in self.taken)
+
+    def look(self, stories):
+        """Only a heal takes time. Nothing may come back afterwards, even for a moment."""
+        for desk in self.desks:
+            for other in self.desks:
+                check(desk is other or not files_with(desk.ledger, f"Unpublished-{other}-"),
+                      f"a desk has another's draft: {desk}, {other}")
+        for made in [] if self.mend else self.taken:
+            if stories[0].played[-1] in ("heal", "take_back"):
+                until(lambda: check_delivery(self, made), f"all desks are said to have {made}")
+                until(lambda: all(has_heard(desk, made) for desk in self.desks), f"all hear of {made}")
+                self.far_count += sum(desk.ledger.has_record(made.claim) for desk in self.desks
+                                      if desk not in [made.desk, *self.ties_of(made.desk)])
+            for desk in self.desks:
+                check(has_heard(desk, made), f"a check is back: {made} at {desk}")
+
+    def finish(self):
+        if self.stories[0].steps == STEPS.split():
+            check(self.lacking_count, "no desk was said to lack anything")
+            check(self.far_count, "no check went beyond its desk's partners and allies")
 
 
 def has_words(desk, record):
@@ -176,52 +236,3 @@ def has_records(desk, made):
     if made.way == "take down":
         return "taken down" in " ".join(desk.ledger.attempt("chain", made.claim).stderr.split())
     return desk.ledger.has_record(made.claim) and not has_words(desk, made.claim)
-
-
-def play(seed, count):
-    chance = random.Random(seed)
-    world = World(chance, count)
-    for desk in world.desks:
-        world.publish(desk)
-    for made in list(world.checks):
-        world.borrow(made)
-        world.publish(made.desk)  # So that holders lack a part of its log.
-    for desk in chance.sample(world.desks, count // 3):
-        world.import_archive(desk)
-    world.leave()
-    world.expel()
-    world.separate()
-    taken = world.checks[:count]
-    mend = world.faults.refuse(chance.sample(world.desks, count // 3))
-    for number, made in enumerate(taken):
-        take_back(made, WAYS[(seed + number) % len(WAYS)])
-    cut_count = sum(not check_delivery(world, made) for made in taken)
-    mend()
-    for made in taken:
-        until(lambda: check_delivery(world, made), f"all desks are said to have {made}")
-    far_count = 0
-    for made in taken:
-        for desk in world.desks:
-            until(lambda: has_heard(desk, made), f"{desk} hears of {made}")
-            far_count += (desk not in [made.desk, *world.ties_of(made.desk)]
-                          and desk.ledger.has_record(made.claim))
-    world.drop()
-    for desk in world.desks:
-        for made in taken:
-            check(has_heard(desk, made), f"A drop at {desk} has brought {made} back.")
-        for other in world.desks:
-            check(desk is other or not files_with(desk.ledger, f"Unpublished-{other.name}-"),
-                  f"{desk} has a draft of {other}")
-    check(cut_count > 0, "No desk was said to lack anything.")
-    check(far_count > 0, "No check went beyond its desk's partners and allies.")
-    print(f"Seed {seed}: {len(taken)} checks were taken back, {far_count} times at a node "
-          "that doesn't follow their desk.")
-
-
-if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--desks", type=int, default=16, help="8 or more")
-    options = parser.parse_args()
-    enter()
-    play(options.seed, options.desks)

@@ -5,7 +5,7 @@ import html
 import re
 import typing
 
-from reading import RATING, entry, first, plain, rating_of
+from stories.shared.reading import BADGE, RATING, claim_in, first, plain, rating_of, rows
 
 from . import model
 
@@ -14,7 +14,6 @@ SPEAKER = "|".join(model.SPEAKERS)
 WORDS = r"Tilda\s+\S+\s+(sank|lost|versenkte)\s+(\d+)\s+(baots|boats)\s+off\s"
 # What an entry says of another check: a joined one, a translation's original, or a basis.
 RELATED = r'(?s)(?:Related check|On the original):.*?</p>|<div class="basis">.*?</div>'
-BADGE = r'<span class="finding[^>]*>(.*?)</span>'
 
 
 class Given(typing.NamedTuple):
@@ -88,7 +87,7 @@ def related(markup, statement):
 
 def row(markup):
     own = re.sub(RELATED, "", markup)
-    statement = words_in(entry(own)["words"]), statement_in(own)[1]
+    statement = words_in(claim_in(own)), statement_in(own)[1]
     return badges(own, *statement) + related(markup, statement)
 
 
@@ -100,10 +99,6 @@ def lost_by(markup):
         return []
     facts = plain(first("<small>(.*?)</small>", own) or "")
     return desks_in(first(r"^ ?\((.*?)\)", rest)) + desks_in(re.sub(rf"({DESK}): ", "", facts))
-
-
-def rows(markup):
-    return re.findall(r"(?s)<li\b.*?</li>", markup)
 
 
 def articles(markup):

@@ -31,7 +31,7 @@ await tab.goto(process.argv[2]);
 for (const page of pages) {
   const found = await tab.evaluate(differencesOf, page);
   if (page.isLie ? !found.some(({ isFailure }) => isFailure) : found.length > 0) {
-    console.log(page.name, JSON.stringify(found).slice(0, 700));
+    console.log(`${page.name}\t${JSON.stringify(found).slice(0, 700)}`);
     process.exitCode = 1;
   }
 }

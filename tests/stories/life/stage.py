@@ -1,39 +1,49 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Plays two acts of a desk's life in a row, and compares with what its people meant.
+"""Acts of a desk's life with real nodes, against a model of what its people meant.
 
 Before each act, a colleague publishes a check, corrects one and takes one down.
-Their laptop's node runs meanwhile, or is apart until the act is over. Afterwards
-Ann follows the steps in her inbox, and the model expects:
+Their laptop's node runs meanwhile, or after "apart:" is off until the act is over.
+Then Ann follows the steps in her inbox, and the model expects:
 
 - Each honest check, correction and takedown is in force, also at the partner.
 - The next draft reaches every member and no former one, unless Assay has warned.
 - The next check reaches the partner.
 - No sync says "In step" alone while a colleague or the partner is cut off.
-
-    stories.py [--few] [--only 'tighten,leave apart']
 """
 
-import argparse
 import itertools
 import re
 import shutil
-import sys
-from concurrent.futures import ProcessPoolExecutor
 
-from desk import Desk, rows, step
 from driver import check, free_port, until
-from driver.runner import passes
+from stories.runner.area import Area
+from stories.shared.reading import feed_entries
+
+from .desk import Desk, rows, step
 
 ACTS = "invite promote tighten leave lose rotate move restore restart".split()
-FEW = ["tighten,leave apart", "promote,tighten apart", "leave,restore synced",
-       "rotate,move synced", "lose,restart apart", "invite,restore synced",
-       "tighten,lose apart"]
+FEW = ["apart: tighten leave", "apart: promote tighten", "leave restore", "rotate move",
+       "apart: lose restart", "invite restore", "apart: tighten lose"]
 
 
-class Story:
-    def __init__(self, folder, start, is_apart):
-        self.desk = desk = Desk(folder, start)
-        self.ann, self.start, self.is_apart = desk.ann, start, is_apart
+class Stage(Area):
+    sets = {"few": FEW}
+    jobs = 3
+
+    @staticmethod
+    def titles(_):
+        return [f"{opening}{first} {second}" for first in ACTS for second in ACTS
+                for opening in ("", "apart: ")]
+
+    @staticmethod
+    def is_possible(story):
+        """The checks of the beginning last for two acts."""
+        return len(story.steps) <= 2 and set(story.steps) <= set(ACTS)
+
+    def __init__(self, world, stories):
+        super().__init__(world, stories)
+        self.desk = desk = Desk(world.folder, world.start)
+        self.ann, self.start, self.is_apart = desk.ann, world.start, stories[0].opening == "apart"
         self.partner = desk.add_partner("--http", f"127.0.0.1:{free_port()}")
         self.members = [desk.join("Ben", "editor"), desk.join("Cyd")]
         self.former = []
@@ -45,8 +55,8 @@ class Story:
         for member in self.members:
             member.signoffs = 0
             member.run("sync")
-            start(member).ready()
-        self.backup = f"{folder}/backup"
+            self.start(member).ready()
+        self.backup = world.folder / "backup"
         self.ann.run("backup", "--all", self.backup)
 
     # --- Work
@@ -167,9 +177,8 @@ class Story:
                 self.ann.run(*step(row, "to publish it"))
 
     def shown(self, ledger):
-        status, feed = ledger.node.get("/feed.atom")
-        titles = re.findall(r"<entry>\s*<title>(.*?)</title>", feed.decode()) if status == 200 else []
-        found = [re.search(r"(True|False).*Claim: (.*?\.)", title) for title in titles]
+        found = [re.search(r"<title>.*?(True|False).*?Claim: (.*?\.)", entry)
+                 for entry in feed_entries(ledger.node.get("/feed.atom")[1].decode())]
         return sorted((each[2], each[1]) for each in found if each)
 
     def is_as_meant(self):
@@ -197,7 +206,7 @@ class Story:
             check(text not in other.run("list", "claims") or
                   (self.is_warned and other in self.former), f"{other} has the draft")
 
-    def play(self, name):
+    def act(self, name):
         checkers = [each for each in self.members if each.role == "checker"]
         member = checkers[0] if name == "promote" and checkers else self.members[0]
         if name in ("leave", "lose") and len(self.members) == 1:
@@ -213,34 +222,3 @@ class Story:
             member.run("sync")
             self.start(member).ready()
         self.judge()
-
-
-def passes_story(name):
-    acts, state = name.split()
-
-    def story(folder, start):
-        played = Story(folder, start, state == "apart")
-        for act in acts.split(","):
-            played.play(act)
-
-    story.__name__ = name
-    return passes(story)
-
-
-def main():
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--few", action="store_true")
-    parser.add_argument("--only", action="append")
-    parser.add_argument("--jobs", type=int, default=3)
-    options = parser.parse_args()
-    names = options.only or (FEW if options.few else [
-        f"{first},{second} {state}" for first in ACTS for second in ACTS
-        for state in ("synced", "apart")])
-    with ProcessPoolExecutor(options.jobs) as pool:
-        wrong = list(pool.map(passes_story, names)).count(False)
-    print(f"{wrong} of {len(names)} stories are wrong")
-    sys.exit(1 if wrong else 0)
-
-
-if __name__ == "__main__":
-    main()
