@@ -9,16 +9,14 @@
 #include "signed_article.h"
 #include "store/chain/original.h"
 #include "store/chain/version.h"
+#include "store/chain/wordings.h"
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/notice.h"
-#include "store/fact_check/state.h"
 #include "store/fact_check/verdicts.h"
-#include "store/fact_check/wordings.h"
 #include "store/log.h"
+#include "store/presented/read.h"
 #include "store/public/cover.h"
-#include "store/public/own_chain.h"
 #include "store/reads.h"
 #include "store/refs.h"
 
@@ -279,55 +277,43 @@ static enum assay_err add_sources_on(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static bool counts_in(const struct store_chain *chain,
-                      const struct assay_id *verdict)
+/* Whether the desk gives a verdict's rating for a check today. */
+static bool is_given(const struct store_check *check,
+                     const struct workflow_check *held)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (assay_id_equal(&chain->verdicts[i].item.id, verdict)) {
-            return chain->verdicts[i].part != ASSAY_PART_NONE;
-        }
+    if (check->statements->shown->state == STORE_STATE_WITHDRAWN ||
+        (check->state == STORE_STATE_REPLACED && held->is_for_readers)) {
+        return false;
     }
-    return false;
+    const struct store_verdict *verdict =
+        store_check_find(check, &held->item.id);
+
+    return verdict != NULL && verdict->is_current && !verdict->is_doubled;
 }
 
-/* Takes the wording and the notice from the check's summary. */
+/* Takes the wording and the notice from the presented check. */
 static enum assay_err follow_summary(struct store_view *view,
                                      struct workflow_check *held)
 {
-    const struct assay_id *team = &held->item.validity.authority->team;
-    struct store_chain *chain = NULL;
-    enum assay_err err = store_own_chain(view, &held->claim_id, team, &chain);
+    const struct store_viewer viewer = {
+        .view = view, .desk = store_item_team(&held->item), .is_export = true};
+    struct store_check *check = NULL;
+    const enum assay_err err = store_check_read(
+        &viewer, &held->claim_id, &(struct store_check_options){}, &check);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    struct store_event notice = store_notice_of(chain, team);
-    const bool is_rated =
-        counts_in(chain, &held->item.id) &&
-        !store_state_is_doubled(chain, &held->item) &&
-        chain->shown->state != STORE_STATE_WITHDRAWN &&
-        (chain->state != STORE_STATE_REPLACED || !held->is_for_readers);
+    const struct store_event *notice = &check->notice;
+    const bool is_listed = !held->check.is_verdict || is_given(check, held);
 
-    /* The team has not followed another desk's correction. */
-    if (notice.kind == STORE_EVENT_REWORDED && chain->shown != chain->current &&
-        notice.of->validity.authority != NULL &&
-        !assay_id_equal(&notice.of->validity.authority->team, team)) {
-        notice = (struct store_event){.kind = STORE_EVENT_NONE};
-    }
-    /* A desk's own view has the words that readers must not get. */
-    if (notice.text.len > 0 &&
-        (store_cover_is_any(store_cover_of(view, team, &notice.record)) ||
-         store_cover_is_any(store_cover_of(view, team, &notice.of->id)))) {
-        notice.text = ASSAY_BYTES_NONE;
-    }
-    held->notice = notice.kind == STORE_EVENT_RETRACTED ? STORE_EVENT_CHANGED
-                                                        : notice.kind;
-    held->notice_s = notice.time_s;
-    held->notice_text = notice.text;
-    held->claim_id = chain->shown->item.id;
-    store_chain_free(chain);
-    return is_rated || !held->check.is_verdict ? read_claim(view, held)
-                                               : ASSAY_E_NOT_FOUND;
+    held->notice = notice->kind == STORE_EVENT_RETRACTED ? STORE_EVENT_CHANGED
+                                                         : notice->kind;
+    held->notice_s = notice->time_s;
+    held->notice_text = notice->text;
+    held->claim_id = check->statements->shown->item->id;
+    store_check_free(check);
+    return is_listed ? read_claim(view, held) : ASSAY_E_NOT_FOUND;
 }
 
 static enum assay_err read_at(struct store_view *view, uint64_t lsn,

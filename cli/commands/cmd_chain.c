@@ -22,9 +22,9 @@
 #include "formats/text/display.h"
 #include "present/json/chain.h"
 #include "store/chain/chain.h"
-#include "store/chain/markup.h"
 #include "store/fact_check/state.h"
-#include "store/public/check_chain.h"
+#include "store/presented/markup.h"
+#include "store/presented/presenting.h"
 #include "workflow/capture/pdf_text.h"
 
 /* Entries of a list that one page may have: memory stays bounded. */
@@ -44,7 +44,7 @@ struct request {
 
 /* The pages to begin with: malloc'ed, one for each --after. */
 static enum cli_exit take_after(const struct cli_args *args,
-                                struct store_chain_options *options,
+                                struct store_check_options *options,
                                 uint64_t **after_out)
 {
     size_t count = cli_args_count(args, "after");
@@ -74,7 +74,7 @@ static enum assay_err write_json(const struct request *request,
                                  const struct store_chain *chain)
 {
     struct fmt_doc doc = {false};
-    json_t *document = present_chain_json(&doc, chain);
+    json_t *document = present_chain_json(&doc, chain->check);
 
     /* Scripts compare the chains of several newsrooms. */
     if (request->context->team_option == NULL) {
@@ -204,23 +204,24 @@ static enum cli_exit say_not_yet(const struct store_view *view,
 
 static void write_original(struct store_view *view,
                            const struct store_chain *chain,
-                           struct store_chain_options options)
+                           struct store_check_options options)
 {
     const struct search_asker asker = {.desk = options.desk,
                                        .own_teams = options.own_teams,
                                        .own_team_count =
                                            options.own_team_count};
-    struct store_chain *original = NULL;
+    struct store_check *original = NULL;
     struct cli_term term;
 
-    if (search_original_find(view, &asker, chain, &original) == ASSAY_OK &&
+    if (search_original_find(view, &asker, chain->check, &original) ==
+            ASSAY_OK &&
         original != NULL) {
         cli_term_open(&term, stdout, NULL);
         cli_gap_line(&term);
-        cli_original_write(&term, original);
+        cli_original_write(&term, store_presenting_chain(original));
         cli_term_close(&term);
     }
-    store_chain_free(original);
+    store_check_free(original);
 }
 
 static void tell_takedowns_of(const struct cli_context *context,
@@ -289,28 +290,28 @@ static enum cli_exit tell_delivery(const struct request *request,
  * members are about the claim that was named. */
 static enum assay_err find_chain(const struct request *request,
                                  struct store_view *view,
-                                 struct store_chain_options *options,
+                                 struct store_check_options *options,
                                  struct store_chain **chain_out)
 {
-    struct store_ledger *ledger = request->context->ledger;
+    const struct store_viewer members = {.view = view,
+                                         .desk = options->desk,
+                                         .teams = options->own_teams,
+                                         .team_count = options->own_team_count,
+                                         .ledger = request->context->ledger};
+    struct store_check *check = NULL;
+
+    options->follows_wordings = request->form != FORM_JSON;
     const enum assay_err err =
-        store_check_chain(view, ledger, &request->found.id, options, chain_out);
+        store_check_read(&members, &request->found.id, options, &check);
 
-    if (err != ASSAY_OK || request->form == FORM_JSON ||
-        store_state_leads_to(*chain_out) == *chain_out) {
-        return err;
-    }
-    const struct assay_id current = store_state_leads_to(*chain_out)->item.id;
-
-    store_chain_free(*chain_out);
-    *chain_out = NULL;
-    return store_check_chain(view, ledger, &current, options, chain_out);
+    *chain_out = err == ASSAY_OK ? store_presenting_chain(check) : NULL;
+    return err;
 }
 
 static enum cli_exit walk(const struct request *request,
                           struct store_view *view,
                           const struct store_teams *own,
-                          struct store_chain_options *options)
+                          struct store_check_options *options)
 {
     struct cli_context *context = request->context;
     struct store_chain *chain = NULL;
@@ -328,8 +329,8 @@ static enum cli_exit walk(const struct request *request,
     if (err == ASSAY_OK && chain->after_unknown != 0) {
         code = say_unknown(chain->after_unknown);
     } else if (err == ASSAY_OK) {
-        capture_pdf_check_chain(context->ledger, chain);
-        store_chain_find_all_markup(view, chain);
+        capture_pdf_check_quotes(context->ledger, chain->check);
+        store_check_find_all_markup(view, chain->check);
         err = render(request, chain);
         cli_undecided_warn_of(view, chain);
     }
@@ -351,7 +352,7 @@ static enum cli_exit walk(const struct request *request,
 }
 
 static enum cli_exit show(struct request *request, uint64_t as_of_s,
-                          struct store_chain_options *options)
+                          struct store_check_options *options)
 {
     const char *text = cli_args_positional(request->args, 0);
     struct store_view *view = NULL;
@@ -380,7 +381,7 @@ static enum cli_exit show(struct request *request, uint64_t as_of_s,
 static enum cli_exit run_in_ledger(struct request *request)
 {
     const struct cli_args *args = request->args;
-    struct store_chain_options options = {.verify_signatures = true,
+    struct store_check_options options = {.verify_signatures = true,
                                           .check_captures = true,
                                           .finds_witnesses = true};
     const char *as_of = cli_args_value(args, "as-of");

@@ -26,7 +26,7 @@
 
 /* Whether a claim or a source of another check names a capture. */
 static bool is_used_elsewhere(struct present_visit *visit,
-                              const struct store_chain *chain,
+                              const struct store_check *check,
                               const struct assay_id *capture, uint64_t kind)
 {
     struct store_row row;
@@ -39,7 +39,7 @@ static bool is_used_elsewhere(struct present_visit *visit,
                 ? &row.record.id
                 : assay_record_about(&row.record, ASSAY_REL_ON);
 
-        if (claim != NULL && !store_chain_has(chain, claim) &&
+        if (claim != NULL && !store_check_has(check, claim) &&
             present_visit_shows(visit, &row)) {
             return true;
         }
@@ -48,7 +48,7 @@ static bool is_used_elsewhere(struct present_visit *visit,
 }
 
 static void warn_of_file(struct present_visit *visit,
-                         const struct store_chain *chain,
+                         const struct store_check *check,
                          const struct store_place *place)
 {
     struct store_list_query query = {.list = STORE_LIST_SHA256};
@@ -58,8 +58,8 @@ static void warn_of_file(struct present_visit *visit,
 
     memcpy(query.id.hash, place->about.sha256, ASSAY_HASH_SIZE);
     while (store_list_next(visit->view, &query, &lsn, &row) == ASSAY_OK) {
-        if (is_used_elsewhere(visit, chain, &row.record.id, ASSAY_KIND_CLAIM) ||
-            is_used_elsewhere(visit, chain, &row.record.id,
+        if (is_used_elsewhere(visit, check, &row.record.id, ASSAY_KIND_CLAIM) ||
+            is_used_elsewhere(visit, check, &row.record.id,
                               ASSAY_KIND_SOURCE)) {
             present_item_id(place->capture, 0, text);
             cli_note("Another check still has this claim's saved file. To hide "
@@ -77,8 +77,8 @@ static void look_at_check(struct cli_context *context,
                           struct assay_buffer *versions)
 {
     const struct present_room room = {.ledger = context->ledger};
-    const struct store_chain_options options = {0};
-    struct store_chain *chain = NULL;
+    const struct store_check_options options = {0};
+    struct store_check *check = NULL;
     struct present_visit visit;
 
     const enum assay_err err = present_visit_begin(&visit, &room, STORE_NOW);
@@ -87,22 +87,22 @@ static void look_at_check(struct cli_context *context,
         visit.visibility->shows_damaged_checks = true;
     }
     if (err == ASSAY_OK &&
-        present_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {
-        for (size_t i = 0; i < chain->joined_count; i++) {
-            const struct store_item *version = &chain->joined[i].item;
+        present_visit_check(&visit, id, &options, &check) == ASSAY_OK) {
+        for (size_t i = 1; i < check->statement_count; i++) {
+            const struct store_item *version = check->statements[i].item;
 
             /* The id of a blacked-out one names its copy. */
             if (!version->is_waiting && !version->is_blacked_out) {
                 SYSTEM_ARRAY_ADD(versions, version->id);
             }
         }
-        for (size_t i = 0; i < chain->place_count; i++) {
-            if (chain->places[i].capture != NULL) {
-                warn_of_file(&visit, chain, &chain->places[i]);
+        for (size_t i = 0; i < check->statements->place_count; i++) {
+            if (check->statements->places[i].capture != NULL) {
+                warn_of_file(&visit, check, &check->statements->places[i]);
             }
         }
     }
-    store_chain_free(chain);
+    store_check_free(check);
     present_visit_end(&visit);
 }
 

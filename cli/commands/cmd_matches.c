@@ -55,7 +55,7 @@ static enum assay_err keep_if_wanted(const struct session *session,
     for (size_t i = 0; i < 2 && err == ASSAY_OK && !passes; i++) {
         err =
             cli_team_filter_passes(&session->filter, session->view,
-                                   &hits[i]->chain->item.row->record, &passes);
+                                   &hits[i]->check->item->row->record, &passes);
     }
     if (passes) {
         return ASSAY_OK;
@@ -121,7 +121,8 @@ static void write_pair(const struct session *session,
         cli_node_begin(&term, i == 1);
         cli_hit_write(&term, &hits[i]);
         cli_put(&term, CLI_DIM, "Entered by: ");
-        cli_put_text(&term, CLI_PLAIN, hits[i].chain->item.team_name, CLI_LINE);
+        cli_put_text(&term, CLI_PLAIN, hits[i].check->item->team_name,
+                     CLI_LINE);
         cli_node_end(&term);
     }
     cli_term_close(&term);
@@ -234,8 +235,8 @@ static enum cli_exit show_next(struct session *session,
     } else {
         write_pair(session, &match);
     }
-    claims_out[0] = match.claim.chain->item.id;
-    claims_out[1] = match.other->chain->item.id;
+    claims_out[0] = match.claim.check->item->id;
+    claims_out[1] = match.other->check->item->id;
     search_match_clear(&match);
     return CLI_DONE;
 }

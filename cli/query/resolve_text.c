@@ -66,7 +66,7 @@ static void propose(struct choice *choice, const struct search_hit *hit,
     }
     /* Joined claims show one chain, but a record is signed on one of them. */
     for (size_t i = 0; i < choice->count && choice->may_guess; i++) {
-        if (store_chain_has(choice->best[i]->chain, &hit->chain->item.id)) {
+        if (store_check_has(choice->best[i]->check, &hit->check->item->id)) {
             return;
         }
     }
@@ -93,10 +93,10 @@ static enum fit fit_of_match(const struct choice *choice,
                              const struct search_hit *hit,
                              enum search_phrase phrase)
 {
-    const struct store_chain *chain = hit->chain;
+    const struct store_check *check = hit->check;
     const bool may_guess = choice->may_guess;
 
-    if (!may_guess && (chain->is_replaced || hit->is_in_thread)) {
+    if (!may_guess && (check->statements->is_replaced || hit->is_in_thread)) {
         return FIT_NONE;
     }
     if (hit->snippet.field == SEARCH_FIELD_SOURCE) {
@@ -107,13 +107,13 @@ static enum fit fit_of_match(const struct choice *choice,
     }
     /* A stranger must not draw a verdict to a claim of just these words. */
     if (phrase == SEARCH_PHRASE_WHOLE &&
-        item_counts(&choice->search, &chain->item)) {
+        item_counts(&choice->search, check->item)) {
         return FIT_WHOLE;
     }
     if (!may_guess) {
         return phrase != SEARCH_PHRASE_ABSENT ? FIT_CLAIM : FIT_NONE;
     }
-    if (assay_id_equal(&hit->record, &chain->item.id)) {
+    if (assay_id_equal(&hit->record, &check->item->id)) {
         return FIT_CLAIM;
     }
     return choice->options.needs_all_words ? FIT_NONE : FIT_LOOSE;
@@ -169,7 +169,7 @@ static enum cli_exit find_matches(struct choice *choice)
         enum search_phrase phrase = SEARCH_PHRASE_ABSENT;
 
         err = search_phrase_find(assay_bytes_of(choice->text),
-                                 &hit->chain->claim, &phrase);
+                                 hit->check->claim, &phrase);
         propose(choice, hit, fit_of_match(choice, hit, phrase));
     }
     choice->is_incomplete =
@@ -191,8 +191,8 @@ static enum cli_exit find_withdrawn(struct choice *choice)
     for (size_t i = 0; code == CLI_DONE && i < choice->withdrawn->count; i++) {
         const struct search_hit *hit = &choice->withdrawn->list[i];
 
-        if (hit->chain->state == STORE_STATE_WITHDRAWN &&
-            hit->chain->item.publication.was_public &&
+        if (hit->check->state == STORE_STATE_WITHDRAWN &&
+            hit->check->item->publication.was_public &&
             hit->snippet.field == SEARCH_FIELD_CLAIM) {
             propose(choice, hit, FIT_CLAIM);
         }
@@ -212,7 +212,7 @@ static enum assay_err propose_similar(struct choice *choice)
         struct search_keywords keywords;
         const enum assay_err err =
             search_keywords_count(assay_bytes_of(choice->text),
-                                  &hit->chain->item.row->record, &keywords);
+                                  &hit->check->item->row->record, &keywords);
 
         if (err != ASSAY_OK) {
             return err;
@@ -256,7 +256,7 @@ static enum assay_err compare(const struct choice *choice,
         *keywords_out = (struct search_keywords){.count = 0};
         return ASSAY_OK;
     }
-    return search_keywords_count(text, &hit->chain->item.row->record,
+    return search_keywords_count(text, &hit->check->item->row->record,
                                  keywords_out);
 }
 
@@ -282,14 +282,14 @@ static enum assay_err drop_conflicting(struct choice *choice)
 }
 
 static bool is_part_of(const struct choice *choice,
-                       const struct store_chain *part,
-                       const struct store_chain *whole)
+                       const struct store_check *part,
+                       const struct store_check *whole)
 {
     for (size_t i = 0; i < part->link_count; i++) {
-        const struct store_chain_link *link = &part->links[i];
+        const struct store_link *link = &part->links[i];
 
         if (link->relation == ASSAY_REL_PART_OF && link->is_outward &&
-            store_chain_has(whole, &link->other.id) &&
+            store_check_has(whole, &link->other.id) &&
             item_counts(&choice->search, &link->item)) {
             return true;
         }
@@ -304,8 +304,8 @@ static void prefer_whole(struct choice *choice)
         bool has_all = true;
 
         for (size_t i = 0; i < choice->count && has_all; i++) {
-            has_all = i == whole || is_part_of(choice, choice->best[i]->chain,
-                                               choice->best[whole]->chain);
+            has_all = i == whole || is_part_of(choice, choice->best[i]->check,
+                                               choice->best[whole]->check);
         }
         if (has_all) {
             choice->best[0] = choice->best[whole];
@@ -335,7 +335,7 @@ static enum cli_exit report_several(const struct choice *choice)
         choice->count > 1 ? "fit" : "may fit");
     cli_term_open(&term, stderr, NULL);
     for (size_t i = 0; i < choice->count && i < CLI_CANDIDATES_MAX; i++) {
-        cli_candidates_add(&several, &choice->best[i]->chain->item.id);
+        cli_candidates_add(&several, &choice->best[i]->check->item->id);
         cli_gap_line(&term);
         cli_hit_write(&term, choice->best[i]);
     }
@@ -352,8 +352,8 @@ static void suggest(const struct choice *choice, const struct search_hit *hit,
     struct search_keywords keywords;
     struct cli_term term;
 
-    cli_candidates_add(near, &hit->chain->item.id);
-    cli_resolve_note("Perhaps: ", &hit->chain->item.row->record);
+    cli_candidates_add(near, &hit->check->item->id);
+    cli_resolve_note("Perhaps: ", &hit->check->item->row->record);
     if (compare(choice, hit, &keywords) == ASSAY_OK) {
         cli_term_open(&term, stderr, NULL);
         cli_found_write_conflict(&term, &keywords);
@@ -365,8 +365,8 @@ static bool is_conflicting(const struct choice *choice,
                            const struct search_hit *hit)
 {
     for (size_t i = 0; i < choice->conflicting_count; i++) {
-        if (store_chain_has(choice->conflicting[i]->chain,
-                            &hit->chain->item.id)) {
+        if (store_check_has(choice->conflicting[i]->check,
+                            &hit->check->item->id)) {
             return true;
         }
     }
@@ -428,7 +428,7 @@ static const char *doubt_of(const struct choice *choice,
                             enum search_phrase phrase,
                             const struct store_item *matched)
 {
-    const struct store_item *claim = &choice->best[0]->chain->item;
+    const struct store_item *claim = choice->best[0]->check->item;
 
     if (!item_counts(&choice->search, claim)) {
         return "is not from a team that counts here";
@@ -464,7 +464,7 @@ static enum cli_exit accept_for_signing(const struct choice *choice)
 
     if (err == ASSAY_OK) {
         err = search_phrase_find(assay_bytes_of(choice->text),
-                                 &hit->chain->claim, &phrase);
+                                 hit->check->claim, &phrase);
     }
     if (err != ASSAY_OK) {
         return cli_context_err(choice->search.context, err);
@@ -473,15 +473,15 @@ static enum cli_exit accept_for_signing(const struct choice *choice)
 
     if (doubt != NULL) {
         const struct cli_candidates only = {
-            .fit = CLI_FIT_DOUBTFUL, .ids = {hit->chain->item.id}, .count = 1};
+            .fit = CLI_FIT_DOUBTFUL, .ids = {hit->check->item->id}, .count = 1};
 
         cli_report("the only claim that fits %s. If you mean it, give its id:",
                    doubt);
-        cli_resolve_note("", &hit->chain->item.row->record);
+        cli_resolve_note("", &hit->check->item->row->record);
         return tell_script(choice, &only, CLI_USAGE);
     }
     if (choice->search.context->effect.agreed == NULL) {
-        cli_resolve_note("The claim: ", &hit->chain->item.row->record);
+        cli_resolve_note("The claim: ", &hit->check->item->row->record);
     }
     return CLI_DONE;
 }
@@ -523,7 +523,7 @@ static enum cli_exit decide(struct choice *choice, struct cli_found *found_out)
     if (choice->count > 1 || (choice->is_incomplete && !may_guess)) {
         return report_several(choice);
     }
-    *found_out = (struct cli_found){.id = choice->best[0]->chain->item.id,
+    *found_out = (struct cli_found){.id = choice->best[0]->check->item->id,
                                     .by = found_by(choice)};
     if (found_out->by == CLI_FOUND_BY_SOME_WORDS) {
         return cli_context_err(
@@ -593,6 +593,6 @@ void cli_resolve_suggest(const struct search_hits *similar)
     for (size_t i = 0; i < similar->count && i < CLI_RESOLVE_SUGGESTED_MAX;
          i++) {
         cli_resolve_note("Perhaps: ",
-                         &similar->list[i].chain->item.row->record);
+                         &similar->list[i].check->item->row->record);
     }
 }

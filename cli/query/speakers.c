@@ -92,7 +92,7 @@ static void tell_names_with(struct suggesting *suggesting,
         }
         for (size_t i = 0; i < hits->count && suggesting->count < NAMES_MAX;
              i++) {
-            const struct assay_bytes name = hits->list[i].chain->claim.speaker;
+            const struct assay_bytes name = hits->list[i].check->claim->speaker;
 
             if (has_words(name, words)) {
                 tell(suggesting, name);

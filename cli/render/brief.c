@@ -11,10 +11,10 @@
 #include "present/json/chain.h"
 #include "protocol/rules/same_words.h"
 #include "store/chain/original.h"
-#include "store/fact_check/date.h"
 #include "store/fact_check/sources.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/verbatim.h"
+#include "store/presented/check.h"
 
 #define VERDICTS_MAX 4
 #define REPORTED_MAX 2
@@ -31,7 +31,7 @@
 struct finding {
     const struct store_chain *whole;
     const struct store_chain *chain;
-    const struct store_chain_verdict *verdict;
+    const struct store_verdict *verdict;
     size_t chain_index;
     size_t index;
 };
@@ -111,7 +111,7 @@ static bool next_finding(struct finding *at)
             continue;
         }
         at->verdict = &at->chain->verdicts[at->index++];
-        if (present_verdict_counts(at->verdict) &&
+        if (at->verdict->counts &&
             store_state_shows(at->whole, at->chain, at->verdict)) {
             return true;
         }
@@ -120,7 +120,7 @@ static bool next_finding(struct finding *at)
 }
 
 static bool is_shown(const struct findings *findings,
-                     const struct store_chain_verdict *verdict)
+                     const struct store_verdict *verdict)
 {
     for (size_t i = 0; i < findings->shown_count; i++) {
         if (findings->shown[i].verdict == verdict) {
@@ -189,7 +189,7 @@ static void write_overall(struct cli_term *term,
 
 static void put_rating(struct cli_term *term, const struct finding *finding)
 {
-    const struct store_chain_verdict *verdict = finding->verdict;
+    const struct store_verdict *verdict = finding->verdict;
 
     cli_rating_heading(term, verdict->verdict.rating, verdict->item.word);
     cli_brief_tags(term, &verdict->item);
@@ -204,7 +204,7 @@ static void put_rating(struct cli_term *term, const struct finding *finding)
 
 static void write_verdict(struct cli_term *term, const struct finding *finding)
 {
-    const struct store_chain_verdict *verdict = finding->verdict;
+    const struct store_verdict *verdict = finding->verdict;
     const struct store_date date = store_date_of(&verdict->item);
     struct assay_buffer summary = {0};
 
@@ -364,11 +364,9 @@ enum assay_err cli_brief_write(struct cli_term *term,
                                const struct store_chain *chain,
                                struct assay_bytes program)
 {
-    struct store_source_tree tree;
     struct cli_told told;
-    const enum assay_err err = store_source_tree_init(&tree, chain);
 
-    if (err == ASSAY_OK) {
+    {
         term->cuts_urls = true;
         term->look.keeps_texts = false; /* A pipe gets it only on request. */
         write_claim(term, chain);
@@ -376,7 +374,7 @@ enum assay_err cli_brief_write(struct cli_term *term,
         cli_gap_line(term);
         write_findings(term, chain);
         cli_gap_line(term);
-        cli_brief_sources(term, chain, &tree,
+        cli_brief_sources(term, chain, &chain->check->tree,
                           chain->part_count > 0 ? SOURCES_BESIDE_PARTS_MAX
                                                 : SOURCES_MAX,
                           &told);
@@ -388,6 +386,5 @@ enum assay_err cli_brief_write(struct cli_term *term,
         cli_put(term, CLI_DIM, "Reasons and records: --full");
         cli_end(term);
     }
-    store_source_tree_clear(&tree);
-    return err;
+    return ASSAY_OK;
 }

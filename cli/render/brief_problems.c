@@ -241,7 +241,7 @@ static void write_corrections(struct cli_term *term,
 static struct assay_bytes note_of_rewording(const struct store_chain *chain)
 {
     for (size_t i = 0; i < chain->link_count; i++) {
-        const struct store_chain_link *link = &chain->links[i];
+        const struct store_link *link = &chain->links[i];
 
         if (link->relation == ASSAY_REL_REPLACES && link->is_outward &&
             store_item_is_live(&link->item) && !link->item.is_waiting &&

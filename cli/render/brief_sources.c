@@ -94,7 +94,7 @@ static void put_name(struct cli_term *term, const struct store_place *place,
     }
 }
 
-static struct state state_of(const struct store_chain_source *source)
+static struct state state_of(const struct store_source *source)
 {
     const struct store_place *place = &source->place;
     const enum cli_problem_kind problem =
@@ -165,7 +165,7 @@ static void put_quote(struct cli_term *term, const struct store_place *place)
 
 /* The state follows the quote on its last line only if all of it fits there. */
 static void put_evidence(struct cli_term *term,
-                         const struct store_chain_source *source)
+                         const struct store_source *source)
 {
     const struct store_item *copy = source->place.capture;
     const struct state state = state_of(source);
@@ -203,7 +203,7 @@ static bool is_bare_link(const struct store_place *place)
 static void write_source(struct cli_term *term,
                          const struct store_source_entry *entry, bool has_cited)
 {
-    const struct store_chain_source *source = entry->source;
+    const struct store_source *source = entry->source;
     const struct assay_interview *interview = &source->place.place.interview;
     const bool is_interview = interview->how != ASSAY_INTERVIEW_NONE;
     const bool is_told = is_evidence(entry, has_cited);

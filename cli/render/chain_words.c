@@ -22,7 +22,7 @@ bool cli_chain_more(const struct store_chain *chain, size_t index, char *out)
     const struct {
         const char *what;
         const char *which;
-        const struct store_chain_more *more;
+        const struct store_more *more;
     } lists[CLI_CHAIN_LISTS] = {
         {"verdict", " (counted above)", &chain->verdict_more},
         {"source", "", &chain->source_more},
@@ -112,7 +112,7 @@ static const char *sentence_of(const struct assay_joint *joint)
     return "unknown";
 }
 
-bool cli_verdict_is_past(const struct store_chain_verdict *verdict)
+bool cli_verdict_is_past(const struct store_verdict *verdict)
 {
     return verdict->item.version == STORE_VERSION_RETRACTED ||
            verdict->item.version == STORE_VERSION_SUPERSEDED ||

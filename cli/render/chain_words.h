@@ -33,13 +33,12 @@ void cli_rating_word(struct cli_term *term, enum assay_rating rating,
 
 /* Whether its team has replaced or retracted a verdict, on whichever wording.
  */
-bool cli_verdict_is_past(const struct store_chain_verdict *verdict);
+bool cli_verdict_is_past(const struct store_verdict *verdict);
 
 /* Whether texts give a verdict as its team's word. */
-static inline bool
-cli_verdict_is_current(const struct store_chain_verdict *verdict)
+static inline bool cli_verdict_is_current(const struct store_verdict *verdict)
 {
-    return verdict->is_current && !cli_verdict_is_past(verdict) &&
+    return verdict->is_latest && !cli_verdict_is_past(verdict) &&
            verdict->part != ASSAY_PART_WITHHELD;
 }
 

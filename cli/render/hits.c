@@ -9,11 +9,12 @@
 #include "protocol/utf8.h"
 #include "search/query/names.h"
 #include "search/similar/similar.h"
-#include "store/chain/markup.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/verbatim.h"
+#include "store/presented/markup.h"
+#include "store/presented/presenting.h"
 #include "system/array.h"
 
 /* More lines of verdicts would hide the next hit. */
@@ -77,19 +78,20 @@ static void put_state(struct cli_term *term, bool applies, const char *words)
 
 static void write_head(struct cli_term *term, const struct search_hit *hit)
 {
-    const struct store_item *item = &hit->chain->item;
+    const struct store_item *item = &store_presenting_chain(hit->check)->item;
     char id[ASSAY_ID_TEXT_MAX];
 
     present_item_id(item, 0, id);
-    put_head(term, id, store_date_in_list(hit->chain, hit->published_s));
-    cli_check_state_words(term, CLI_PLAIN, hit->chain);
+    put_head(term, id, store_check_date(hit->check, hit->published_s));
+    cli_check_state_words(term, CLI_PLAIN, store_presenting_chain(hit->check));
     if (hit->spread > 1) {
         cli_dot(term);
         cli_putf(term, CLI_PLAIN, "seen %u times", (unsigned)hit->spread);
     }
     put_state(term, item->is_waiting, "not published");
     put_state(term, item->is_retracted, "withdrawn");
-    put_state(term, hit->chain->is_replaced, "has a better wording");
+    put_state(term, store_presenting_chain(hit->check)->is_replaced,
+              "has a better wording");
     put_state(term, item->validity.state != ASSAY_STANDS,
               assay_validity_phrase(item->validity.state));
     cli_end(term);
@@ -118,7 +120,7 @@ static void write_findings(struct cli_term *term,
                            const struct store_chain *chain, size_t *count)
 {
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+        const struct store_verdict *verdict = &chain->verdicts[i];
 
         if (store_state_shows(whole, chain, verdict) &&
             (*count)++ < FINDINGS_MAX) {
@@ -217,37 +219,40 @@ static struct search_snippet uncut(struct search_snippet passage,
 
 static void write_claim(struct cli_term *term, const struct search_hit *hit)
 {
-    struct search_snippet text = {.text = hit->chain->claim.text};
+    struct search_snippet text = {
+        .text = store_presenting_chain(hit->check)->claim.text};
 
     if (hit->snippet.field == SEARCH_FIELD_CLAIM) {
         text = hit->snippet;
     }
     if (term->look.keeps_texts && (text.is_cut_before || text.is_cut_after)) {
-        text = uncut(text, hit->chain->claim.text);
+        text = uncut(text, store_presenting_chain(hit->check)->claim.text);
     } else if (!term->look.keeps_texts && text.mark_count == 0 &&
                text.text.len > CLAIM_LEN_MAX) {
         text.is_cut_after = true;
         text.text = assay_utf8_prefix(text.text, CLAIM_LEN_MAX);
     }
-    cli_claim_put(term, &(struct cli_claim_words){
-                            .words = text,
-                            .is_verbatim = store_claim_is_verbatim(hit->chain),
-                            .label = "Claim: "});
+    cli_claim_put(
+        term, &(struct cli_claim_words){.words = text,
+                                        .is_verbatim = store_claim_is_verbatim(
+                                            store_presenting_chain(hit->check)),
+                                        .label = "Claim: "});
     cli_end(term);
     if (hit->asked.mark_count > 0) {
         cli_put(term, CLI_DIM, "Compared with: ");
         cli_snippet_put(term, CLI_PLAIN, &hit->asked);
         cli_end(term);
     }
-    write_other(term, hit, SEARCH_FIELD_SPEAKER, hit->chain->claim.speaker);
-    if (hit->chain->speaker.is_corrected) {
+    write_other(term, hit, SEARCH_FIELD_SPEAKER,
+                store_presenting_chain(hit->check)->claim.speaker);
+    if (store_presenting_chain(hit->check)->speaker.is_corrected) {
         cli_put(term, CLI_WARN, "Wrong speaker");
-        cli_speaker_correction(term, hit->chain);
+        cli_speaker_correction(term, store_presenting_chain(hit->check));
         cli_end(term);
     }
-    if (hit->chain->claim.said.len > 0) {
+    if (store_presenting_chain(hit->check)->claim.said.len > 0) {
         cli_put(term, CLI_DIM, "Said on: ");
-        cli_brief_date(term, hit->chain->claim.said);
+        cli_brief_date(term, store_presenting_chain(hit->check)->claim.said);
         cli_end(term);
     }
 }
@@ -380,8 +385,8 @@ static void write_quote_difference(struct cli_term *term,
                                    const struct search_hit *hit)
 {
     const struct store_place *place =
-        hit->chain != NULL
-            ? store_chain_differing_place(hit->chain, &hit->record)
+        hit->check != NULL
+            ? store_check_differing_place(hit->check, &hit->record)
             : NULL;
 
     if (place != NULL && place->is_across_rows) {
@@ -394,15 +399,15 @@ static void write_quote_difference(struct cli_term *term,
 
 void cli_hit_write(struct cli_term *term, const struct search_hit *hit)
 {
-    if (hit->chain == NULL) {
+    if (hit->check == NULL) {
         write_page(term, hit);
     } else {
         write_likeness(term, hit);
         write_head(term, hit);
-        cli_findings_write(term, hit->chain);
+        cli_findings_write(term, store_presenting_chain(hit->check));
         write_claim(term, hit);
         if (hit->original != NULL) {
-            cli_original_write(term, hit->original);
+            cli_original_write(term, store_presenting_chain(hit->original));
         }
     }
     write_field(term, &hit->snippet);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "origin_words.h"
 
-static void put_doubt(struct cli_term *term,
-                      const struct store_chain_source *source, size_t id_chars)
+static void put_doubt(struct cli_term *term, const struct store_source *source,
+                      size_t id_chars)
 {
     if (source->doubt == STORE_DOUBT_QUOTE_GONE) {
         cli_put(term, CLI_PLAIN, "a newer copy of the page lacks the quote: ");
@@ -23,8 +23,8 @@ static void put_doubt(struct cli_term *term,
     cli_end(term);
 }
 
-void cli_doubt_words(struct cli_term *term,
-                     const struct store_chain_source *source, size_t id_chars)
+void cli_doubt_words(struct cli_term *term, const struct store_source *source,
+                     size_t id_chars)
 {
     if (source->doubt != STORE_DOUBT_NONE &&
         source->doubt != STORE_DOUBT_WITHDRAWN) {
@@ -33,8 +33,8 @@ void cli_doubt_words(struct cli_term *term,
     }
 }
 
-void cli_stale_words(struct cli_term *term,
-                     const struct store_chain_source *source, size_t id_chars)
+void cli_stale_words(struct cli_term *term, const struct store_source *source,
+                     size_t id_chars)
 {
     if (source == NULL) {
         return;

@@ -9,12 +9,12 @@
 #include "store/chain/chain.h"
 
 /* Writes a line if a source is in doubt, unless its own state says so. */
-void cli_doubt_words(struct cli_term *term,
-                     const struct store_chain_source *source, size_t id_chars);
+void cli_doubt_words(struct cli_term *term, const struct store_source *source,
+                     size_t id_chars);
 
 /* Writes why a verdict is stale; nothing for NULL. */
-void cli_stale_words(struct cli_term *term,
-                     const struct store_chain_source *source, size_t id_chars);
+void cli_stale_words(struct cli_term *term, const struct store_source *source,
+                     size_t id_chars);
 
 /* Writes how many sources lead to an origin. */
 void cli_origin_words(struct cli_term *term, size_t resting_count);

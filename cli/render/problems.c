@@ -194,7 +194,7 @@ static void look_at_place(const struct survey *survey,
 }
 
 static void look_at_doubt(const struct survey *survey,
-                          const struct store_chain_source *source)
+                          const struct store_source *source)
 {
     const struct store_item *item = &source->item;
     struct cli_problem found = {.item = item,
@@ -217,7 +217,7 @@ static void look_at_doubt(const struct survey *survey,
 }
 
 static void look_at_source(const struct survey *survey,
-                           const struct store_chain_source *source)
+                           const struct store_source *source)
 {
     look_at_item(survey, &source->item);
     look_at_place(survey, &source->item, &source->place, source->is_accepted);
@@ -231,9 +231,9 @@ static void look_at_source(const struct survey *survey,
 
 /* Why a verdict that its desk stands by is not among the findings;
  * CLI_PROBLEM_COUNT if there is nothing to say. */
-static enum cli_problem_kind
-why_left_out(const struct survey *survey, const struct store_chain *claim,
-             const struct store_chain_verdict *verdict)
+static enum cli_problem_kind why_left_out(const struct survey *survey,
+                                          const struct store_chain *claim,
+                                          const struct store_verdict *verdict)
 {
     if (!verdict->is_accepted) {
         return verdict->is_published ? CLI_PROBLEM_UNCOUNTED
@@ -258,7 +258,7 @@ why_left_out(const struct survey *survey, const struct store_chain *claim,
 
 static void look_at_verdict(const struct survey *survey,
                             const struct store_chain *claim,
-                            const struct store_chain_verdict *verdict)
+                            const struct store_verdict *verdict)
 {
     const struct store_item *item = &verdict->item;
     const enum cli_problem_kind kind = why_left_out(survey, claim, verdict);

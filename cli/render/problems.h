@@ -87,7 +87,7 @@ struct cli_problems {
 
 /* The sources below which the state of their saved copy stands already. */
 struct cli_told {
-    const struct store_chain_source *list[CLI_TOLD_MAX];
+    const struct store_source *list[CLI_TOLD_MAX];
     size_t count;
 };
 

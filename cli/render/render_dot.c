@@ -425,7 +425,7 @@ static void write_challenges(struct graph *graph, const struct assay_id *on,
 }
 
 static void label_signoffs(struct label *label,
-                           const struct store_chain_verdict *verdict)
+                           const struct store_verdict *verdict)
 {
     char words[96];
 
@@ -440,7 +440,7 @@ static void label_signoffs(struct label *label,
 }
 
 static void label_rating(struct label *label,
-                         const struct store_chain_verdict *verdict)
+                         const struct store_verdict *verdict)
 {
     const char *rating = "cannot be read";
     char words[64];
@@ -456,7 +456,7 @@ static void label_rating(struct label *label,
 }
 
 static void write_verdict(struct graph *graph,
-                          const struct store_chain_verdict *verdict)
+                          const struct store_verdict *verdict)
 {
     const struct assay_id *id = &verdict->item.id;
     const bool is_current = cli_verdict_is_current(verdict);
@@ -522,8 +522,7 @@ static const char *stance_colour(enum assay_stance stance)
     return "#9a9a9a";
 }
 
-static void write_source(struct graph *graph,
-                         const struct store_chain_source *source)
+static void write_source(struct graph *graph, const struct store_source *source)
 {
     const struct assay_id *id = &source->item.id;
     const char *colour = stance_colour(source->source.stance);
@@ -613,7 +612,7 @@ static void write_part(struct graph *graph, const struct store_chain *part)
                ", color=\"#8a6d00\"");
 }
 
-static void write_link(struct graph *graph, const struct store_chain_link *link)
+static void write_link(struct graph *graph, const struct store_link *link)
 {
     const struct assay_id *claim = &graph->chain->item.id;
     struct box box = {"box", "#fffbea", "#8a6d00", !link->other.is_held,

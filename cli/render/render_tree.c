@@ -25,7 +25,7 @@ struct section {
     enum group group;
 };
 
-static enum group group_of(const struct store_chain_verdict *verdict)
+static enum group group_of(const struct store_verdict *verdict)
 {
     if (cli_verdict_is_current(verdict)) {
         return GROUP_CURRENT;
@@ -46,7 +46,7 @@ static enum group group_of(const struct store_chain_verdict *verdict)
  * place, the check's current verdict is on an earlier wording. */
 static bool is_of_first(const struct store_chain *whole,
                         const struct store_chain *claim,
-                        const struct store_chain_verdict *verdict)
+                        const struct store_verdict *verdict)
 {
     return claim == whole ||
            (cli_verdict_is_current(verdict) &&
@@ -226,8 +226,7 @@ static void write_challenges(struct cli_tree *tree,
 }
 
 /* How the other claim relates to this one, read from this one. */
-static void put_relation(struct cli_tree *tree,
-                         const struct store_chain_link *link)
+static void put_relation(struct cli_tree *tree, const struct store_link *link)
 {
     struct cli_term *term = &tree->term;
 
@@ -242,7 +241,7 @@ static void put_relation(struct cli_tree *tree,
 static void write_links(struct cli_tree *tree, const struct section *section)
 {
     for (size_t i = 0; i < section->count; i++) {
-        const struct store_chain_link *link = &tree->chain->links[i];
+        const struct store_link *link = &tree->chain->links[i];
 
         cli_node_begin(&tree->term, i + 1 == section->count);
         put_relation(tree, link);

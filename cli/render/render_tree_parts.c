@@ -303,7 +303,7 @@ void cli_tree_place(struct cli_tree *tree, const struct store_place *place)
 /* One source that a challenge rests on, or a verdict for the second time. */
 static void write_source_again(struct cli_tree *tree, size_t index)
 {
-    const struct store_chain_source *source = &tree->chain->sources[index];
+    const struct store_source *source = &tree->chain->sources[index];
 
     cli_put(&tree->term, CLI_PLAIN, assay_stance_name(source->source.stance));
     cli_dot(&tree->term);
@@ -371,7 +371,7 @@ static struct assay_bytes note_of(const struct assay_source *source)
 
 /* The first line of a source's node, and what it says. */
 static void write_source(struct cli_tree *tree,
-                         const struct store_chain_source *source)
+                         const struct store_source *source)
 {
     struct cli_term *term = &tree->term;
 
@@ -401,7 +401,7 @@ static void write_source(struct cli_tree *tree,
 }
 
 void cli_tree_brief_source(struct cli_tree *tree,
-                           const struct store_chain_source *source)
+                           const struct store_source *source)
 {
     if (source->item.body == STORE_BODY_HELD) {
         cli_tree_where(tree, &source->place);
@@ -434,7 +434,7 @@ static void write_traces(struct cli_tree *tree, const struct store_trace *trace)
 
 void cli_tree_source(struct cli_tree *tree, size_t index, bool is_last)
 {
-    const struct store_chain_source *source = &tree->chain->sources[index];
+    const struct store_source *source = &tree->chain->sources[index];
 
     if (tree->is_shown[index] && source->item.body == STORE_BODY_HELD) {
         cli_node_begin(&tree->term, is_last);
@@ -447,7 +447,7 @@ void cli_tree_source(struct cli_tree *tree, size_t index, bool is_last)
 }
 
 void cli_tree_full_source(struct cli_tree *tree,
-                          const struct store_chain_source *source, bool is_last)
+                          const struct store_source *source, bool is_last)
 {
     const struct store_item *item = &source->item;
 
@@ -508,9 +508,8 @@ static void write_cites(struct cli_tree *tree, const struct store_reply *reply)
     }
 }
 
-static void write_more(struct cli_tree *tree,
-                       const struct store_chain_more *more, const char *what,
-                       bool is_last)
+static void write_more(struct cli_tree *tree, const struct store_more *more,
+                       const char *what, bool is_last)
 {
     char number[FMT_NUMBER_MAX];
 

@@ -48,7 +48,7 @@ void cli_tree_place(struct cli_tree *tree, const struct store_place *place);
 /* Each writes nodes below the current one. */
 void cli_tree_standing(struct cli_tree *tree, bool is_last);
 void cli_tree_verdict(struct cli_tree *tree,
-                      const struct store_chain_verdict *verdict, bool is_last);
+                      const struct store_verdict *verdict, bool is_last);
 void cli_tree_source(struct cli_tree *tree, size_t index, bool is_last);
 void cli_tree_part(struct cli_tree *tree, const struct store_chain *part,
                    bool is_last);
@@ -56,12 +56,11 @@ void cli_tree_part(struct cli_tree *tree, const struct store_chain *part,
 /* Writes a source in full, whether the chain lists it or a trace leads to it.
  */
 void cli_tree_full_source(struct cli_tree *tree,
-                          const struct store_chain_source *source,
-                          bool is_last);
+                          const struct store_source *source, bool is_last);
 
 /* Writes where a source is, with its id. */
 void cli_tree_brief_source(struct cli_tree *tree,
-                           const struct store_chain_source *source);
+                           const struct store_source *source);
 
 /* Writes a node for each reply, and one that says how many more there are and
  * how to see them. is_last: nothing follows. */

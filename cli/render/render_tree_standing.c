@@ -9,7 +9,7 @@
 #define NAMED_MAX 6
 
 static void put_finding(struct cli_tree *tree, const struct store_chain *chain,
-                        const struct store_chain_verdict *verdict)
+                        const struct store_verdict *verdict)
 {
     struct cli_term *term = &tree->term;
 
@@ -24,8 +24,7 @@ static void put_finding(struct cli_tree *tree, const struct store_chain *chain,
     if (verdict->part != ASSAY_PART_CHECK) {
         cli_put(term, CLI_PLAIN, " ");
         cli_put_glued(term, CLI_DIM,
-                      present_verdict_counts(verdict) ? "[repeats]"
-                                                      : "[not counted]");
+                      verdict->counts ? "[repeats]" : "[not counted]");
     }
     if (chain != tree->chain) {
         cli_put(term, CLI_DIM, ", on ");
@@ -38,7 +37,7 @@ static void put_finding(struct cli_tree *tree, const struct store_chain *chain,
 /* The joined claims of a part are not printed, so an id would tell nothing. */
 static bool is_named(const struct cli_tree *tree,
                      const struct store_chain *chain,
-                     const struct store_chain_verdict *verdict, bool is_part)
+                     const struct store_verdict *verdict, bool is_part)
 {
     return cli_verdict_is_current(verdict) &&
            !(is_part && store_state_is_related(tree->chain, chain, verdict));
@@ -56,7 +55,7 @@ static void write_current(struct cli_tree *tree,
         const struct store_item *item = &chain->verdicts[i].item;
 
         is_wordy |= item->word.data != NULL || item->basis.is_repeat;
-        count -= chain->verdicts[i].is_current &&
+        count -= chain->verdicts[i].is_latest &&
                  !is_named(tree, chain, &chain->verdicts[i], is_part);
     }
     for (size_t i = 0; i < chain->verdict_count && named < NAMED_MAX; i++) {

@@ -10,7 +10,7 @@
 
 /* The rating as a heading, or why there is none. */
 static void put_rating(struct cli_tree *tree,
-                       const struct store_chain_verdict *verdict)
+                       const struct store_verdict *verdict)
 {
     if (verdict->item.body != STORE_BODY_HELD) {
         cli_put(&tree->term, CLI_WARN,
@@ -24,7 +24,7 @@ static void put_rating(struct cli_tree *tree,
 }
 
 static void put_signoffs(struct cli_tree *tree,
-                         const struct store_chain_verdict *verdict)
+                         const struct store_verdict *verdict)
 {
     struct cli_term *term = &tree->term;
 
@@ -52,7 +52,7 @@ static void put_signoffs(struct cli_tree *tree,
 
 /* Whether it counts, and why not. */
 static void write_status(struct cli_tree *tree,
-                         const struct store_chain_verdict *verdict)
+                         const struct store_verdict *verdict)
 {
     struct cli_term *term = &tree->term;
 
@@ -71,8 +71,8 @@ static void write_status(struct cli_tree *tree,
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "not counted here");
-    } else if (verdict->is_current && !cli_verdict_is_past(verdict) &&
-               !present_verdict_counts(verdict)) {
+    } else if (verdict->is_latest && !cli_verdict_is_past(verdict) &&
+               !verdict->counts) {
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN,
@@ -85,7 +85,7 @@ static void write_status(struct cli_tree *tree,
 
 /* The status has named the verdict that supersedes this one. */
 static void write_state(struct cli_tree *tree,
-                        const struct store_chain_verdict *verdict)
+                        const struct store_verdict *verdict)
 {
     struct store_item item = verdict->item;
 
@@ -112,7 +112,7 @@ static void write_basis(struct cli_tree *tree, const struct store_item *item)
 }
 
 static void write_credit(struct cli_term *term,
-                         const struct store_chain_verdict *origin)
+                         const struct store_verdict *origin)
 {
     const char *before = ", signed off by ";
 
@@ -133,7 +133,7 @@ static void write_credit(struct cli_term *term,
 }
 
 static void write_children(struct cli_tree *tree,
-                           const struct store_chain_verdict *verdict)
+                           const struct store_verdict *verdict)
 {
     const struct store_replies *endorsements = &verdict->endorsements;
     const struct store_replies *challenges = &verdict->challenges;
@@ -154,7 +154,7 @@ static void write_children(struct cli_tree *tree,
 }
 
 void cli_tree_verdict(struct cli_tree *tree,
-                      const struct store_chain_verdict *verdict, bool is_last)
+                      const struct store_verdict *verdict, bool is_last)
 {
     struct cli_term *term = &tree->term;
 

@@ -19,8 +19,7 @@
 #define NAMED_MAX 20
 
 /* Adds to the page's last verdict which source has made it stale. */
-static void add_cause(struct cli_page *page,
-                      const struct store_chain_source *source)
+static void add_cause(struct cli_page *page, const struct store_source *source)
 {
     if (page->list == NULL) {
         cli_stale_words(&page->term, source, 0);

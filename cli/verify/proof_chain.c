@@ -9,13 +9,14 @@
 #include "store/chain/summary.h"
 #include "store/chain/version_list.h"
 #include "store/fact_check/state.h"
+#include "store/presented/read.h"
 #include "system/array.h"
 
 #include <stdlib.h>
 
 /* A proof tells that a verdict is stale, but not through which source. */
-static const struct store_chain_source withdrawn_source = {
-    .doubt = STORE_DOUBT_WITHDRAWN};
+static const struct store_source withdrawn_source = {.doubt =
+                                                         STORE_DOUBT_WITHDRAWN};
 
 /* One claim with those that are joined to it. */
 struct check {
@@ -56,7 +57,7 @@ static bool has_takedown(const struct assay_proof *proof)
  * whether another desk has only changed it. */
 static void note_loss(const struct assay_proof *proof,
                       struct store_chain *chain,
-                      const struct store_chain_verdict *verdict)
+                      const struct store_verdict *verdict)
 {
     const struct store_item *item = &verdict->item;
     enum store_state loss = STORE_STATE_NONE;
@@ -94,16 +95,16 @@ static void add_voice(struct check *check, size_t claim_index,
 
 static void take_verdict(struct check *check, size_t claim_index,
                          const struct assay_proof_verdict *from,
-                         struct store_chain_verdict *verdict)
+                         struct store_verdict *verdict)
 {
     struct cli_proof_reader *reader = check->reader;
 
-    *verdict = (struct store_chain_verdict){
-        .verdict = from->verdict,
-        .is_accepted = true,
-        .is_published = from->finding.is_published,
-        .is_current = from->finding.is_current,
-        .is_superseded = from->finding.is_superseded};
+    *verdict =
+        (struct store_verdict){.verdict = from->verdict,
+                               .is_accepted = true,
+                               .is_published = from->finding.is_published,
+                               .is_latest = from->finding.is_current,
+                               .is_superseded = from->finding.is_superseded};
     cli_proof_item(reader, from->item.record, &verdict->item);
     if (!check->is_summary) {
         cli_proof_challenges(reader, &from->finding.id, &verdict->challenges);
@@ -115,7 +116,7 @@ static void take_verdict(struct check *check, size_t claim_index,
     if (reader->err == ASSAY_OK && assay_proof_has_voice(reader->proof, from)) {
         add_voice(check, claim_index, from, &verdict->item);
     }
-    if (!verdict->is_current || check->is_summary) {
+    if (!verdict->is_latest || check->is_summary) {
         return;
     }
     if (from->basis.state > ASSAY_BASIS_UNKNOWN) {
@@ -135,7 +136,7 @@ static void take_verdict(struct check *check, size_t claim_index,
     reader->has_more |= doubt == CLI_PROOF_WITHDRAWN_OR_EDITED;
 }
 
-static bool was_published(const struct store_chain_verdict *verdict)
+static bool was_published(const struct store_verdict *verdict)
 {
     return verdict->is_published &&
            verdict->item.validity.state == ASSAY_STANDS;
@@ -143,12 +144,12 @@ static bool was_published(const struct store_chain_verdict *verdict)
 
 static void find_other_history(struct cli_proof_reader *reader,
                                const struct store_chain *chain,
-                               struct store_chain_verdict *verdict)
+                               struct store_verdict *verdict)
 {
     for (size_t i = 0; reader->err == ASSAY_OK && was_published(verdict) &&
                        i < chain->verdict_count;
          i++) {
-        const struct store_chain_verdict *other = &chain->verdicts[i];
+        const struct store_verdict *other = &chain->verdicts[i];
         bool differ = false;
 
         if (was_published(other)) {
@@ -184,7 +185,7 @@ static bool is_cited(const struct store_chain *chain,
                      const struct assay_id *source, bool by_current)
 {
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        if ((chain->verdicts[i].is_current || !by_current) &&
+        if ((chain->verdicts[i].is_latest || !by_current) &&
             assay_record_names(&chain->verdicts[i].item.row->record,
                                ASSAY_REL_CITES, source)) {
             return true;
@@ -215,7 +216,7 @@ static void take_sources(struct cli_proof_reader *reader,
     reader->err = assay_buffer_err(&records);
     chain->sources = cli_proof_alloc(reader, count, sizeof(*chain->sources));
     for (size_t i = 0; reader->err == ASSAY_OK && i < count; i++) {
-        struct store_chain_source *source = &chain->sources[i];
+        struct store_source *source = &chain->sources[i];
 
         cli_proof_source(reader, assay_proof_record(reader->proof, indexes[i]),
                          source);
@@ -293,7 +294,7 @@ static void weigh(struct check *check)
 }
 
 static bool find_listed(const struct check *check, const struct assay_id *id,
-                        struct store_chain_source **source_out)
+                        struct store_source **source_out)
 {
     for (size_t at = 0; at < check->joined.count; at++) {
         const struct store_chain *chain = chain_at(check, at);
@@ -325,7 +326,7 @@ static bool add_node(struct check *check, const struct assay_record *source,
     }
     struct store_source_node *node =
         cli_proof_alloc(check->reader, 1, sizeof(*node));
-    struct store_chain_source *outside =
+    struct store_source *outside =
         cli_proof_alloc(check->reader, 1, sizeof(*outside));
 
     if (node == NULL || outside == NULL) {
@@ -340,7 +341,7 @@ static bool add_node(struct check *check, const struct assay_record *source,
     return check->reader->err == ASSAY_OK;
 }
 
-static void add_edges(struct check *check, struct store_chain_source *source)
+static void add_edges(struct check *check, struct store_source *source)
 {
     const struct assay_proof *proof = check->reader->proof;
     const struct assay_record *record =
@@ -503,6 +504,8 @@ enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
     }
     if (reader->err == ASSAY_OK) {
         store_summary_finish(chain_out);
+        reader->err =
+            store_check_of_chain(chain_out, reader->arena, &chain_out->check);
     }
     reader->has_more |= reader->err == ASSAY_E_LIMIT;
     return reader->err == ASSAY_E_LIMIT ? ASSAY_OK : reader->err;
@@ -527,6 +530,8 @@ enum assay_err cli_proof_summary(struct cli_proof_reader *reader,
     take_check(&check, claim);
     if (reader->err == ASSAY_OK) {
         store_summary_finish(chain_out);
+        reader->err =
+            store_check_of_chain(chain_out, reader->arena, &chain_out->check);
     }
     return reader->err;
 }

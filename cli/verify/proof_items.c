@@ -65,7 +65,7 @@ static enum store_place_state state_of(const struct store_place *place,
 /* Without a successor, a source that was taken back is in doubt. */
 static void find_doubt(struct cli_proof_reader *reader,
                        const struct assay_record *record,
-                       struct store_chain_source *source)
+                       struct store_source *source)
 {
     const struct store_item *page = source->place.capture;
     struct assay_proof_item item;
@@ -237,9 +237,9 @@ void cli_proof_challenges(struct cli_proof_reader *reader,
 
 void cli_proof_source(struct cli_proof_reader *reader,
                       const struct assay_record *record,
-                      struct store_chain_source *source_out)
+                      struct store_source *source_out)
 {
-    struct store_chain_source *source = source_out;
+    struct store_source *source = source_out;
 
     cli_proof_item(reader, record, &source->item);
     if (reader->err == ASSAY_OK && source->item.body == STORE_BODY_HELD) {

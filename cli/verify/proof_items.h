@@ -51,6 +51,6 @@ void cli_proof_challenges(struct cli_proof_reader *reader,
 
 void cli_proof_source(struct cli_proof_reader *reader,
                       const struct assay_record *record,
-                      struct store_chain_source *source_out);
+                      struct store_source *source_out);
 
 #endif

@@ -369,7 +369,7 @@ static enum assay_err write_claim(struct cli_telling *telling,
 static void write_summary(struct cli_term *term,
                           const struct store_chain *chain)
 {
-    const struct store_chain_verdict *lead = chain->summary.lead;
+    const struct store_verdict *lead = chain->summary.lead;
 
     cli_gap_line(term);
     cli_put(term, CLI_BOLD, "What desks found: ");

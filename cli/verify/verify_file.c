@@ -13,6 +13,7 @@
 #include "store/chain/chain.h"
 #include "store/fact_check/state.h"
 #include "store/lists.h"
+#include "store/presented/read.h"
 #include "store/transfer/transfer.h"
 #include "undecided.h"
 #include "verify.h"
@@ -187,9 +188,9 @@ static void write_standing(struct cli_term *term, const struct assay_id *claim,
     }
     cli_end(term);
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+        const struct store_verdict *verdict = &chain->verdicts[i];
 
-        if (verdict->is_current) {
+        if (verdict->is_latest) {
             cli_node_begin(term, i + 1 == chain->standing.current_count);
             cli_put(term, CLI_BOLD, assay_rating_name(verdict->verdict.rating));
             cli_rating_word(term, verdict->item.rating, verdict->item.word);
@@ -218,25 +219,40 @@ static void add_standing(struct output *output, const struct store_chain *chain,
                     : present_joint_json(doc, &chain->joint));
     fmt_doc_put_word(doc, object, "check_state",
                      store_state_name(chain->state));
-    fmt_doc_put(doc, object, "lead", present_lead_json(doc, chain));
-    present_check_put(doc, object, chain, shown);
+    fmt_doc_put(doc, object, "lead", present_lead_json(doc, chain->check));
+    present_check_put(doc, object, chain->check, shown->check);
     fmt_doc_add(doc, output->claims, object);
+}
+
+static enum assay_err present_chain(struct store_view *view,
+                                    struct store_ledger *ledger,
+                                    const struct assay_id *claim,
+                                    const struct store_check_options *options,
+                                    struct store_chain **chain_out)
+{
+    struct store_check *check = NULL;
+    const enum assay_err err =
+        store_chain_walk(view, ledger, claim, options, chain_out);
+
+    return err == ASSAY_OK
+               ? store_check_of_chain(*chain_out, store_chain_arena(*chain_out),
+                                      &check)
+               : err;
 }
 
 static enum assay_err tell_claim(struct output *output,
                                  struct store_ledger *ledger,
                                  struct store_view *view,
-                                 const struct store_chain_options *options,
+                                 const struct store_check_options *options,
                                  const struct assay_id *claim)
 {
     struct store_chain *chain = NULL;
     struct store_chain *later = NULL;
-    enum assay_err err = store_chain_walk(view, ledger, claim, options, &chain);
+    enum assay_err err = present_chain(view, ledger, claim, options, &chain);
 
     if (err == ASSAY_OK && store_state_leads_to(chain) != chain) {
-        err = store_chain_walk(view, ledger,
-                               &store_state_leads_to(chain)->item.id, options,
-                               &later);
+        err = present_chain(view, ledger, &store_state_leads_to(chain)->item.id,
+                            options, &later);
     }
     const struct store_chain *shown = later != NULL ? later : chain;
 
@@ -265,7 +281,7 @@ static void put_proved(struct output *output, enum assay_id_type type,
 static enum assay_err tell_proved(struct output *output,
                                   struct store_ledger *ledger,
                                   struct store_view *view,
-                                  const struct store_chain_options *options,
+                                  const struct store_check_options *options,
                                   const struct assay_id *proved)
 {
     struct store_row row;
@@ -301,7 +317,7 @@ static enum assay_err tell_proved(struct output *output,
 static enum assay_err tell_claims(struct output *output,
                                   struct store_ledger *ledger,
                                   struct store_view *view,
-                                  const struct store_chain_options *options,
+                                  const struct store_check_options *options,
                                   bool *has_more_out)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
@@ -330,7 +346,7 @@ static enum assay_err tell_standings(struct output *output,
                                      bool *has_more_out)
 {
     struct assay_id *teams = calloc(TEAMS_MAX, sizeof(*teams));
-    struct store_chain_options options = {.own_teams = teams};
+    struct store_check_options options = {.own_teams = teams};
     struct store_view *view = NULL;
     enum assay_err err = ASSAY_E_NOMEM;
 

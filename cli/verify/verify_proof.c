@@ -272,8 +272,8 @@ static enum assay_err put_check(struct fmt_doc *doc, json_t *object,
     if (err == ASSAY_OK) {
         fmt_doc_put_word(doc, object, "check_state",
                          store_state_name(chain.state));
-        fmt_doc_put(doc, object, "lead", present_lead_json(doc, &chain));
-        present_check_put(doc, object, &chain, &shown);
+        fmt_doc_put(doc, object, "lead", present_lead_json(doc, chain.check));
+        present_check_put(doc, object, chain.check, shown.check);
     }
     return err;
 }

@@ -2,10 +2,9 @@
 /* The checks whose headline a batch changes, and the schedules that it stops.
  */
 #include "../json/record.h"
-#include "../readers/current_wording.h"
 #include "comparison.h"
+#include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
-#include "store/fact_check/wordings.h"
 #include "store/lists.h"
 #include "store/public/removal.h"
 
@@ -21,22 +20,23 @@ static enum assay_err read_page(struct present_comparison *comparison,
                                 struct present_effect_side *side,
                                 struct state *state)
 {
-    const struct store_chain_options options = {.is_for_list = true};
-    struct store_chain *chain = NULL;
-    enum assay_err err = present_current_wording_chain(
-        &side->visit, &state->page, &options, &chain);
+    const struct store_check_options options = {.is_for_list = true,
+                                                .follows_wordings = true};
+    struct store_check *check = NULL;
+    enum assay_err err =
+        present_visit_check(&side->visit, &state->page, &options, &check);
 
     if (err != ASSAY_OK) {
         return err;
     }
     state->has_page = true;
     comparison->request->write_headline(
-        &side->visit, chain, comparison->request->lang, &state->headline);
-    for (size_t i = 0; err == ASSAY_OK && i < chain->joined_count; i++) {
+        &side->visit, check, comparison->request->lang, &state->headline);
+    for (size_t i = 1; err == ASSAY_OK && i < check->statement_count; i++) {
         err = store_lsn_set_add(&comparison->claims,
-                                chain->joined[i].item.row->lsn);
+                                check->statements[i].item->row->lsn);
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return err == ASSAY_OK ? assay_buffer_err(&state->headline) : err;
 }
 

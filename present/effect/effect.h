@@ -15,7 +15,7 @@
 
 /* Appends a check's headline in the words of the room's pages. */
 typedef void (*present_headline_fn)(struct present_visit *visit,
-                                    const struct store_chain *chain,
+                                    const struct store_check *check,
                                     const char *lang, struct assay_buffer *out);
 
 struct present_effect_request {

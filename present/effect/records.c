@@ -4,7 +4,7 @@
 #include "../json/waiting.h"
 #include "../readers/reports.h"
 #include "comparison.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
 #include "store/log.h"
 #include "store/public/cover.h"
 #include "store/public/late_list.h"

@@ -5,7 +5,7 @@
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
 #include "search/query/hits.h"
-#include "store/fact_check/state.h"
+#include "store/presented/read.h"
 
 #include <sodium.h>
 
@@ -113,25 +113,18 @@ static json_t *verdict_body(struct fmt_doc *doc,
 }
 
 /* An annotation can't say that a verdict is not counted. */
-static void add_verdicts(struct fmt_doc *doc, const struct store_chain *whole,
+static void add_verdicts(struct fmt_doc *doc, const struct store_check *check,
                          json_t *bodies)
 {
     bool is_reviewed = false;
     bool is_stale = false;
 
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
+    for (size_t i = 0; i < check->current.count; i++) {
+        const struct store_verdict *verdict = check->current.list[i];
 
-        for (size_t i = 0; i < chain->verdict_count; i++) {
-            const struct store_chain_verdict *verdict = &chain->verdicts[i];
-
-            if (present_verdict_counts(verdict) &&
-                store_state_shows(whole, chain, verdict)) {
-                fmt_doc_add(doc, bodies, verdict_body(doc, &verdict->item));
-                is_reviewed |= verdict->item.review.is_open;
-                is_stale |= verdict->stale_source != NULL;
-            }
-        }
+        fmt_doc_add(doc, bodies, verdict_body(doc, &verdict->item));
+        is_reviewed |= verdict->item.review.is_open;
+        is_stale |= verdict->stale_source != NULL;
     }
     if (is_stale) {
         fmt_doc_add(doc, bodies,
@@ -182,7 +175,7 @@ static json_t *bodies_json(const struct writing *writing,
         return bodies;
     }
     if (search_marks_hit(writing->marks, mark, &hit) == ASSAY_OK) {
-        add_verdicts(doc, hit->chain, bodies);
+        add_verdicts(doc, hit->check, bodies);
     } else {
         doc->has_failed = true;
     }

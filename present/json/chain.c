@@ -7,7 +7,7 @@
 #include "record.h"
 #include "store/chain/original.h"
 #include "store/fact_check/event_kind.h"
-#include "store/fact_check/state.h"
+#include "store/presented/read.h"
 
 #define FORMAT "assay-chain/1"
 
@@ -66,7 +66,7 @@ static void put_joint(struct fmt_stream *out, const char *key,
 }
 
 static void put_doubt(struct fmt_stream *out, const char *key,
-                      const struct store_chain_source *source)
+                      const struct store_source *source)
 {
     if (source == NULL || source->doubt == STORE_DOUBT_NONE) {
         fmt_stream_null(out, key);
@@ -256,14 +256,14 @@ static void put_place(struct fmt_stream *out, const char *key,
 }
 
 static void put_claim(struct fmt_stream *out, const char *key,
-                      const struct store_chain *chain)
+                      const struct store_statement *statement)
 {
     fmt_stream_object(out, key);
-    present_record_stream_brief(out, "record", &chain->item);
-    put_body(out, fmt_claim_fields, &chain->claim);
+    present_record_stream_brief(out, "record", statement->item);
+    put_body(out, fmt_claim_fields, statement->claim);
     fmt_stream_list(out, "places");
-    for (size_t i = 0; i < chain->place_count; i++) {
-        put_place(out, NULL, &chain->places[i]);
+    for (size_t i = 0; i < statement->place_count; i++) {
+        put_place(out, NULL, &statement->places[i]);
     }
     fmt_stream_end(out);
     fmt_stream_end(out);
@@ -271,7 +271,7 @@ static void put_claim(struct fmt_stream *out, const char *key,
 
 /* What the page leaves out of a list: the members list_more and list_next. */
 static void put_more(struct fmt_stream *out, const char *list,
-                     const struct store_chain_more *more)
+                     const struct store_more *more)
 {
     const size_t len = strlen(list);
     char name[32];
@@ -288,6 +288,19 @@ static void put_more(struct fmt_stream *out, const char *list,
     }
 }
 
+static void put_answer(struct fmt_stream *out, const struct store_reply *reply)
+{
+    if (reply->answer == NULL) {
+        fmt_stream_null(out, "answer");
+        return;
+    }
+    fmt_stream_object(out, "answer");
+    fmt_stream_id(out, "id", ASSAY_ID_RECORD, reply->answer->record.id.hash);
+    fmt_stream_time(out, "time", reply->answer->record.payload.time_s);
+    fmt_stream_text(out, "note", reply->answer_text);
+    fmt_stream_end(out);
+}
+
 static void put_reply(struct fmt_stream *out, const char *key,
                       const struct store_reply *reply)
 {
@@ -301,6 +314,7 @@ static void put_reply(struct fmt_stream *out, const char *key,
     }
     fmt_stream_text(out, "reason", reply->text);
     fmt_stream_bool(out, "is_accepted", reply->is_accepted);
+    put_answer(out, reply);
     fmt_stream_list(out, "cited");
     for (size_t i = 0; i < reply->cite_count; i++) {
         present_record_stream_brief(out, NULL, &reply->cites[i]);
@@ -321,7 +335,7 @@ static void put_replies(struct fmt_stream *out, const char *name,
 }
 
 static void put_finding(struct fmt_stream *out,
-                        const struct store_chain_verdict *verdict)
+                        const struct store_verdict *verdict)
 {
     put_body(out, fmt_verdict_fields, &verdict->verdict);
     fmt_stream_bool(out, "is_current", verdict->is_current);
@@ -347,7 +361,7 @@ static void put_earlier(struct fmt_stream *out,
 }
 
 static void put_credit(struct fmt_stream *out, const char *key,
-                       const struct store_chain_verdict *origin)
+                       const struct store_verdict *origin)
 {
     if (origin == NULL) {
         fmt_stream_null(out, key);
@@ -398,7 +412,7 @@ static void put_original(struct fmt_stream *out,
 }
 
 static void put_verdict(struct fmt_stream *out, const char *key,
-                        const struct store_chain_verdict *verdict)
+                        const struct store_verdict *verdict)
 {
     fmt_stream_object(out, key);
     present_record_stream_brief(out, "record", &verdict->item);
@@ -440,7 +454,7 @@ static void put_traces(struct fmt_stream *out, const char *key,
 }
 
 static void put_source(struct fmt_stream *out, const char *key,
-                       const struct store_chain_source *source)
+                       const struct store_source *source)
 {
     bool can_read = source->source.stance != (enum assay_stance)0;
 
@@ -460,7 +474,7 @@ static void put_source(struct fmt_stream *out, const char *key,
 }
 
 static void put_link(struct fmt_stream *out, const char *key,
-                     const struct store_chain_link *link)
+                     const struct store_link *link)
 {
     fmt_stream_object(out, key);
     present_record_stream_brief(out, "record", &link->item);
@@ -473,29 +487,29 @@ static void put_link(struct fmt_stream *out, const char *key,
     fmt_stream_end(out);
 }
 
-/* What a chain has of its own claim and of each joined one. */
+/* What a check has of its own claim and of each joined one. */
 static void put_evidence(struct fmt_stream *out,
-                         const struct store_chain *chain)
+                         const struct store_statement *statement)
 {
-    put_claim(out, "claim", chain);
+    put_claim(out, "claim", statement);
     fmt_stream_id(out, "replaced_by", ASSAY_ID_CLAIM,
-                  chain->is_replaced ? chain->replaced_by.hash : NULL);
-    fmt_stream_bool(out, "is_outdated", chain->is_outdated);
-    put_standing(out, "standing", &chain->standing);
+                  statement->is_replaced ? statement->replaced_by.hash : NULL);
+    fmt_stream_bool(out, "is_outdated", statement->is_outdated);
+    put_standing(out, "standing", &statement->standing);
     fmt_stream_list(out, "verdicts");
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        put_verdict(out, NULL, &chain->verdicts[i]);
+    for (size_t i = 0; i < statement->verdict_count; i++) {
+        put_verdict(out, NULL, &statement->verdicts[i]);
     }
     fmt_stream_end(out);
-    put_more(out, "verdicts", &chain->verdict_more);
+    put_more(out, "verdicts", &statement->verdict_more);
     fmt_stream_list(out, "sources");
-    for (size_t i = 0; i < chain->source_count; i++) {
-        put_source(out, NULL, &chain->sources[i]);
+    for (size_t i = 0; i < statement->source_count; i++) {
+        put_source(out, NULL, &statement->sources[i]);
     }
     fmt_stream_end(out);
-    fmt_stream_number(out, "sources_total", chain->source_total);
-    put_more(out, "sources", &chain->source_more);
-    put_replies(out, "challenges", &chain->challenges);
+    fmt_stream_number(out, "sources_total", statement->source_total);
+    put_more(out, "sources", &statement->source_more);
+    put_replies(out, "challenges", &statement->challenges);
 }
 
 static void put_origin(struct fmt_stream *out, const char *key,
@@ -508,25 +522,25 @@ static void put_origin(struct fmt_stream *out, const char *key,
     fmt_stream_end(out);
 }
 
-static void put_origins(struct fmt_stream *out, const struct store_chain *chain)
+static void put_origins(struct fmt_stream *out, const struct store_check *check)
 {
     fmt_stream_list(out, "origins");
-    for (size_t i = 0; i < chain->origin_count; i++) {
-        put_origin(out, NULL, &chain->origins[i]);
+    for (size_t i = 0; i < check->origin_count; i++) {
+        put_origin(out, NULL, &check->origins[i]);
     }
     fmt_stream_end(out);
     fmt_stream_list(out, "traced_sources");
-    for (size_t i = 0; i < chain->traced_count; i++) {
-        put_source(out, NULL, chain->traced[i]);
+    for (size_t i = 0; i < check->traced.count; i++) {
+        put_source(out, NULL, check->traced.list[i]);
     }
     fmt_stream_end(out);
-    fmt_stream_bool(out, "has_more_traces", chain->has_more_traces);
+    fmt_stream_bool(out, "has_more_traces", check->has_more_traces);
 }
 
 static void put_lead(struct fmt_stream *out, const char *key,
-                     const struct store_chain *chain)
+                     const struct store_check *check)
 {
-    const struct store_chain_verdict *lead = chain->summary.lead;
+    const struct store_verdict *lead = check->lead;
 
     if (lead == NULL) {
         fmt_stream_null(out, key);
@@ -539,88 +553,81 @@ static void put_lead(struct fmt_stream *out, const char *key,
 }
 
 static void put_part(struct fmt_stream *out, const char *key,
-                     const struct store_chain *part)
+                     const struct store_check *part)
 {
     fmt_stream_object(out, key);
-    put_claim(out, "claim", part);
+    put_claim(out, "claim", part->statements);
     fmt_stream_word(out, "check_state", store_state_name(part->state));
-    put_joint(out, "joint_standing", &part->summary.joint);
+    put_joint(out, "joint_standing", &part->shown_joint);
     fmt_stream_list(out, "verdicts");
-    for (size_t at = 0; at <= part->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(part, at);
-
-        for (size_t i = 0; i < chain->verdict_count; i++) {
-            if (store_state_shows(part, chain, &chain->verdicts[i]) &&
-                present_verdict_counts(&chain->verdicts[i])) {
-                put_verdict(out, NULL, &chain->verdicts[i]);
-            }
-        }
+    for (size_t i = 0; i < part->current.count; i++) {
+        put_verdict(out, NULL, part->current.list[i]);
     }
     fmt_stream_end(out);
     fmt_stream_end(out);
 }
 
-static void put_parts(struct fmt_stream *out, const struct store_chain *chain)
+static void put_parts(struct fmt_stream *out, const struct store_check *check)
 {
     fmt_stream_list(out, "parts");
-    for (size_t i = 0; i < chain->part_count; i++) {
-        put_part(out, NULL, chain->parts[i]);
+    for (size_t i = 0; i < check->part_count; i++) {
+        put_part(out, NULL, check->parts[i]);
     }
     fmt_stream_end(out);
-    fmt_stream_bool(out, "has_more_parts", chain->has_more_parts);
+    fmt_stream_bool(out, "has_more_parts", check->has_more_parts);
 }
 
-static void put_lists(struct fmt_stream *out, const struct store_chain *chain)
+static void put_lists(struct fmt_stream *out, const struct store_check *check)
 {
     fmt_stream_list(out, "links");
-    for (size_t i = 0; i < chain->link_count; i++) {
-        put_link(out, NULL, &chain->links[i]);
+    for (size_t i = 0; i < check->link_count; i++) {
+        put_link(out, NULL, &check->links[i]);
     }
     fmt_stream_end(out);
-    put_more(out, "links", &chain->link_more);
+    put_more(out, "links", &check->link_more);
     fmt_stream_list(out, "joined");
-    for (size_t i = 0; i < chain->joined_count; i++) {
+    for (size_t i = 1; i < check->statement_count; i++) {
         fmt_stream_object(out, NULL);
-        put_evidence(out, &chain->joined[i]);
+        put_evidence(out, &check->statements[i]);
         fmt_stream_end(out);
     }
     fmt_stream_end(out);
-    fmt_stream_ids(out, "missing", ASSAY_ID_RECORD, id_at, chain->missing,
-                   chain->missing_count);
+    fmt_stream_ids(out, "missing", ASSAY_ID_RECORD, id_at, check->missing,
+                   check->missing_count);
 }
 
 static void put_chain(struct fmt_stream *out, const char *key,
-                      const struct store_chain *chain)
+                      const struct store_check *check)
 {
     fmt_stream_object(out, key);
     fmt_stream_word(out, "format", FORMAT);
-    if (chain->as_of_s == STORE_NOW) {
+    if (check->as_of_s == STORE_NOW) {
         fmt_stream_null(out, "as_of");
     } else {
-        fmt_stream_time(out, "as_of", chain->as_of_s);
+        fmt_stream_time(out, "as_of", check->as_of_s);
     }
-    put_evidence(out, chain);
-    if (chain->has_too_many_joined) {
+    put_evidence(out, check->statements);
+    if (check->has_too_many_joined) {
         fmt_stream_null(out, "joint_standing");
     } else {
-        put_joint(out, "joint_standing", &chain->joint);
+        put_joint(out, "joint_standing", &check->joint);
     }
-    fmt_stream_word(out, "check_state", store_state_name(chain->state));
-    put_lead(out, "lead", chain);
+    fmt_stream_word(out, "check_state", store_state_name(check->state));
+    put_lead(out, "lead", check);
     fmt_stream_id(out, "shown_wording", ASSAY_ID_CLAIM,
-                  chain->shown->item.id.hash);
-    put_lists(out, chain);
-    put_parts(out, chain);
-    put_origins(out, chain);
+                  check->statements->shown->item->id.hash);
+    put_lists(out, check);
+    put_parts(out, check);
+    put_origins(out, check);
     fmt_stream_null(out, "found"); /* Only assay chain takes words. */
     fmt_stream_end(out);
 }
 
-json_t *present_lead_json(struct fmt_doc *doc, const struct store_chain *chain)
+json_t *present_lead_json(struct fmt_doc *doc, const struct store_check *check)
 {
     struct fmt_stream out = {.doc = doc};
 
-    put_lead(&out, NULL, chain);
+    put_lead(&out, NULL, check);
     return out.tree;
 }
 
@@ -633,18 +640,18 @@ json_t *present_standing_json(struct fmt_doc *doc,
     return out.tree;
 }
 
-json_t *present_chain_json(struct fmt_doc *doc, const struct store_chain *chain)
+json_t *present_chain_json(struct fmt_doc *doc, const struct store_check *check)
 {
     struct fmt_stream out = {.doc = doc};
 
-    put_chain(&out, NULL, chain);
+    put_chain(&out, NULL, check);
     return out.tree;
 }
 
-void present_chain_dump(const struct store_chain *chain,
+void present_chain_dump(const struct store_check *check,
                         struct assay_buffer *text)
 {
-    put_chain(&(struct fmt_stream){.text = text}, NULL, chain);
+    put_chain(&(struct fmt_stream){.text = text}, NULL, check);
     assay_buffer_add_byte(text, '\n');
 }
 
@@ -666,7 +673,7 @@ json_t *present_witness_json(struct fmt_doc *doc,
 }
 
 json_t *present_doubt_json(struct fmt_doc *doc,
-                           const struct store_chain_source *source)
+                           const struct store_source *source)
 {
     struct fmt_stream out = {.doc = doc};
 

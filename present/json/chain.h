@@ -8,38 +8,30 @@
 
 #include "formats/text/json_writer.h"
 #include "protocol/buffer.h"
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 /* The object that says where a claim stands. */
-json_t *present_lead_json(struct fmt_doc *doc, const struct store_chain *chain);
+json_t *present_lead_json(struct fmt_doc *doc, const struct store_check *check);
 json_t *present_standing_json(struct fmt_doc *doc,
                               const struct assay_standing_result *standing);
 
 /* The document. */
 json_t *present_chain_json(struct fmt_doc *doc,
-                           const struct store_chain *chain);
+                           const struct store_check *check);
 
 /* Adds the document as fmt_json_dump would in its compact style. */
-void present_chain_dump(const struct store_chain *chain,
+void present_chain_dump(const struct store_check *check,
                         struct assay_buffer *text);
 
 /* What the checks of a claim and of those joined to it amount to. */
 json_t *present_joint_json(struct fmt_doc *doc,
                            const struct assay_joint *joint);
 
-/* Whether a verdict counts in the joint standing. */
-static inline bool
-present_verdict_counts(const struct store_chain_verdict *verdict)
-{
-    return verdict->part == ASSAY_PART_CHECK ||
-           verdict->part == ASSAY_PART_REPEAT;
-}
-
 json_t *present_witness_json(struct fmt_doc *doc,
                              const struct assay_witness *witness);
 
 /* Why a source is in doubt; null if it is not, or is NULL. */
 json_t *present_doubt_json(struct fmt_doc *doc,
-                           const struct store_chain_source *source);
+                           const struct store_source *source);
 
 #endif

@@ -3,7 +3,7 @@
 
 #include "chain.h"
 
-#include "store/fact_check/state.h"
+#include "store/presented/read.h"
 
 json_t *present_check_verdict(struct fmt_doc *doc,
                               const struct store_item *item)
@@ -20,53 +20,48 @@ json_t *present_check_verdict(struct fmt_doc *doc,
     return object;
 }
 
-static json_t *check_of(struct fmt_doc *doc, const struct store_chain *shown)
+static json_t *check_of(struct fmt_doc *doc, const struct store_check *shown)
 {
     json_t *object = fmt_doc_object(doc);
     json_t *list = fmt_doc_list(doc);
 
-    fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, shown->item.id.hash);
-    fmt_doc_put_text(doc, object, "text", shown->claim.text);
-    fmt_doc_put_text(doc, object, "speaker", shown->claim.speaker);
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, shown->item->id.hash);
+    fmt_doc_put_text(doc, object, "text", shown->claim->text);
+    fmt_doc_put_text(doc, object, "speaker", shown->claim->speaker);
     present_speaker_correction_put(doc, object, shown);
     fmt_doc_put_word(doc, object, "check_state",
                      store_state_name(shown->state));
     fmt_doc_put(doc, object, "lead", present_lead_json(doc, shown));
-    for (size_t at = 0;
-         shown->state == STORE_STATE_RATED && at <= shown->joined_count; at++) {
-        const struct store_chain *claim = store_chain_at(shown, at);
-
-        for (size_t i = 0; i < claim->verdict_count; i++) {
-            if (present_verdict_counts(&claim->verdicts[i]) &&
-                store_state_shows(shown, claim, &claim->verdicts[i])) {
-                fmt_doc_add(
-                    doc, list,
-                    present_check_verdict(doc, &claim->verdicts[i].item));
-            }
-        }
+    for (size_t i = 0;
+         shown->state == STORE_STATE_RATED && i < shown->current.count; i++) {
+        fmt_doc_add(doc, list,
+                    present_check_verdict(doc, &shown->current.list[i]->item));
     }
     fmt_doc_put(doc, object, "verdicts", list);
     return object;
 }
 
 void present_speaker_correction_put(struct fmt_doc *doc, json_t *object,
-                                    const struct store_chain *claim)
+                                    const struct store_check *check)
 {
+    const struct store_corrected *speaker = &check->statements->speaker;
+
     fmt_doc_put_bool(doc, object, "is_speaker_corrected",
-                     claim->speaker.is_corrected);
-    fmt_doc_put_text(doc, object, "corrected_speaker", claim->speaker.text);
+                     speaker->is_corrected);
+    fmt_doc_put_text(doc, object, "corrected_speaker", speaker->text);
 }
 
 void present_check_put(struct fmt_doc *doc, json_t *object,
-                       const struct store_chain *whole,
-                       const struct store_chain *shown)
+                       const struct store_check *check,
+                       const struct store_check *shown)
 {
+    const struct store_statement *asked = check->statements;
     json_t *list = fmt_doc_list(doc);
 
-    for (size_t i = 0; i < whole->verdict_count; i++) {
-        if (store_state_keeps_rating(whole, shown, &whole->verdicts[i])) {
+    for (size_t i = 0; i < asked->verdict_count; i++) {
+        if (store_verdict_keeps_rating(&asked->verdicts[i], check, shown)) {
             fmt_doc_add(doc, list,
-                        present_check_verdict(doc, &whole->verdicts[i].item));
+                        present_check_verdict(doc, &asked->verdicts[i].item));
         }
     }
     fmt_doc_put(doc, object, "verdicts", list);

@@ -16,11 +16,11 @@ json_t *present_check_verdict(struct fmt_doc *doc,
 /* Puts "verdicts" and "check". shown is the chain of the wording with which the
  * claim's check is shown, and may be the same as whole. */
 void present_check_put(struct fmt_doc *doc, json_t *object,
-                       const struct store_chain *whole,
-                       const struct store_chain *shown);
+                       const struct store_check *check,
+                       const struct store_check *shown);
 
 /* Adds the members that go with a claim's "speaker". */
 void present_speaker_correction_put(struct fmt_doc *doc, json_t *object,
-                                    const struct store_chain *claim);
+                                    const struct store_check *claim);
 
 #endif

@@ -8,7 +8,7 @@
 #include "search/similar/similar.h"
 #include "store/damaged.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/state.h"
+#include "store/presented/read.h"
 
 /* Verdicts, and checks by others, of one hit. The chain has all. */
 #define FINDINGS_MAX 20
@@ -60,68 +60,72 @@ static json_t *match_json(struct fmt_doc *doc, struct store_view *view,
     return passage_json(doc, match, &hit->snippet);
 }
 
-static void add_verdicts(struct fmt_doc *doc, json_t *list,
-                         struct store_view *view,
-                         const struct store_chain *whole,
-                         const struct store_chain *chain)
+static json_t *verdict_json(struct fmt_doc *doc, struct store_view *view,
+                            const struct store_verdict *verdict)
 {
-    for (size_t i = 0;
-         i < chain->verdict_count && json_array_size(list) < FINDINGS_MAX;
-         i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
-        const bool applies = store_state_shows(whole, chain, verdict);
+    json_t *object = fmt_doc_object(doc);
 
-        if (applies || store_state_is_related(whole, chain, verdict)) {
-            json_t *object = fmt_doc_object(doc);
-
-            present_record_put_id(doc, object, "id", view, &verdict->item.id);
-            fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
-                           verdict->item.validity.authority->team.hash);
-            fmt_doc_put_text(doc, object, "team_name", verdict->item.team_name);
-            fmt_doc_put_word(doc, object, "rating",
-                             assay_rating_name(verdict->verdict.rating));
-            fmt_doc_put_text(doc, object, "word", verdict->item.word);
-            fmt_doc_put_word(doc, object, "joint_part",
-                             assay_part_name(verdict->part));
-            fmt_doc_put_text(doc, object, "url", verdict->verdict.review_url);
-            fmt_doc_put_bool(doc, object, "has_stale_source",
-                             verdict->stale_source != NULL);
-            fmt_doc_put_bool(doc, object, "applies", applies);
-            fmt_doc_put_text(doc, object, "text", chain->claim.text);
-            fmt_doc_put_text(doc, object, "speaker", chain->claim.speaker);
-            fmt_doc_add(doc, list, object);
-        }
-    }
+    present_record_put_id(doc, object, "id", view, &verdict->item.id);
+    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
+                   store_item_team(&verdict->item)->hash);
+    fmt_doc_put_text(doc, object, "team_name", verdict->item.team_name);
+    fmt_doc_put_word(doc, object, "rating",
+                     assay_rating_name(verdict->verdict.rating));
+    fmt_doc_put_text(doc, object, "word", verdict->item.word);
+    fmt_doc_put_word(doc, object, "joint_part", assay_part_name(verdict->part));
+    fmt_doc_put_text(doc, object, "url", verdict->verdict.review_url);
+    fmt_doc_put_bool(doc, object, "has_stale_source",
+                     verdict->stale_source != NULL);
+    fmt_doc_put_bool(doc, object, "applies", verdict->is_beside);
+    fmt_doc_put_text(doc, object, "text", verdict->on->claim->text);
+    fmt_doc_put_text(doc, object, "speaker", verdict->on->claim->speaker);
+    return object;
 }
 
-static void add_checks(struct fmt_doc *doc, json_t *list,
-                       const struct store_chain *chain)
-{
-    for (size_t i = 0;
-         i < chain->source_count && json_array_size(list) < FINDINGS_MAX; i++) {
-        const struct assay_source *source = &chain->sources[i].source;
-
-        if (chain->sources[i].is_check) {
-            json_t *object = fmt_doc_object(doc);
-
-            fmt_doc_put_text(doc, object, "desk", source->check.desk);
-            fmt_doc_put_word(doc, object, "rating",
-                             source->check.rating == 0
-                                 ? NULL
-                                 : assay_rating_name(source->check.rating));
-            fmt_doc_put_text(doc, object, "word", source->check.word);
-            fmt_doc_put_text(doc, object, "url", source->place.url);
-            fmt_doc_add(doc, list, object);
-        }
-    }
-}
-
-static json_t *quotes_json(struct fmt_doc *doc, const struct store_chain *chain)
+static json_t *verdicts_json(struct fmt_doc *doc, struct store_view *view,
+                             const struct store_check *check)
 {
     json_t *list = fmt_doc_list(doc);
 
-    for (size_t i = 0; i < chain->place_count; i++) {
-        const struct store_place *place = &chain->places[i];
+    for (size_t i = 0;
+         i < check->verdicts.count && json_array_size(list) < FINDINGS_MAX;
+         i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
+
+        if (verdict->is_beside || verdict->is_related) {
+            fmt_doc_add(doc, list, verdict_json(doc, view, verdict));
+        }
+    }
+    return list;
+}
+
+static json_t *reported_json(struct fmt_doc *doc,
+                             const struct store_check *check)
+{
+    json_t *list = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < check->reported.count && i < FINDINGS_MAX; i++) {
+        const struct assay_source *source = &check->reported.list[i]->source;
+        json_t *object = fmt_doc_object(doc);
+
+        fmt_doc_put_text(doc, object, "desk", source->check.desk);
+        fmt_doc_put_word(doc, object, "rating",
+                         source->check.rating == 0
+                             ? NULL
+                             : assay_rating_name(source->check.rating));
+        fmt_doc_put_text(doc, object, "word", source->check.word);
+        fmt_doc_put_text(doc, object, "url", source->place.url);
+        fmt_doc_add(doc, list, object);
+    }
+    return list;
+}
+
+static json_t *quotes_json(struct fmt_doc *doc, const struct store_check *check)
+{
+    json_t *list = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < check->statements->place_count; i++) {
+        const struct store_place *place = &check->statements->places[i];
         const struct assay_text_quote quote = fmt_signed_words(&place->place);
 
         if (quote.exact.len == 0) {
@@ -143,54 +147,47 @@ static json_t *quotes_json(struct fmt_doc *doc, const struct store_chain *chain)
 static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
                           const struct search_hit *hit)
 {
-    const struct store_chain *chain = hit->chain;
+    const struct store_check *check = hit->check;
     json_t *claim = fmt_doc_object(doc);
     json_t *topics = fmt_doc_list(doc);
-    json_t *verdicts = fmt_doc_list(doc);
-    json_t *checks = fmt_doc_list(doc);
 
-    for (size_t i = 0; i < chain->claim.topics.count; i++) {
-        fmt_doc_add_text(doc, topics, chain->claim.topics.items[i]);
+    for (size_t i = 0; i < check->claim->topics.count; i++) {
+        fmt_doc_add_text(doc, topics, check->claim->topics.items[i]);
     }
-    for (size_t i = 0; i <= chain->joined_count; i++) {
-        add_verdicts(doc, verdicts, view, chain, store_chain_at(chain, i));
-        add_checks(doc, checks, store_chain_at(chain, i));
-    }
-    fmt_doc_put_text(doc, claim, "text", chain->claim.text);
-    fmt_doc_put_text(doc, claim, "lang", chain->claim.lang);
-    fmt_doc_put_text(doc, claim, "speaker", chain->claim.speaker);
-    present_speaker_correction_put(doc, claim, chain);
+    fmt_doc_put_text(doc, claim, "text", check->claim->text);
+    fmt_doc_put_text(doc, claim, "lang", check->claim->lang);
+    fmt_doc_put_text(doc, claim, "speaker", check->claim->speaker);
+    present_speaker_correction_put(doc, claim, check);
     fmt_doc_put(doc, claim, "topics", topics);
     fmt_doc_put_number(doc, claim, "spread", hit->spread);
-    fmt_doc_put_bool(doc, claim, "is_waiting", chain->item.is_waiting);
+    fmt_doc_put_bool(doc, claim, "is_waiting", check->item->is_waiting);
     fmt_doc_put_bool(doc, claim, "is_withdrawn",
-                     chain->item.is_retracted ||
-                         chain->item.validity.state != ASSAY_STANDS);
+                     check->item->is_retracted ||
+                         check->item->validity.state != ASSAY_STANDS);
     fmt_doc_put(doc, claim, "joint_standing",
-                present_joint_json(doc, chain->state == STORE_STATE_REPLACED
-                                            ? &chain->joint
-                                            : &chain->summary.joint));
-    fmt_doc_put_word(doc, claim, "check_state", store_state_name(chain->state));
-    fmt_doc_put(doc, claim, "lead", present_lead_json(doc, chain));
-    fmt_doc_put(doc, claim, "verdicts", verdicts);
-    fmt_doc_put(doc, claim, "other_checks", checks);
-    fmt_doc_put(doc, claim, "quotes", quotes_json(doc, chain));
+                present_joint_json(doc, check->state == STORE_STATE_REPLACED
+                                            ? &check->joint
+                                            : &check->shown_joint));
+    fmt_doc_put_word(doc, claim, "check_state",
+                     store_state_name(check->finding.state));
+    fmt_doc_put(doc, claim, "lead",
+                check->is_taken_down ? json_null()
+                                     : present_lead_json(doc, check));
+    fmt_doc_put(doc, claim, "verdicts", verdicts_json(doc, view, check));
+    fmt_doc_put(doc, claim, "other_checks", reported_json(doc, check));
+    fmt_doc_put(doc, claim, "quotes", quotes_json(doc, check));
     return claim;
 }
 
 static json_t *original_json(struct fmt_doc *doc, struct store_view *view,
-                             const struct store_chain *chain)
+                             const struct store_check *check)
 {
     json_t *original = fmt_doc_object(doc);
-    json_t *verdicts = fmt_doc_list(doc);
 
-    for (size_t i = 0; i <= chain->joined_count; i++) {
-        add_verdicts(doc, verdicts, view, chain, store_chain_at(chain, i));
-    }
-    present_record_put_id(doc, original, "id", view, &chain->item.id);
-    fmt_doc_put_text(doc, original, "text", chain->claim.text);
-    fmt_doc_put_text(doc, original, "lang", chain->claim.lang);
-    fmt_doc_put(doc, original, "verdicts", verdicts);
+    present_record_put_id(doc, original, "id", view, &check->item->id);
+    fmt_doc_put_text(doc, original, "text", check->claim->text);
+    fmt_doc_put_text(doc, original, "lang", check->claim->lang);
+    fmt_doc_put(doc, original, "verdicts", verdicts_json(doc, view, check));
     return original;
 }
 
@@ -240,7 +237,7 @@ const char *present_json_meaning(enum search_meaning_state state)
 json_t *present_json_hit(struct fmt_doc *doc, struct store_view *view,
                          const struct search_hit *hit, bool is_similar)
 {
-    const bool is_claim = hit->chain != NULL;
+    const bool is_claim = hit->check != NULL;
     json_t *object = fmt_doc_object(doc);
     json_t *differences = fmt_doc_list(doc);
 
@@ -252,9 +249,9 @@ json_t *present_json_hit(struct fmt_doc *doc, struct store_view *view,
         }
     }
     present_record_put_id(doc, object, "id", view,
-                          is_claim ? &hit->chain->item.id : &hit->record);
+                          is_claim ? &hit->check->item->id : &hit->record);
     fmt_doc_put_time(doc, object, "published",
-                     is_claim ? store_date_in_list(hit->chain, hit->published_s)
+                     is_claim ? store_check_date(hit->check, hit->published_s)
                               : hit->published_s);
     fmt_doc_put(doc, object, "claim",
                 is_claim ? claim_json(doc, view, hit) : json_null());

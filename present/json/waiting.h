@@ -6,9 +6,9 @@
 #define ASSAY_PRESENT_JSON_WAITING_H
 
 #include "record.h"
+#include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
-#include "store/fact_check/wordings.h"
 
 /* Editors that an entry names. */
 #define PRESENT_EDITORS_MAX 32

@@ -11,7 +11,7 @@
 
 #include "protocol/rules/publication.h"
 #include "store/chain/claim_copy.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
 #include "store/refs.h"
 #include "workflow/blackout/blackout.h"
 
@@ -40,14 +40,14 @@ static bool is_same_file(const struct assay_record *capture,
            has_same_origin(capture, place);
 }
 
-static bool is_in_chain(const struct store_chain *whole,
+static bool is_in_check(const struct store_check *check,
                         const struct store_place *place)
 {
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
+    for (size_t at = 0; at < check->statement_count; at++) {
+        const struct store_statement *statement = &check->statements[at];
 
-        for (size_t i = 0; i < chain->place_count; i++) {
-            const struct store_place *made_in = &chain->places[i];
+        for (size_t i = 0; i < statement->place_count; i++) {
+            const struct store_place *made_in = &statement->places[i];
 
             if (made_in->about.media_type.len > 0 &&
                 is_same_file(&made_in->capture->row->record, &made_in->about,
@@ -232,17 +232,17 @@ compare_wording(struct store_visibility *visibility,
 
 enum present_checked_file
 present_checked_file_of(struct store_visibility *visibility,
-                        const struct store_chain *whole,
+                        const struct store_check *check,
                         const struct store_place *place)
 {
     enum present_checked_file found = PRESENT_CHECKED_NO;
     struct store_wordings wordings;
 
-    if (is_in_chain(whole, place)) {
+    if (is_in_check(check, place)) {
         return PRESENT_CHECKED_YES;
     }
     if (!store_visibility_is_ok(
-            visibility, store_wordings_find(visibility->view, &whole->item.id,
+            visibility, store_wordings_find(visibility->view, &check->item->id,
                                             STORE_FOR_PUBLIC, &wordings))) {
         return PRESENT_CHECKED_EARLIER;
     }

@@ -7,7 +7,7 @@
 #ifndef ASSAY_PRESENT_READERS_CHECKED_FILE_H
 #define ASSAY_PRESENT_READERS_CHECKED_FILE_H
 
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 #include "store/public/visibility.h"
 
 /* Later ones weigh more. */
@@ -23,7 +23,7 @@ enum present_checked_file {
  */
 enum present_checked_file
 present_checked_file_of(struct store_visibility *visibility,
-                        const struct store_chain *whole,
+                        const struct store_check *check,
                         const struct store_place *place);
 
 #endif

@@ -7,10 +7,9 @@
 #include "shown.h"
 
 #include "checked_file.h"
-#include "current_wording.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -25,7 +24,7 @@ struct wanted {
 
 struct listing {
     struct present_visit *visit;
-    const struct store_chain *whole;
+    const struct store_check *check;
     struct assay_buffer *captures;
 };
 
@@ -107,7 +106,7 @@ static const char *signed_ending_of(struct store_view *view,
                                                                  : NULL;
 }
 
-static bool has_place(const struct store_chain *wording,
+static bool has_place(const struct store_statement *wording,
                       const struct store_place *place)
 {
     for (size_t i = 0; i < wording->place_count; i++) {
@@ -124,22 +123,24 @@ static bool has_place(const struct store_chain *wording,
 }
 
 /* Links to an earlier wording keep what the current one shows, too. */
-static bool is_current(const struct store_chain *whole,
+static bool is_current(const struct store_check *check,
                        const struct store_item *item,
                        const struct store_place *place)
 {
-    return store_item_is_live(&whole->shown->item) &&
-           (item != &whole->item || has_place(whole->shown, place));
+    const struct store_statement *shown = check->statements->shown;
+
+    return store_item_is_live(shown->item) &&
+           (item != check->item || has_place(shown, place));
 }
 
 static enum assay_show show_of(struct present_visit *visit,
-                               const struct store_chain *whole,
+                               const struct store_check *check,
                                const struct store_item *item,
                                const struct store_place *place)
 {
-    const bool is_claim = item == &whole->item;
+    const bool is_claim = item == check->item;
 
-    if (!store_item_is_live(&whole->item) || !store_item_is_live(item) ||
+    if (!store_item_is_live(check->item) || !store_item_is_live(item) ||
         !store_item_is_live(place->capture)) {
         return ASSAY_SHOW_NOTHING;
     }
@@ -155,39 +156,39 @@ static enum assay_show show_of(struct present_visit *visit,
 
 /* ASSAY_SHOW_NOTHING unless a place is shown, if its file may be. */
 static enum assay_show wish_of(struct present_visit *visit,
-                               const struct store_chain *whole,
+                               const struct store_check *check,
                                const struct store_item *item,
                                const struct store_place *place)
 {
-    const enum assay_show show = show_of(visit, whole, item, place);
+    const enum assay_show show = show_of(visit, check, item, place);
 
     /* The past must not bring back what was taken out since. */
-    return whole->as_of_s == STORE_NOW &&
+    return check->as_of_s == STORE_NOW &&
                    present_shown_suits(show, place->about.media_type) &&
-                   is_current(whole, item, place)
+                   is_current(check, item, place)
                ? show
                : ASSAY_SHOW_NOTHING;
 }
 
 bool present_shown_of(struct present_visit *visit,
-                      const struct store_chain *whole,
+                      const struct store_check *check,
                       const struct store_item *item,
                       const struct store_place *place,
                       struct present_shown *shown_out)
 {
     struct store_visibility *room = visit->visibility;
     const struct assay_bytes type = place->about.media_type;
-    const enum assay_show show = wish_of(visit, whole, item, place);
+    const enum assay_show show = wish_of(visit, check, item, place);
 
     if (show == ASSAY_SHOW_NOTHING) {
         return false;
     }
     const enum present_checked_file file =
-        present_checked_file_of(room, whole, place);
+        present_checked_file_of(room, check, place);
     const bool is_checked = file == PRESENT_CHECKED_YES;
 
     if (file != PRESENT_CHECKED_NO &&
-        (!is_checked || was_reworded(room, &whole->shown->item))) {
+        (!is_checked || was_reworded(room, check->statements->shown->item))) {
         return false;
     }
     *shown_out = (struct present_shown){
@@ -218,23 +219,23 @@ static bool is_wanted(const struct wanted *wanted,
                       present_shown_moment_s(shown) == wanted->moment_s);
 }
 
-static bool find(struct present_visit *visit, const struct store_chain *whole,
+static bool find(struct present_visit *visit, const struct store_check *check,
                  const struct wanted *wanted, struct present_shown *shown)
 {
-    for (size_t i = 0; i < whole->place_count; i++) {
-        if (present_shown_of(visit, whole, &whole->item, &whole->places[i],
-                             shown) &&
+    for (size_t i = 0; i < check->statements->place_count; i++) {
+        if (present_shown_of(visit, check, check->item,
+                             &check->statements->places[i], shown) &&
             is_wanted(wanted, shown)) {
             return true;
         }
     }
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
+    for (size_t at = 0; at < check->statement_count; at++) {
+        const struct store_statement *on = &check->statements[at];
 
-        for (size_t i = 0; i < chain->source_count; i++) {
-            const struct store_chain_source *source = &chain->sources[i];
+        for (size_t i = 0; i < on->source_count; i++) {
+            const struct store_source *source = &on->sources[i];
 
-            if (present_shown_of(visit, whole, &source->item, &source->place,
+            if (present_shown_of(visit, check, &source->item, &source->place,
                                  shown) &&
                 is_wanted(wanted, shown)) {
                 return true;
@@ -245,21 +246,21 @@ static bool find(struct present_visit *visit, const struct store_chain *whole,
 }
 
 bool present_shown_find_picture(struct present_visit *visit,
-                                const struct store_chain *whole,
+                                const struct store_check *check,
                                 const struct assay_id *capture,
                                 uint32_t moment_s,
                                 struct present_shown *shown_out)
 {
-    return find(visit, whole, &(struct wanted){capture, false, moment_s},
+    return find(visit, check, &(struct wanted){capture, false, moment_s},
                 shown_out);
 }
 
 bool present_shown_find_player(struct present_visit *visit,
-                               const struct store_chain *whole,
+                               const struct store_check *check,
                                const struct assay_id *capture,
                                struct present_shown *shown_out)
 {
-    return find(visit, whole, &(struct wanted){capture, true, 0}, shown_out);
+    return find(visit, check, &(struct wanted){capture, true, 0}, shown_out);
 }
 
 static void list_place(const struct listing *listing,
@@ -268,7 +269,7 @@ static void list_place(const struct listing *listing,
 {
     struct present_shown shown;
 
-    if (present_shown_of(listing->visit, listing->whole, item, place, &shown) &&
+    if (present_shown_of(listing->visit, listing->check, item, place, &shown) &&
         !system_array_has_id(system_array_items(listing->captures),
                              listing->captures->len / ASSAY_ID_SIZE,
                              &place->capture->id)) {
@@ -280,31 +281,31 @@ enum assay_err present_shown_list(struct present_visit *visit,
                                   const struct assay_id *claim,
                                   struct assay_buffer *captures)
 {
-    const struct store_chain_options options = {.page_max = SOURCES_MAX};
-    struct store_chain *whole = NULL;
+    const struct store_check_options options = {.page_max = SOURCES_MAX,
+                                                .follows_wordings = true};
+    struct store_check *check = NULL;
     struct assay_id page;
     enum assay_err err =
         store_wordings_public(visit->visibility->view, claim, &page);
 
     if (err == ASSAY_OK) {
-        err = present_current_wording_chain(visit, &page, &options, &whole);
+        err = present_visit_check(visit, &page, &options, &check);
     }
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
     }
-    const struct listing listing = {visit, whole, captures};
+    const struct listing listing = {visit, check, captures};
 
-    for (size_t i = 0; i < whole->place_count; i++) {
-        list_place(&listing, &whole->item, &whole->places[i]);
+    for (size_t i = 0; i < check->statements->place_count; i++) {
+        list_place(&listing, check->item, &check->statements->places[i]);
     }
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
+    for (size_t at = 0; at < check->statement_count; at++) {
+        const struct store_statement *on = &check->statements[at];
 
-        for (size_t i = 0; i < chain->source_count; i++) {
-            list_place(&listing, &chain->sources[i].item,
-                       &chain->sources[i].place);
+        for (size_t i = 0; i < on->source_count; i++) {
+            list_place(&listing, &on->sources[i].item, &on->sources[i].place);
         }
     }
-    store_chain_free(whole);
+    store_check_free(check);
     return assay_buffer_err(captures);
 }

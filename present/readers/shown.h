@@ -27,7 +27,7 @@ bool present_shown_suits(enum assay_show show, struct assay_bytes media_type);
 /* What readers get of a place of whole's claim, or of a source; item is that
  * record. False if nothing. */
 bool present_shown_of(struct present_visit *visit,
-                      const struct store_chain *whole,
+                      const struct store_check *check,
                       const struct store_item *item,
                       const struct store_place *place,
                       struct present_shown *shown_out);
@@ -35,18 +35,18 @@ bool present_shown_of(struct present_visit *visit,
 /* Finds the picture of a capture at a moment, which is 0 unless it is a video.
  */
 bool present_shown_find_picture(struct present_visit *visit,
-                                const struct store_chain *whole,
+                                const struct store_check *check,
                                 const struct assay_id *capture,
                                 uint32_t moment_s,
                                 struct present_shown *shown_out);
 
 bool present_shown_find_player(struct present_visit *visit,
-                               const struct store_chain *whole,
+                               const struct store_check *check,
                                const struct assay_id *capture,
                                struct present_shown *shown_out);
 
 /* Adds to an array the ids of the captures that a check's page shows. A check
- * without a page has none. The errors of present_visit_chain. */
+ * without a page has none. The errors of present_visit_check. */
 ASSAY_MUST_CHECK
 enum assay_err present_shown_list(struct present_visit *visit,
                                   const struct assay_id *claim,

@@ -68,9 +68,7 @@ enum assay_err present_visit_begin_on(struct present_visit *visit,
 
 void present_visit_end(struct present_visit *visit)
 {
-    while (visit->chain_count > 0) {
-        store_chain_free(visit->chains[--visit->chain_count]);
-    }
+    store_kept_checks_clear(&visit->kept);
     system_arena_clear(&visit->texts);
     store_view_end(visit->view);
     store_view_end(visit->today);
@@ -202,36 +200,23 @@ bool present_visit_upholds(struct present_visit *visit,
     return store_visibility_upholds(visit->visibility, &row->record);
 }
 
-enum assay_err present_visit_chain(struct present_visit *visit,
-                                   const struct assay_id *claim,
-                                   const struct store_chain_options *options,
-                                   struct store_chain **chain_out)
+struct store_viewer present_visit_readers(struct present_visit *visit)
 {
-    struct store_chain_options ours = *options;
-    struct store_chain *chain = NULL;
+    return (struct store_viewer){.view = visit->view,
+                                 .room = visit->visibility,
+                                 .desk = present_visit_desk(visit),
+                                 .kept =
+                                     visit->keeps_checks ? &visit->kept : NULL};
+}
 
-    /* A caller that doesn't page through the verdicts may show a notice. */
-    ours.keeps_past |= options->page_max == 0;
-    for (size_t i = 0; i < visit->chain_count; i++) {
-        if (assay_id_equal(&visit->chains[i]->item.id, claim) &&
-            store_chain_share(visit->chains[i], &ours)) {
-            *chain_out = visit->chains[i];
-            return ASSAY_OK;
-        }
-    }
-    ours.desk = present_visit_desk(visit);
-    const enum assay_err err = store_reader_chain(
-        visit->visibility, visit->view, claim, &ours, &chain);
+enum assay_err present_visit_check(struct present_visit *visit,
+                                   const struct assay_id *claim,
+                                   const struct store_check_options *options,
+                                   struct store_check **check_out)
+{
+    const struct store_viewer readers = present_visit_readers(visit);
 
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    if (visit->keeps_chains && visit->chain_count < PRESENT_VISIT_CHAINS_MAX &&
-        store_chain_share(chain, &ours)) {
-        visit->chains[visit->chain_count++] = chain;
-    }
-    *chain_out = chain;
-    return ASSAY_OK;
+    return store_check_read(&readers, claim, options, check_out);
 }
 
 /* A thread's file has the words of all its posts. */

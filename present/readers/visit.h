@@ -9,14 +9,9 @@
 
 #include "protocol/kinds/team.h"
 #include "room.h"
-#include "store/chain/chain.h"
 #include "store/damaged.h"
+#include "store/presented/read.h"
 #include "system/arena.h"
-
-/* Those of a list's page. */
-#define PRESENT_VISIT_CHAINS_MAX 256
-
-struct store_visibility;
 
 /* For one thread. Must not move between its begin and its end. */
 struct present_visit {
@@ -31,11 +26,8 @@ struct present_visit {
     bool has_desk;
     bool has_site; /* It has been looked up. */
     /* Set it for a visit that makes several answers. */
-    bool keeps_chains;
-    struct store_chain *chains[PRESENT_VISIT_CHAINS_MAX];
-    size_t chain_count;
-    /* Set it for a desk's list or feed, in which that desk's rating leads. */
-    const struct assay_id *listed_team;
+    bool keeps_checks;
+    struct store_kept_checks kept;
     struct assay_bytes *team_names; /* NULL until they are asked for. */
     struct system_arena texts;
 };
@@ -45,8 +37,8 @@ enum assay_err present_visit_begin(struct present_visit *visit,
                                    const struct present_room *room,
                                    uint64_t as_of_s);
 
-/* The same over a view with all bodies, which outlives the visit. Its chains
- * include those of damaged checks, without the changed texts. */
+/* The same over a view with all bodies, which outlives the visit. Its checks
+ * include damaged ones, without the changed texts. */
 ASSAY_MUST_CHECK
 enum assay_err present_visit_begin_on(struct present_visit *visit,
                                       const struct present_room *room,
@@ -93,14 +85,16 @@ bool present_visit_shows(struct present_visit *visit,
 bool present_visit_upholds(struct present_visit *visit,
                            const struct store_row *row);
 
-/* The chain of a claim, with only what the room shows. ASSAY_E_NOT_FOUND also
- * if the room does not show the claim, or its check is damaged. Ignores the
- * teams in the options. */
+/* The room's readers, for store_check_read. */
+struct store_viewer present_visit_readers(struct present_visit *visit);
+
+/* A check as they get it. ASSAY_E_NOT_FOUND also if the room does not show the
+ * claim, or its check is damaged. */
 ASSAY_MUST_CHECK
-enum assay_err present_visit_chain(struct present_visit *visit,
+enum assay_err present_visit_check(struct present_visit *visit,
                                    const struct assay_id *claim,
-                                   const struct store_chain_options *options,
-                                   struct store_chain **chain_out);
+                                   const struct store_check_options *options,
+                                   struct store_check **check_out);
 
 /* Whether the public may have all bytes of a capture. */
 bool present_visit_releases(struct present_visit *visit,

@@ -58,7 +58,7 @@ static enum assay_err add_hits(const struct search_marks *marks,
         return err;
     }
     for (size_t i = 0; i < found->count; i++) {
-        if (claim == NULL || store_chain_has(found->list[i].chain, claim)) {
+        if (claim == NULL || store_check_has(found->list[i].check, claim)) {
             search_hits_take(hits, query.limit, &found->list[i]);
         }
     }

@@ -3,12 +3,11 @@
 
 #include "../query/hits.h"
 #include "protocol/reading/ascii.h"
-#include "store/chain/markup.h"
 #include "store/chain/original.h"
+#include "store/chain/wordings.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/state.h"
-#include "store/fact_check/verbatim.h"
-#include "store/fact_check/wordings.h"
+#include "store/presented/markup.h"
+#include "store/presented/read.h"
 #include "system/array.h"
 
 bool search_marking_is_ok(struct search_marking *marking, enum assay_err err)
@@ -47,39 +46,40 @@ struct assay_bytes search_marking_text(const struct search_marking *marking,
 }
 
 /* A draft of a better wording does not yet stand for a published check. */
-static bool has_successor(const struct store_chain *chain)
+static bool has_successor(const struct store_statement *claim)
 {
-    return chain->is_replaced &&
-           (chain->shown != chain || chain->state == STORE_STATE_REPLACED) &&
-           (chain->item.is_waiting || !chain->current->item.is_waiting);
+    return claim->is_replaced &&
+           (claim->shown != claim || claim->state == STORE_STATE_REPLACED) &&
+           (claim->item->is_waiting || !claim->newest->item->is_waiting);
 }
 
 static struct search_marked_claim judge(struct search_marking *marking,
                                         const struct store_row *claim)
 {
-    struct search_hit hit = {.chain =
-                                 search_filter_chain(&marking->filter, claim)};
+    struct search_hit hit = {.check =
+                                 search_filter_check(&marking->filter, claim)};
     const struct search_replaced *replaced = &marking->marks->replaced;
     struct search_marked_claim judged = {.lsn = claim->lsn};
 
     if (search_filter_pass(&marking->filter, &hit) != 0 &&
-        !has_successor(hit.chain) &&
+        !has_successor(hit.check->statements) &&
         !system_array_has_id(replaced->claims, replaced->count,
                              &claim->record.id)) {
-        store_chain_find_markup(&marking->filter.quotes, hit.chain, NULL);
+        store_check_find_markup(&marking->filter.quotes, hit.check, NULL);
         judged.is_listed = true;
-        judged.is_rated = store_state_is_rated(hit.chain);
+        judged.is_rated = hit.check->is_rated;
         judged.words = (struct search_checked_words){
-            hit.chain->claim.text, store_speaker_of(hit.chain),
-            hit.chain->claim.said,
-            store_date_in_list(hit.chain, hit.published_s),
-            store_claim_is_verbatim(hit.chain)};
+            hit.check->claim->text, store_speaker_of(hit.check->statements),
+            hit.check->claim->said,
+            store_check_date(hit.check, hit.published_s),
+            store_statement_is_verbatim(hit.check->statements)};
     }
-    for (size_t i = 0; hit.chain != NULL && i < hit.chain->joined_count; i++) {
-        const struct store_chain *joined = &hit.chain->joined[i];
-        const uint64_t lsn = joined->item.row->lsn;
+    for (size_t i = 1; hit.check != NULL && i < hit.check->statement_count;
+         i++) {
+        const struct store_statement *joined = &hit.check->statements[i];
+        const uint64_t lsn = joined->item->row->lsn;
 
-        if (joined->current == hit.chain->current && has_successor(joined)) {
+        if (joined->is_wording && has_successor(joined)) {
             *SEARCH_CLAIM_ENTRY(marking->judged, lsn) =
                 (struct search_marked_claim){.lsn = lsn};
         }

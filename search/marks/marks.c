@@ -90,7 +90,7 @@ static enum assay_err know_by_address(struct work *work)
         search_claims(marks->view, &marks->asker, &query, &hits);
 
     for (size_t i = 0; err == ASSAY_OK && i < hits->count; i++) {
-        SYSTEM_ARRAY_ADD(&work->known, hits->list[i].chain->item.row->lsn);
+        SYSTEM_ARRAY_ADD(&work->known, hits->list[i].check->item->row->lsn);
     }
     if (err == ASSAY_OK) {
         marks->replaced = hits->replaced;
@@ -242,8 +242,8 @@ enum assay_err search_marks_hit(const struct search_marks *marks,
     struct search_hit *hit = &marks->hits[mark->claim.hash[0] % HITS_MAX];
     enum assay_err err = ASSAY_OK;
 
-    if (hit->chain == NULL ||
-        !assay_id_equal(&hit->chain->item.id, &mark->claim)) {
+    if (hit->check == NULL ||
+        !assay_id_equal(&hit->check->item->id, &mark->claim)) {
         search_hit_clear(hit);
         err = search_hit_read(marks->view, &marks->asker, &mark->claim, hit);
     }

@@ -3,13 +3,11 @@
 
 #include "../index/listings.h"
 #include "store/chain/links.h"
-#include "store/chain/markup.h"
+#include "store/chain/wordings.h"
 #include "store/damaged.h"
-#include "store/fact_check/history.h"
-#include "store/fact_check/state.h"
-#include "store/fact_check/wordings.h"
 #include "store/handle.h"
-#include "store/public/check_chain.h"
+#include "store/presented/markup.h"
+#include "store/presented/read.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
 
@@ -103,17 +101,18 @@ static bool admits_claim(const struct search_query *query,
 }
 
 static bool lists_claim(const struct search_filter *filter,
-                        const struct store_chain *chain)
+                        const struct store_check *check)
 {
-    const struct store_item *item = &chain->item;
+    const struct store_item *item = check->item;
     /* An earlier wording must not stand for a check that is withdrawn. */
-    const bool is_in_check = filter->query->with_withdrawn ||
-                             !store_item_is_withdrawn(&chain->shown->item);
+    const bool is_in_check =
+        filter->query->with_withdrawn ||
+        !store_item_is_withdrawn(check->statements->shown->item);
 
     return (is_in_check && search_filter_reads(filter, item)) ||
            (filter->query->with_erased && item->is_retracted &&
             !item->is_blacked_out && item->publication.was_public &&
-            !chain->is_replaced && !store_wordings_is_dropped_later(chain));
+            !check->statements->is_replaced && !check->is_dropped_later);
 }
 
 static bool admits_date(const struct search_query *query, uint64_t date_s)
@@ -124,7 +123,7 @@ static bool admits_date(const struct search_query *query, uint64_t date_s)
 
 /* A team that is asked for counts, whether it is trusted or not. */
 static bool is_asked_for(const struct search_filter *filter,
-                         const struct store_chain_verdict *verdict)
+                         const struct store_verdict *verdict)
 {
     return verdict->is_published &&
            (verdict->is_accepted || filter->query->team != NULL) &&
@@ -132,43 +131,36 @@ static bool is_asked_for(const struct search_filter *filter,
 }
 
 static bool was_taken_back(const struct search_filter *filter,
-                           const struct store_chain *whole,
-                           const struct store_chain_verdict *verdict)
+                           const struct store_verdict *verdict)
 {
-    return is_asked_for(filter, verdict) && !verdict->item.is_waiting &&
-           verdict->item.validity.state == ASSAY_STANDS &&
-           (store_history_is_taken_back(whole, verdict->entry) ||
-            (verdict->is_current && verdict->part == ASSAY_PART_NONE &&
-             verdict->entry->moved_to == NULL)) &&
-           !store_history_is_copied(whole, &verdict->item) &&
+    return verdict->is_taken_back && is_asked_for(filter, verdict) &&
            shows(filter, verdict->item.row);
 }
 
 /* The wording that is shown stands for the check. A change of the claim counts
- * once readers have had a verdict on it. */
+ * once readers have had a verdict on it, and only for the claim's desk. */
 static bool is_corrected(const struct search_filter *filter,
-                         const struct store_chain *whole)
+                         const struct store_check *check)
 {
+    const struct store_statement *own = check->statements;
+    const bool is_author = search_filter_has_team(filter, check->item);
     const bool has_changed =
-        whole->item.is_retracted || store_wordings_have_changed(whole);
+        is_author && (check->item->is_retracted || check->is_reworded);
 
-    if (!store_state_is_shown(whole)) {
+    if (!check->is_shown) {
         return false;
     }
     /* A verdict that has lost its sign-off is no longer listed. */
-    if (whole->has_retracted && whole->verdict_count == 0) {
-        return search_filter_has_team(filter, &whole->item);
+    if (own->has_retracted && own->verdict_count == 0) {
+        return is_author;
     }
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
 
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
-
-        for (size_t i = 0; i < chain->verdict_count; i++) {
-            if (store_wordings_have(whole, chain) &&
-                (was_taken_back(filter, whole, &chain->verdicts[i]) ||
-                 (has_changed && is_asked_for(filter, &chain->verdicts[i])))) {
-                return true;
-            }
+        if (verdict->on->is_wording &&
+            (was_taken_back(filter, verdict) ||
+             (has_changed && is_asked_for(filter, verdict)))) {
+            return true;
         }
     }
     return false;
@@ -195,18 +187,17 @@ static void offer(const struct search_filter *filter, struct dating *dating,
 
 /* These two return whether there is any check, fitting or not. */
 static bool offer_verdicts(const struct search_filter *filter,
-                           const struct store_chain *chain,
+                           const struct store_check *check,
                            struct dating *dating)
 {
     bool has_any = false;
 
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+    for (size_t i = 0; i < check->statements->verdict_count; i++) {
+        const struct store_verdict *verdict = &check->statements->verdicts[i];
 
         if ((is_asked_for(filter, verdict) &&
              search_filter_reads_verdict(filter, verdict)) ||
-            (filter->query->is_corrected &&
-             was_taken_back(filter, chain, verdict))) {
+            (filter->query->is_corrected && was_taken_back(filter, verdict))) {
             offer(filter, dating, &verdict->item, verdict->verdict.rating);
             has_any = true;
         }
@@ -215,21 +206,23 @@ static bool offer_verdicts(const struct search_filter *filter,
 }
 
 static bool offer_desk_checks(const struct search_filter *filter,
-                              const struct store_chain *chain,
+                              const struct store_check *check,
                               struct dating *dating)
 {
     bool has_any = false;
 
-    for (size_t i = 0; i < chain->source_count; i++) {
-        const struct store_item *item = &chain->sources[i].item;
-        const struct assay_desk_check *check = &chain->sources[i].source.check;
+    for (size_t i = 0; i < check->statements->source_count; i++) {
+        const struct store_item *item = &check->statements->sources[i].item;
+        const struct assay_desk_check *other =
+            &check->statements->sources[i].source.check;
 
-        if (check->desk.len > 0 &&
-            (chain->sources[i].is_check || filter->query->team != NULL) &&
+        if (other->desk.len > 0 &&
+            (check->statements->sources[i].is_check ||
+             filter->query->team != NULL) &&
             search_filter_reads(filter, item) &&
             search_filter_has_team(filter, item) &&
-            assay_record_is_on(&item->row->record, &chain->item.id)) {
-            offer(filter, dating, item, check->rating);
+            assay_record_is_on(&item->row->record, &check->item->id)) {
+            offer(filter, dating, item, other->rating);
             has_any = true;
         }
     }
@@ -239,16 +232,17 @@ static bool offer_desk_checks(const struct search_filter *filter,
 /* As in the index, a claim is as old as the first date that its author states.
  */
 static uint32_t own_date(struct store_view *view,
-                         const struct store_chain *chain)
+                         const struct store_check *check)
 {
-    uint32_t first = key_of(view, &chain->item);
+    uint32_t first = key_of(view, check->item);
 
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_row *row = chain->verdicts[i].item.row;
-        const uint32_t date = key_of(view, &chain->verdicts[i].item);
+    for (size_t i = 0; i < check->statements->verdict_count; i++) {
+        const struct store_row *row = check->statements->verdicts[i].item.row;
+        const uint32_t date =
+            key_of(view, &check->statements->verdicts[i].item);
 
-        if (chain->verdicts[i].verdict.published.len > 0 &&
-            row->log_lsn == chain->item.row->log_lsn && date < first) {
+        if (check->statements->verdicts[i].verdict.published.len > 0 &&
+            row->log_lsn == check->item->row->log_lsn && date < first) {
             first = date;
         }
     }
@@ -257,42 +251,40 @@ static uint32_t own_date(struct store_view *view,
 
 /* Whether only the desk's verdict dates a check. It is on the first page. */
 static bool is_dated_by_desk(const struct search_query *query,
-                             const struct store_chain *chain)
+                             const struct store_check *check)
 {
-    return chain->summary.is_own && chain->summary.lead != NULL &&
-           query->team == NULL && query->rating == 0 && !query->is_corrected;
+    return check->is_own && check->lead != NULL && query->team == NULL &&
+           query->rating == 0 && !query->is_corrected;
 }
 
 static struct dating dating_of(const struct search_filter *filter,
-                               const struct store_chain *chain)
+                               const struct store_check *check)
 {
-    const struct store_summary *summary = &chain->summary;
     struct dating dating = {0, 0};
 
-    if (is_dated_by_desk(filter->query, chain) &&
-        summary->lead_claim == chain) {
-        offer(filter, &dating, &summary->lead->item,
-              summary->lead->item.rating);
-    } else if (!offer_verdicts(filter, chain, &dating) &&
-               !offer_desk_checks(filter, chain, &dating) &&
+    if (is_dated_by_desk(filter->query, check) &&
+        check->lead->on == check->statements) {
+        offer(filter, &dating, &check->lead->item, check->lead->item.rating);
+    } else if (!offer_verdicts(filter, check, &dating) &&
+               !offer_desk_checks(filter, check, &dating) &&
                filter->query->rating == 0 &&
-               search_filter_has_team(filter, &chain->item)) {
-        dating.date = own_date(filter->view, chain);
+               search_filter_has_team(filter, check->item)) {
+        dating.date = own_date(filter->view, check);
         dating.lsn = search_filter_has_date(filter, dating.date)
-                         ? chain->item.row->lsn
+                         ? check->item->row->lsn
                          : 0;
     }
     return dating;
 }
 
-static uint32_t spread_of(const struct store_chain *chain)
+static uint32_t spread_of(const struct store_check *check)
 {
     const struct assay_id *others[SEARCH_SPREAD_LINKS_MAX];
     size_t count = 0;
 
-    for (size_t i = 0; i < chain->link_count && count < SEARCH_SPREAD_LINKS_MAX;
+    for (size_t i = 0; i < check->link_count && count < SEARCH_SPREAD_LINKS_MAX;
          i++) {
-        const struct store_chain_link *link = &chain->links[i];
+        const struct store_link *link = &check->links[i];
         bool counts = search_listing_spreads(link->relation) &&
                       is_in_force(&link->item) && !link->other.is_retracted;
 
@@ -303,38 +295,38 @@ static uint32_t spread_of(const struct store_chain *chain)
             others[count++] = &link->other.id;
         }
     }
-    return (uint32_t)(chain->claim.place_count + count);
+    return (uint32_t)(check->claim->place_count + count);
 }
 
 /* A chain of the asker's own has only the links that it shows. */
 static bool translates(const struct search_filter *filter,
-                       const struct store_chain_link *link)
+                       const struct store_link *link)
 {
     return link->is_outward && link->relation == ASSAY_REL_TRANSLATION_OF &&
            is_in_force(&link->item) &&
            search_filter_reads(filter, &link->item) &&
            search_filter_reads(filter, &link->other) &&
            is_in_force(&link->other) &&
-           (filter->asker->chain != NULL ||
+           (filter->asker->readers.room != NULL ||
             search_filter_counts(filter, &link->item.validity.authority->team));
 }
 
 static enum assay_err follow_links(struct search_filter *filter,
-                                   const struct store_chain *chain,
-                                   struct store_chain **original)
+                                   const struct store_check *check,
+                                   struct store_check **original)
 {
     enum assay_err err = ASSAY_OK;
 
-    for (size_t i = 0; err == ASSAY_OK && *original == NULL && chain != NULL &&
-                       i < chain->link_count;
+    for (size_t i = 0; err == ASSAY_OK && *original == NULL && check != NULL &&
+                       i < check->link_count;
          i++) {
-        if (translates(filter, &chain->links[i])) {
-            err = search_filter_walk(filter, &chain->links[i].other.id, 0,
+        if (translates(filter, &check->links[i])) {
+            err = search_filter_walk(filter, &check->links[i].other.id, 0,
                                      original);
         }
         if (*original != NULL &&
             (*original)->joint.standing == ASSAY_STANDING_NONE) {
-            store_chain_free(*original);
+            store_check_free(*original);
             *original = NULL;
         }
     }
@@ -352,22 +344,23 @@ static bool may_translate(struct store_view *view, const struct assay_id *claim)
 
 /* The link may be on another wording, whose joined chain has no links. */
 static enum assay_err find_original(struct search_filter *filter,
-                                    const struct store_chain *chain,
-                                    struct store_chain **original)
+                                    const struct store_check *check,
+                                    struct store_check **original)
 {
-    enum assay_err err = follow_links(filter, chain, original);
+    enum assay_err err = follow_links(filter, check, original);
 
-    for (size_t i = 0;
-         err == ASSAY_OK && *original == NULL && i < chain->joined_count; i++) {
-        struct store_chain *wording = NULL;
+    for (size_t i = 1;
+         err == ASSAY_OK && *original == NULL && i < check->statement_count;
+         i++) {
+        struct store_check *wording = NULL;
 
-        if (store_wordings_have(chain, &chain->joined[i]) &&
-            may_translate(filter->view, &chain->joined[i].item.id)) {
-            err = search_filter_walk(filter, &chain->joined[i].item.id, 0,
+        if (check->statements[i].is_wording &&
+            may_translate(filter->view, &check->statements[i].item->id)) {
+            err = search_filter_walk(filter, &check->statements[i].item->id, 0,
                                      &wording);
         }
         err = err == ASSAY_OK ? follow_links(filter, wording, original) : err;
-        store_chain_free(wording);
+        store_check_free(wording);
     }
     return err;
 }
@@ -425,7 +418,7 @@ bool search_filter_reads(const struct search_filter *filter,
 }
 
 bool search_filter_reads_verdict(const struct search_filter *filter,
-                                 const struct store_chain_verdict *verdict)
+                                 const struct store_verdict *verdict)
 {
     return (filter->query->with_withdrawn || !verdict->is_superseded) &&
            search_filter_reads(filter, &verdict->item);
@@ -437,7 +430,7 @@ bool search_filter_counts(const struct search_filter *filter,
     const struct search_asker *asker = filter->asker;
 
     return system_array_has_id(asker->own_teams, asker->own_team_count, team) ||
-           (asker->chain == NULL && store_trust_has(filter->view, team));
+           (asker->readers.room == NULL && store_trust_has(filter->view, team));
 }
 
 bool search_filter_has_team(const struct search_filter *filter,
@@ -451,12 +444,12 @@ bool search_filter_has_team(const struct search_filter *filter,
 }
 
 bool search_filter_has_standing(const struct search_filter *filter,
-                                const struct store_chain *chain)
+                                const struct store_check *check)
 {
     const unsigned wanted = filter->query->standings;
 
     return wanted == 0 ||
-           (wanted & SEARCH_STANDING_BIT(chain->joint.standing)) != 0;
+           (wanted & SEARCH_STANDING_BIT(check->joint.standing)) != 0;
 }
 
 bool search_filter_has_date(const struct search_filter *filter, uint64_t date_s)
@@ -466,63 +459,71 @@ bool search_filter_has_date(const struct search_filter *filter, uint64_t date_s)
 
 /* Whether the query may find something behind the first page of a list. */
 static bool needs_more(const struct search_query *query,
-                       const struct store_chain *chain)
+                       const struct store_check *check)
 {
     const bool has_words = query->words.len + query->url.len > 0;
 
-    return (chain->verdict_more.count > 0 &&
-            (has_words || !is_dated_by_desk(query, chain))) ||
-           (chain->source_more.count > 0 &&
-            (has_words || chain->joint.standing == ASSAY_STANDING_NONE ||
+    return (check->statements->verdict_more.count > 0 &&
+            (has_words || !is_dated_by_desk(query, check))) ||
+           (check->statements->source_more.count > 0 &&
+            (has_words || check->joint.standing == ASSAY_STANDING_NONE ||
              query->team != NULL || query->rating != 0)) ||
-           (chain->link_more.count > 0 &&
+           (check->link_more.count > 0 &&
             (has_words || !query->spares_links)) ||
-           (chain->challenges.more.count > 0 && has_words);
+           (check->statements->challenges.more.count > 0 && has_words);
+}
+
+struct store_viewer search_viewer_of(struct store_view *view,
+                                     const struct search_asker *asker)
+{
+    if (asker->readers.room != NULL) {
+        return asker->readers;
+    }
+    return (struct store_viewer){.view = view,
+                                 .desk = asker->desk,
+                                 .teams = asker->own_teams,
+                                 .team_count = asker->own_team_count,
+                                 .ledger = store_view_ledger(view)};
 }
 
 static enum assay_err walk_with(struct search_filter *filter,
                                 const struct assay_id *claim,
-                                struct store_chain_options options,
-                                struct store_chain **chain_out)
+                                struct store_check_options options,
+                                struct store_check **check_out)
 {
-    const struct search_asker *asker = filter->asker;
-
-    options.desk = asker->desk;
-    options.is_for_list = true;
-    options.own_teams = asker->own_teams;
-    options.own_team_count = asker->own_team_count;
-    struct store_chain *chain = NULL;
+    const struct store_viewer viewer =
+        search_viewer_of(filter->view, filter->asker);
+    struct store_check *check = NULL;
     struct store_fence fence = store_fence_begin(filter->view);
-    enum assay_err err =
-        asker->chain != NULL
-            ? asker->chain(asker->context, claim, &options, &chain)
-            : store_check_chain(filter->view, store_view_ledger(filter->view),
-                                claim, &options, &chain);
+
+    options.listed = filter->query->team;
+    options.is_for_list = true;
+    enum assay_err err = store_check_read(&viewer, claim, &options, &check);
 
     err = store_fence_end(&fence, err);
     if (err != ASSAY_OK) {
-        store_chain_free(chain);
-        *chain_out = NULL;
+        store_check_free(check);
+        *check_out = NULL;
         return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
     }
-    filter->work += CHAIN_WORK * (1 + chain->joined_count) +
-                    chain->verdict_count + chain->source_count +
-                    chain->link_count;
-    *chain_out = chain;
+    filter->work += CHAIN_WORK * check->statement_count +
+                    check->statements->verdict_count +
+                    check->statements->source_count + check->link_count;
+    *check_out = check;
     return ASSAY_OK;
 }
 
 enum assay_err search_filter_walk(struct search_filter *filter,
                                   const struct assay_id *claim,
                                   uint32_t page_max,
-                                  struct store_chain **chain_out)
+                                  struct store_check **check_out)
 {
     return walk_with(filter, claim,
-                     (struct store_chain_options){.page_max = page_max},
-                     chain_out);
+                     (struct store_check_options){.page_max = page_max},
+                     check_out);
 }
 
-static struct store_chain *chain_of(struct search_filter *filter,
+static struct store_check *check_of(struct search_filter *filter,
                                     const struct store_row *claim,
                                     bool spares_sources)
 {
@@ -532,59 +533,81 @@ static struct store_chain *chain_of(struct search_filter *filter,
         (filter->facet_count > 0 && !has_facets(filter, claim->lsn))) {
         return NULL;
     }
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     enum assay_err err = walk_with(
         filter, &claim->record.id,
-        (struct store_chain_options){.spares_sources = spares_sources}, &chain);
+        (struct store_check_options){.spares_sources = spares_sources}, &check);
 
-    if (chain != NULL && needs_more(filter->query, chain)) {
-        store_chain_free(chain);
-        err = search_filter_walk(filter, &claim->record.id, LONG_PAGE, &chain);
+    if (check != NULL && needs_more(filter->query, check)) {
+        store_check_free(check);
+        err = search_filter_walk(filter, &claim->record.id, LONG_PAGE, &check);
     }
     (void)search_sql_ok(&filter->index->sql, err);
-    return chain;
+    return check;
 }
 
-struct store_chain *search_filter_chain(struct search_filter *filter,
+struct store_check *search_filter_check(struct search_filter *filter,
                                         const struct store_row *claim)
 {
-    return chain_of(filter, claim, false);
+    return check_of(filter, claim, false);
 }
 
-struct store_chain *search_filter_brief_chain(struct search_filter *filter,
+struct store_check *search_filter_brief_check(struct search_filter *filter,
                                               const struct store_row *claim)
 {
-    return chain_of(filter, claim, filter->query->spares_sources);
+    return check_of(filter, claim, filter->query->spares_sources);
 }
 
 uint64_t search_filter_pass(const struct search_filter *filter,
                             struct search_hit *hit)
 {
     const struct search_query *query = filter->query;
-    const struct store_chain *chain = hit->chain;
+    const struct store_check *check = hit->check;
 
-    if (chain == NULL || !lists_claim(filter, chain) ||
-        !admits_claim(query, &chain->claim) ||
-        !search_filter_has_standing(filter, chain) ||
-        (query->is_corrected && !is_corrected(filter, chain))) {
+    if (check == NULL || !lists_claim(filter, check) ||
+        !admits_claim(query, check->claim) ||
+        !search_filter_has_standing(filter, check) ||
+        (query->is_rated_first && query->rating != 0 && check->lead != NULL &&
+         check->lead->item.rating != query->rating) ||
+        (query->is_corrected && !is_corrected(filter, check))) {
         return 0;
     }
-    const struct dating dating = dating_of(filter, chain);
-    hit->record = chain->item.id;
+    const struct dating dating = dating_of(filter, check);
+    hit->record = check->item->id;
     hit->published_s = dating.date;
-    hit->spread = spread_of(chain);
+    hit->spread = spread_of(check);
     return dating.lsn;
+}
+
+/* A list of corrections gives the new rating of the desk that has corrected. */
+static void turn_to_corrector(struct search_filter *filter,
+                              struct search_hit *hit)
+{
+    const struct store_event *change = hit->check->last_change;
+    const struct store_viewer viewer =
+        search_viewer_of(filter->view, filter->asker);
+    struct store_check *theirs = NULL;
+
+    if (filter->query->is_by_corrector && change != NULL &&
+        search_sql_ok(
+            &filter->index->sql,
+            store_check_read_for(&viewer, hit->check, change, &theirs)) &&
+        theirs != NULL) {
+        store_check_free(hit->check);
+        hit->check = theirs;
+    }
 }
 
 void search_filter_complete(struct search_filter *filter,
                             struct search_hit *hit)
 {
-    if (hit->chain != NULL) {
-        store_chain_find_markup(
-            &filter->quotes, hit->chain,
+    if (hit->check != NULL) {
+        turn_to_corrector(filter, hit);
+        store_check_find_markup(
+            &filter->quotes, hit->check,
             hit->snippet.field == SEARCH_FIELD_QUOTE ? &hit->record : NULL);
         (void)search_sql_ok(&filter->index->sql,
-                            find_original(filter, hit->chain, &hit->original));
+                            find_original(filter, hit->check, &hit->original));
     }
 }
 
@@ -597,28 +620,28 @@ enum assay_err search_hit_read(struct store_view *view,
     struct search_filter filter = {
         .view = view, .asker = asker, .query = &query};
 
-    *hit_out = (struct search_hit){.chain = NULL};
+    *hit_out = (struct search_hit){.check = NULL};
     const enum assay_err err =
-        search_filter_walk(&filter, claim, 0, &hit_out->chain);
+        search_filter_walk(&filter, claim, 0, &hit_out->check);
 
     if (err != ASSAY_OK) {
         return err;
     }
     return search_filter_pass(&filter, hit_out) != 0
-               ? find_original(&filter, hit_out->chain, &hit_out->original)
+               ? find_original(&filter, hit_out->check, &hit_out->original)
                : ASSAY_E_NOT_FOUND;
 }
 
 enum assay_err search_original_find(struct store_view *view,
                                     const struct search_asker *asker,
-                                    const struct store_chain *chain,
-                                    struct store_chain **original_out)
+                                    const struct store_check *check,
+                                    struct store_check **original_out)
 {
     const struct search_query query = {.limit = 0};
     struct search_filter filter = {
         .view = view, .asker = asker, .query = &query};
 
-    return find_original(&filter, chain, original_out);
+    return find_original(&filter, check, original_out);
 }
 
 bool search_query_admits(const struct search_query *query,

@@ -8,7 +8,7 @@
 
 #include "../index/index.h"
 #include "search.h"
-#include "store/chain/markup.h"
+#include "store/presented/markup.h"
 
 #define SEARCH_FILTER_FACETS_MAX 8
 
@@ -41,7 +41,7 @@ bool search_filter_reads(const struct search_filter *filter,
 
 /* The same for a verdict, which must not be superseded either. */
 bool search_filter_reads_verdict(const struct search_filter *filter,
-                                 const struct store_chain_verdict *verdict);
+                                 const struct store_verdict *verdict);
 
 /* Whether a team's verdicts count for the asker. */
 bool search_filter_counts(const struct search_filter *filter,
@@ -51,7 +51,7 @@ bool search_filter_counts(const struct search_filter *filter,
 bool search_filter_has_team(const struct search_filter *filter,
                             const struct store_item *item);
 bool search_filter_has_standing(const struct search_filter *filter,
-                                const struct store_chain *chain);
+                                const struct store_check *check);
 bool search_filter_has_date(const struct search_filter *filter,
                             uint64_t date_s);
 
@@ -61,14 +61,14 @@ ASSAY_MUST_CHECK
 enum assay_err search_filter_walk(struct search_filter *filter,
                                   const struct assay_id *claim,
                                   uint32_t page_max,
-                                  struct store_chain **chain_out);
+                                  struct store_check **check_out);
 
 /* The chain of a claim; NULL if the asker does not see it or it can't pass. */
-struct store_chain *search_filter_chain(struct search_filter *filter,
+struct store_check *search_filter_check(struct search_filter *filter,
                                         const struct store_row *claim);
 
 /* The same for a claim whose sources need not be searched. */
-struct store_chain *search_filter_brief_chain(struct search_filter *filter,
+struct store_check *search_filter_brief_check(struct search_filter *filter,
                                               const struct store_row *claim);
 
 /* Whether the claim of hit->chain passes. If so, this fills the hit but for its

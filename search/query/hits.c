@@ -80,18 +80,18 @@ void search_replaced_add(struct search_replaced *replaced,
 
 void search_hit_clear(struct search_hit *hit)
 {
-    store_chain_free(hit->chain);
+    store_check_free(hit->check);
     assay_buffer_clear(&hit->passage);
-    store_chain_free(hit->original);
-    hit->chain = hit->original = NULL;
+    store_check_free(hit->original);
+    hit->check = hit->original = NULL;
 }
 
 static bool has_claim(const struct search_hits *hits,
-                      const struct store_chain *chain)
+                      const struct store_check *check)
 {
     for (size_t i = 0; i < hits->count; i++) {
-        if (hits->list[i].chain != NULL &&
-            store_chain_has(chain, &hits->list[i].chain->item.id)) {
+        if (hits->list[i].check != NULL &&
+            store_check_has(check, &hits->list[i].check->item->id)) {
             return true;
         }
     }
@@ -101,10 +101,10 @@ static bool has_claim(const struct search_hits *hits,
 void search_hits_take(struct search_hits *hits, size_t limit,
                       struct search_hit *hit)
 {
-    if (hit->chain != NULL && hits->count < limit &&
-        !has_claim(hits, hit->chain)) {
+    if (hit->check != NULL && hits->count < limit &&
+        !has_claim(hits, hit->check)) {
         hit->is_likely = hit->is_likely && hits->count == 0;
         hits->list[hits->count++] = *hit;
-        *hit = (struct search_hit){.chain = NULL};
+        *hit = (struct search_hit){.check = NULL};
     }
 }

@@ -5,9 +5,9 @@
 #include "formats/input/reasons.h"
 #include "snippet.h"
 #include "store/chain/original.h"
+#include "store/chain/wordings.h"
 #include "store/damaged.h"
-#include "store/fact_check/state.h"
-#include "store/fact_check/wordings.h"
+#include "store/presented/read.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -64,16 +64,16 @@ static void try_replies(struct best *best, const struct store_replies *replies)
 
 /* A chain also has cited sources of other claims, and links from them. */
 static bool reads_on(const struct best *best, const struct store_item *item,
-                     const struct store_chain *chain)
+                     const struct store_check *check)
 {
     return search_filter_reads(&best->matcher->filter, item) &&
-           assay_record_is_on(&item->row->record, &chain->item.id);
+           assay_record_is_on(&item->row->record, &check->item->id);
 }
 
-static void find_in_evidence(struct best *best, const struct store_chain *chain)
+static void find_in_evidence(struct best *best, const struct store_check *check)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+    for (size_t i = 0; i < check->statements->verdict_count; i++) {
+        const struct store_verdict *verdict = &check->statements->verdicts[i];
 
         if (search_filter_reads_verdict(&best->matcher->filter, verdict)) {
             /* A snippet would print what the original has corrected. */
@@ -84,18 +84,18 @@ static void find_in_evidence(struct best *best, const struct store_chain *chain)
         }
         try_replies(best, &verdict->challenges);
     }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        if (reads_on(best, &chain->sources[i].item, chain)) {
-            try_words(best, &chain->sources[i].item);
-            try_replies(best, &chain->sources[i].challenges);
+    for (size_t i = 0; i < check->statements->source_count; i++) {
+        if (reads_on(best, &check->statements->sources[i].item, check)) {
+            try_words(best, &check->statements->sources[i].item);
+            try_replies(best, &check->statements->sources[i].challenges);
         }
     }
-    for (size_t i = 0; i < chain->link_count; i++) {
-        if (reads_on(best, &chain->links[i].item, chain)) {
-            try_words(best, &chain->links[i].item);
+    for (size_t i = 0; i < check->link_count; i++) {
+        if (reads_on(best, &check->links[i].item, check)) {
+            try_words(best, &check->links[i].item);
         }
     }
-    try_replies(best, &chain->challenges);
+    try_replies(best, &check->statements->challenges);
 }
 
 static void try_address(struct best *best, const struct store_item *item,
@@ -170,55 +170,55 @@ static void try_place(struct best *best, const struct store_item *item,
     }
 }
 
-static void find_place(struct best *best, const struct store_chain *chain)
+static void find_place(struct best *best, const struct store_check *check)
 {
-    if (search_address_is(chain->claim.text)) {
-        try_address(best, &chain->item, SEARCH_FIELD_APPEARANCE,
-                    chain->claim.text);
+    if (search_address_is(check->claim->text)) {
+        try_address(best, check->item, SEARCH_FIELD_APPEARANCE,
+                    check->claim->text);
     }
-    for (size_t i = 0; i < chain->place_count; i++) {
-        try_place(best, &chain->item, SEARCH_FIELD_APPEARANCE,
-                  &chain->places[i]);
+    for (size_t i = 0; i < check->statements->place_count; i++) {
+        try_place(best, check->item, SEARCH_FIELD_APPEARANCE,
+                  &check->statements->places[i]);
     }
 }
 
 /* Notes the check if its wording of today lacks an earlier one's address. A
  * chain for a list doesn't have the places of all wordings. */
 static bool note_replaced(struct search_matcher *matcher,
-                          const struct store_chain *chain)
+                          const struct store_check *check)
 {
-    const struct store_chain *shown = store_state_leads_to(chain);
+    const struct store_statement *shown = check->leads_to;
     struct best later = {.matcher = matcher};
 
-    if (!chain->is_replaced || chain->item.is_blacked_out || shown == chain ||
-        shown->item.body != STORE_BODY_HELD) {
+    if (!check->statements->is_replaced || check->item->is_blacked_out ||
+        shown == check->statements || shown->item->body != STORE_BODY_HELD) {
         return false;
     }
-    struct store_chain *today = NULL;
+    struct store_check *today = NULL;
 
-    if (search_sql_ok(
-            &matcher->filter.index->sql,
-            search_filter_walk(&matcher->filter, &shown->item.id, 0, &today)) &&
+    if (search_sql_ok(&matcher->filter.index->sql,
+                      search_filter_walk(&matcher->filter, &shown->item->id, 0,
+                                         &today)) &&
         today != NULL) {
         find_place(&later, today);
     }
     const bool is_replaced = today != NULL && later.record == NULL;
 
     if (is_replaced) {
-        search_replaced_add(matcher->replaced, &shown->item.id);
+        search_replaced_add(matcher->replaced, &shown->item->id);
     }
-    store_chain_free(today);
+    store_check_free(today);
     return is_replaced;
 }
 
-static void find_address(struct best *best, const struct store_chain *chain)
+static void find_address(struct best *best, const struct store_check *check)
 {
-    find_place(best, chain);
-    if (best->record != NULL && note_replaced(best->matcher, chain)) {
+    find_place(best, check);
+    if (best->record != NULL && note_replaced(best->matcher, check)) {
         *best = (struct best){.matcher = best->matcher};
     }
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+    for (size_t i = 0; i < check->statements->verdict_count; i++) {
+        const struct store_verdict *verdict = &check->statements->verdicts[i];
 
         /* The article of a superseded verdict leads to its correction. */
         if (search_filter_reads(&best->matcher->filter, &verdict->item)) {
@@ -226,17 +226,17 @@ static void find_address(struct best *best, const struct store_chain *chain)
                         verdict->verdict.review_url);
         }
     }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        const struct store_chain_source *source = &chain->sources[i];
+    for (size_t i = 0; i < check->statements->source_count; i++) {
+        const struct store_source *source = &check->statements->sources[i];
 
-        if (reads_on(best, &source->item, chain)) {
+        if (reads_on(best, &source->item, check)) {
             try_place(best, &source->item,
                       source->source.check.desk.len > 0 ? SEARCH_FIELD_REVIEW
                                                         : SEARCH_FIELD_SOURCE,
                       &source->place);
         }
     }
-    best->position.tie = chain->item.row->lsn;
+    best->position.tie = check->item->row->lsn;
 }
 
 /* A snippet has the reasons without the marks of CommonMark. */
@@ -291,7 +291,7 @@ static bool take_loose(struct best *best, const struct search_fields *fields,
                        struct search_hit *hit)
 {
     struct search_matcher *matcher = best->matcher;
-    const struct store_item *claim = &hit->chain->item;
+    const struct store_item *claim = hit->check->item;
     enum search_looseness looseness = SEARCH_LOOSE_FORM;
 
     matcher->filter.work += claim->row->record.body.len / STEMMED_BYTES;
@@ -311,13 +311,13 @@ static bool take_loose(struct best *best, const struct search_fields *fields,
 static bool take_words(struct best *best, const struct search_fields *fields,
                        struct search_hit *hit)
 {
-    try_fields(best, &hit->chain->item, fields);
+    try_fields(best, hit->check->item, fields);
     if (best->record != NULL) {
         hit->record = best->record->id;
         search_snippet_make(&best->matcher->pattern, fields, &hit->snippet);
         return true;
     }
-    find_in_evidence(best, hit->chain);
+    find_in_evidence(best, hit->check);
     return take(best, hit) || take_loose(best, fields, hit);
 }
 
@@ -331,14 +331,14 @@ static struct search_position position_of(struct search_matcher *matcher,
     if (dating_lsn == 0) {
         return NO_HIT;
     }
-    search_fields_of(&hit->chain->item.row->record, &fields);
+    search_fields_of(&hit->check->item->row->record, &fields);
     bool fits = !search_pattern_rejects(&matcher->pattern, &fields);
     if (fits && matcher->pattern.wanted_count > 0) {
         fits = take_words(&best, &fields, hit);
     }
     if (fits && matcher->address[0] != '\0') {
         best = (struct best){.matcher = matcher};
-        find_address(&best, hit->chain);
+        find_address(&best, hit->check);
         fits = take(&best, hit);
     }
     if (!fits || matcher->sort == SEARCH_SORT_BEST) {
@@ -349,106 +349,71 @@ static struct search_position position_of(struct search_matcher *matcher,
     }
     return (struct search_position){
         matcher->sort == SEARCH_SORT_SPREAD ? hit->spread : 0,
-        hit->chain->item.row->lsn};
-}
-
-/* Whether a verdict applies that is on one of a joined claim's wordings, and is
- * of the team that is asked for, if any. */
-static bool is_checked_on(const struct search_filter *filter,
-                          const struct store_chain *whole,
-                          const struct store_chain *joined)
-{
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *claim = store_chain_at(whole, at);
-
-        for (size_t i = 0; i < claim->verdict_count; i++) {
-            const struct store_chain_verdict *verdict = &claim->verdicts[i];
-
-            if (claim->current == joined->current && verdict->applies &&
-                verdict->part != ASSAY_PART_NONE &&
-                search_filter_has_team(filter, &verdict->item)) {
-                return true;
-            }
-        }
-    }
-    return false;
+        hit->check->item->row->lsn};
 }
 
 /* Of joined claims, a team's list has that team's check. Then comes the desk's
  * own check, the claim for which a rating was given, the wording that is shown,
  * and the one that the desk has rated. */
 static int rank_of(const struct search_filter *filter,
-                   const struct store_chain *chain)
+                   const struct store_check *check)
 {
-    const struct store_summary *summary = &chain->summary;
-    const bool is_rated =
-        summary->lead != NULL && summary->lead_claim->current == chain->current;
+    const struct store_statement *own = check->statements;
+    const bool is_rated = check->lead != NULL && check->lead->on->is_wording;
     const int checked = filter->query->team != NULL ? 16 : 4;
 
-    return (is_checked_on(filter, chain, chain) ? checked : 0) +
-           (summary->is_own ? 8 : 0) + (chain->shown == chain ? 2 : 0) +
-           (is_rated ? 1 : 0);
+    return (own->is_checked ? checked : 0) + (check->is_own ? 8 : 0) +
+           (own->shown == own ? 2 : 0) + (is_rated ? 1 : 0);
 }
 
-static bool has_verdict_of_desk(const struct store_chain *whole,
-                                const struct store_chain *claim)
+static bool has_verdict_of_desk(const struct store_check *check,
+                                const struct store_statement *claim)
 {
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *wording = store_chain_at(whole, i);
-
-        if (wording->desk_states != 0 && wording->current == claim->current) {
+    for (size_t i = 0; i < check->statement_count; i++) {
+        if (check->statements[i].was_rated &&
+            check->statements[i].newest == claim->newest) {
             return true;
         }
     }
     return false;
 }
 
-/* In the list of another team, that team's check goes first. */
-static bool prefers_desk(const struct search_query *query,
-                         const struct store_chain *chain)
+/* Whether a hit goes before a joined claim, as its own check can tell. */
+static bool goes_before(const struct store_check *hit,
+                        const struct store_statement *joined)
 {
-    return query->team == NULL ||
-           assay_id_equal(query->team, &chain->summary.desk);
-}
-
-/* Whether a hit goes before a joined claim, as its own chain can tell. */
-static bool goes_before(const struct search_query *query,
-                        const struct store_chain *hit,
-                        const struct store_chain *joined)
-{
-    if (hit->shown != hit || !prefers_desk(query, hit)) {
+    if (hit->statements->shown != hit->statements) {
         return false;
     }
-    if (hit->summary.is_own && !joined->is_own) {
+    if (hit->is_own && !joined->is_own) {
         return !has_verdict_of_desk(hit, joined);
     }
-    return joined->shown != joined &&
-           (hit->summary.is_own || joined->current == hit->current);
+    return joined->shown != joined && (hit->is_own || joined->is_wording);
 }
 
 static bool rules_out(const struct search_matcher *matcher,
-                      const struct store_chain *chain, bool is_hit,
-                      const struct store_chain *joined)
+                      const struct store_check *check, bool is_hit,
+                      const struct store_statement *joined)
 {
     const struct search_query *query = matcher->filter.query;
 
-    if (joined->current == chain->current &&
-        (!search_filter_has_standing(&matcher->filter, chain) ||
+    if (joined->is_wording &&
+        (!search_filter_has_standing(&matcher->filter, check) ||
          (query->is_corrected && joined->is_replaced &&
           joined->shown != joined))) {
-        return !chain->has_too_many_joined;
+        return !check->has_too_many_joined;
     }
-    return is_hit && query->is_joined_once && goes_before(query, chain, joined);
+    return is_hit && query->is_joined_once && goes_before(check, joined);
 }
 
-/* Notes the joined claims that can't be hits, so that they need no chain. */
+/* Notes the joined claims that can't be hits, so that they need not be read. */
 static void judge_joined(struct search_matcher *matcher,
-                         const struct store_chain *chain, bool is_hit)
+                         const struct store_check *check, bool is_hit)
 {
-    for (size_t i = 0; chain != NULL && i < chain->joined_count; i++) {
-        const uint64_t lsn = chain->joined[i].item.row->lsn;
+    for (size_t i = 1; check != NULL && i < check->statement_count; i++) {
+        const uint64_t lsn = check->statements[i].item->row->lsn;
 
-        if (rules_out(matcher, chain, is_hit, &chain->joined[i])) {
+        if (rules_out(matcher, check, is_hit, &check->statements[i])) {
             *SEARCH_CLAIM_ENTRY(matcher->judged, lsn) =
                 (struct search_judged){.lsn = lsn};
         }
@@ -456,35 +421,24 @@ static void judge_joined(struct search_matcher *matcher,
 }
 
 /* Another desk's link must not fold two of a desk's checks into one. */
-static bool is_other_check(const struct search_filter *filter,
-                           const struct store_chain *chain,
-                           const struct store_chain *joined)
-{
-    if (prefers_desk(filter->query, chain)) {
-        return chain->summary.is_own && !joined->is_own;
-    }
-    return is_checked_on(filter, chain, chain) &&
-           !is_checked_on(filter, chain, joined);
-}
-
 static bool yields_to(struct search_matcher *matcher,
-                      const struct store_chain *chain,
+                      const struct store_check *check,
                       struct search_position position,
-                      const struct store_chain *joined)
+                      const struct store_statement *joined)
 {
-    if (joined == chain || goes_before(matcher->filter.query, chain, joined) ||
-        is_other_check(&matcher->filter, chain, joined)) {
+    if (joined == check->statements || goes_before(check, joined) ||
+        (check->is_own && !joined->is_own)) {
         return false;
     }
     struct search_hit other = {
-        .chain = search_filter_chain(&matcher->filter, joined->item.row)};
+        .check = search_filter_check(&matcher->filter, joined->item->row)};
     const struct search_position its = position_of(matcher, &other);
-    bool yields = its.tie != 0 && other.chain != NULL;
+    bool yields = its.tie != 0 && other.check != NULL;
 
-    judge_joined(matcher, other.chain, yields);
+    judge_joined(matcher, other.check, yields);
     if (yields) {
-        const int lead = rank_of(&matcher->filter, other.chain) -
-                         rank_of(&matcher->filter, chain);
+        const int lead = rank_of(&matcher->filter, other.check) -
+                         rank_of(&matcher->filter, check);
 
         yields =
             lead != 0 ? lead > 0 : search_position_compare(&its, &position) > 0;
@@ -493,18 +447,18 @@ static bool yields_to(struct search_matcher *matcher,
     return yields;
 }
 
-/* Each try costs a chain, so the likely ones come first. */
+/* Each try costs a check, so the likely ones come first. */
 static bool yields_to_joined(struct search_matcher *matcher,
-                             const struct store_chain *chain,
+                             const struct store_check *check,
                              struct search_position position)
 {
-    const struct store_chain *rated = chain->summary.lead_claim;
     bool yields =
-        yields_to(matcher, chain, position, chain->shown) ||
-        (rated != NULL && yields_to(matcher, chain, position, rated->shown));
+        yields_to(matcher, check, position, check->statements->shown) ||
+        (check->lead != NULL &&
+         yields_to(matcher, check, position, check->lead->on->shown));
 
-    for (size_t i = 0; i < chain->joined_count && !yields; i++) {
-        yields = yields_to(matcher, chain, position, &chain->joined[i]);
+    for (size_t i = 1; i < check->statement_count && !yields; i++) {
+        yields = yields_to(matcher, check, position, &check->statements[i]);
     }
     return yields;
 }
@@ -563,7 +517,7 @@ static bool passes_as_page(struct search_matcher *matcher,
     for (size_t i = 0; i < lsns.len / sizeof(*list) && !passes &&
                        search_filter_row(filter, list[i], &row);
          i++) {
-        struct search_hit hit = {.chain = search_filter_chain(filter, &row)};
+        struct search_hit hit = {.check = search_filter_check(filter, &row)};
 
         passes = search_filter_pass(filter, &hit) != 0;
         search_hit_clear(&hit);
@@ -588,16 +542,14 @@ static bool is_check_once(const struct search_query *query)
 
 /* Only a search for its words or address finds a wording that was replaced. */
 static bool is_old_wording(const struct search_matcher *matcher,
-                           const struct store_chain *chain)
+                           const struct store_check *check)
 {
     const struct search_query *query = matcher->filter.query;
 
     return (query->is_joined_once || query->is_corrected ||
             is_check_once(query)) &&
            matcher->pattern.wanted_count == 0 && matcher->address[0] == '\0' &&
-           (chain->state == STORE_STATE_REPLACED ||
-            store_wordings_is_left_behind(chain)) &&
-           !store_wordings_is_mended_for(chain, query->team);
+           (check->state == STORE_STATE_REPLACED || check->is_left_behind);
 }
 
 bool search_matcher_has_words(struct search_matcher *matcher,
@@ -610,36 +562,37 @@ bool search_matcher_has_words(struct search_matcher *matcher,
            SEARCH_MATCH_NONE;
 }
 
-static struct store_chain *chain_of(struct search_matcher *matcher,
+static struct store_check *check_of(struct search_matcher *matcher,
                                     const struct store_row *claim)
 {
     if (matcher->pattern.wanted_count > 0 && matcher->address[0] == '\0' &&
         search_matcher_has_words(matcher, claim)) {
-        return search_filter_brief_chain(&matcher->filter, claim);
+        return search_filter_brief_check(&matcher->filter, claim);
     }
-    return search_filter_chain(&matcher->filter, claim);
+    return search_filter_check(&matcher->filter, claim);
 }
 
 /* Whether a later wording has the same words or another speaker. A hit of this
  * one would then pass for a second check, or name the wrong person. */
-static bool is_restated(const struct store_chain *chain)
+static bool is_restated(const struct store_check *check)
 {
-    const struct store_chain *shown = store_state_leads_to(chain);
+    const struct store_statement *shown = check->leads_to;
 
-    return chain->is_replaced && shown != chain && shown->claim.text.len > 0 &&
-           (chain->state != STORE_STATE_REPLACED ||
-            !assay_bytes_equal(chain->claim.speaker, shown->claim.speaker));
+    return check->statements->is_replaced && shown != check->statements &&
+           shown->claim->text.len > 0 &&
+           (check->state != STORE_STATE_REPLACED ||
+            !assay_bytes_equal(check->claim->speaker, shown->claim->speaker));
 }
 
 /* What is found only through such a wording is a hit of the one that is shown,
  * unless it was found by the speaker whom the desk has corrected. */
 static bool lead_on(struct search_matcher *matcher, struct search_hit *hit)
 {
-    const struct store_chain *chain = hit->chain;
-    const struct store_row *shown = store_state_leads_to(chain)->item.row;
+    const struct store_check *check = hit->check;
+    const struct store_row *shown = check->leads_to->item->row;
 
     if (matcher->address[0] == '\0' &&
-        assay_id_equal(&hit->record, &chain->item.id)) {
+        assay_id_equal(&hit->record, &check->item->id)) {
         if (hit->snippet.field != SEARCH_FIELD_CLAIM) {
             return false;
         }
@@ -647,32 +600,31 @@ static bool lead_on(struct search_matcher *matcher, struct search_hit *hit)
         hit->snippet = (struct search_snippet){.field = SEARCH_FIELD_NONE};
     }
     struct search_hit later = {
-        .chain = search_filter_chain(&matcher->filter, shown)};
+        .check = search_filter_check(&matcher->filter, shown)};
     const bool passes = search_filter_pass(&matcher->filter, &later) != 0;
 
-    store_chain_free(hit->chain);
-    hit->chain = later.chain;
+    store_check_free(hit->check);
+    hit->check = later.check;
     return passes;
 }
 
 /* A check has one entry, even where each joined claim has its own. */
 static bool gives_way(struct search_matcher *matcher,
-                      const struct store_chain *chain,
+                      const struct store_check *check,
                       struct search_position position)
 {
     if (matcher->filter.query->is_joined_once) {
-        return yields_to_joined(matcher, chain, position);
+        return yields_to_joined(matcher, check, position);
     }
-    if (store_state_leads_to(chain) == chain ||
-        !(is_check_once(matcher->filter.query) || is_restated(chain))) {
+    if (check->leads_to == check->statements ||
+        !(is_check_once(matcher->filter.query) || is_restated(check))) {
         return false;
     }
-    bool does =
-        yields_to(matcher, chain, position, store_state_leads_to(chain));
+    bool does = yields_to(matcher, check, position, check->leads_to);
 
-    for (size_t i = 0; !does && i < chain->joined_count; i++) {
-        does = store_wordings_have(chain, &chain->joined[i]) &&
-               yields_to(matcher, chain, position, &chain->joined[i]);
+    for (size_t i = 1; !does && i < check->statement_count; i++) {
+        does = check->statements[i].is_wording &&
+               yields_to(matcher, check, position, &check->statements[i]);
     }
     return does;
 }
@@ -681,17 +633,17 @@ struct search_position search_matcher_claim(struct search_matcher *matcher,
                                             const struct store_row *claim,
                                             struct search_hit *hit)
 {
-    hit->chain = chain_of(matcher, claim);
+    hit->check = check_of(matcher, claim);
     const struct search_position position = position_of(matcher, hit);
 
-    judge_joined(matcher, hit->chain, position.tie != 0);
-    if (position.tie == 0 || is_old_wording(matcher, hit->chain)) {
+    judge_joined(matcher, hit->check, position.tie != 0);
+    if (position.tie == 0 || is_old_wording(matcher, hit->check)) {
         return NO_HIT;
     }
-    if (gives_way(matcher, hit->chain, position)) {
+    if (gives_way(matcher, hit->check, position)) {
         return NO_HIT;
     }
-    return !is_restated(hit->chain) || lead_on(matcher, hit) ? position
+    return !is_restated(hit->check) || lead_on(matcher, hit) ? position
                                                              : NO_HIT;
 }
 

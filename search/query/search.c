@@ -160,7 +160,7 @@ static bool visit(void *context, const struct search_candidate *candidate)
     struct search *search = context;
     struct search_filter *filter = &search->matcher.filter;
     struct search_hits *hits = search->hits;
-    struct search_hit hit = {.chain = NULL};
+    struct search_hit hit = {.check = NULL};
 
     if (!is_hit(search, candidate, &hit)) {
         search_hit_clear(&hit);
@@ -184,7 +184,7 @@ static bool visit(void *context, const struct search_candidate *candidate)
 static bool count_hit(void *context, const struct search_candidate *candidate)
 {
     struct search *search = context;
-    struct search_hit hit = {.chain = NULL};
+    struct search_hit hit = {.check = NULL};
 
     search->counted += is_hit(search, candidate, &hit);
     search_hit_clear(&hit);

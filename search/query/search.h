@@ -12,7 +12,7 @@
 #define ASSAY_SEARCH_QUERY_SEARCH_H
 
 #include "../index/fields.h"
-#include "store/chain/chain.h"
+#include "store/presented/read.h"
 
 /* Bytes of words or an address: a long post. */
 #define SEARCH_TEXT_MAX 16384
@@ -20,7 +20,7 @@
 #define SEARCH_WORDS_MAX 64
 /* Prefixes among them; each merges many lists. */
 #define SEARCH_PREFIXES_MAX 4
-/* Hits in a page; each has its chain in memory. */
+/* Hits in a page; each has its check in memory. */
 #define SEARCH_LIMIT_MAX 200
 #define SEARCH_LIMIT_DEFAULT 20
 #define SEARCH_CURSOR_SIZE 40
@@ -30,7 +30,7 @@
 
 /* Who asks. Zeros: the ledger's owner, who sees all and can wait. */
 struct search_asker {
-    /* Teams that count besides the trust list; with chain, all that count. */
+    /* Teams that count besides the trust list; with readers, all that count. */
     const struct assay_id *own_teams;
     size_t own_team_count;
     const struct assay_id *desk; /* Whose checks lead; or NULL. */
@@ -39,11 +39,8 @@ struct search_asker {
      * one. Of a team that counts, it may refuse only drafts, and what the
      * operator hides. May be NULL. */
     bool (*shows)(void *context, const struct store_row *row);
-    /* In place of store_check_chain; ASSAY_E_NOT_FOUND leaves the claim out.
-     * May be NULL. */
-    enum assay_err (*chain)(void *context, const struct assay_id *claim,
-                            const struct store_chain_options *options,
-                            struct store_chain **chain_out);
+    /* If it has a room, these readers take the place of a desk's members. */
+    struct store_viewer readers;
     /* Bounds the work, for servers: see is_behind and next in the hits. */
     bool has_budget;
 };
@@ -72,21 +69,24 @@ struct search_query {
     struct assay_bytes speaker;
     struct assay_bytes lang;  /* "pt" also finds "pt-BR". */
     enum assay_rating rating; /* With team: that team's rating. */
-    unsigned standings;       /* STORE_STANDING_BITs; 0: any. */
+    bool is_rated_first; /* Where a verdict leads, only its rating matters. */
+    unsigned standings;  /* STORE_STANDING_BITs; 0: any. */
     uint64_t since_s;
-    uint64_t until_s;    /* Not included; 0: no end. */
-    bool is_corrected;   /* A verdict (of team) was superseded or retracted. */
-    bool skips_settled;  /* May leave out what is settled: see unsettled.h. */
-    bool is_joined_once; /* Of joined claims, only the first that fits. */
-    bool is_check_once;  /* One entry for a check, even with_withdrawn.
-                          */
+    uint64_t until_s;     /* Not included; 0: no end. */
+    bool is_corrected;    /* A verdict (of team) was superseded or retracted. */
+    bool is_by_corrector; /* A hit is as the list of the desk that corrected it
+                             has it. */
+    bool skips_settled;   /* May leave out what is settled: see unsettled.h. */
+    bool is_joined_once;  /* Of joined claims, only the first that fits. */
+    bool is_check_once;   /* One entry for a check, even with_withdrawn.
+                           */
     bool is_split_once; /* Whole claims stand for their parts; without words. */
     bool with_withdrawn; /* Also retracted, superseded and invalid ones. */
     bool with_erased;  /* Also published claims that were dropped and erased. */
     bool with_pages;   /* Also saved pages. Never for the public. */
     bool spares_model; /* Similar claims by meaning only for a stored claim. */
     bool spares_links; /* The spread may count only the first links. */
-    bool spares_sources; /* Chains may lack sources: see their options. */
+    bool spares_sources; /* Checks may lack sources: see their options. */
     enum search_sort sort;
     struct assay_bytes after; /* next of the page before. */
     size_t limit;             /* 0: 20. */
@@ -137,7 +137,7 @@ enum search_meaning_state {
 
 struct search_hit {
     /* Captures are not checked. NULL for a saved page. */
-    struct store_chain *chain;
+    struct store_check *check;
     struct assay_id record; /* The record that the snippet is from. */
     struct search_snippet snippet;
     /* Of the newest current verdict (of the team and rating, if asked for),
@@ -147,8 +147,8 @@ struct search_hit {
         cursor[SEARCH_CURSOR_SIZE]; /* Of the hits behind it; not if similar. */
     uint32_t spread; /* Its places, and the claims linked as repeating it. */
 
-    bool has_parts; /* It stands for the parts of its chain, too. */
-    struct store_chain *original; /* Of a translation, if that has verdicts. */
+    bool has_parts; /* It stands for the parts of its check, too. */
+    struct store_check *original; /* Of a translation, if that has verdicts. */
 
     struct assay_capture page;   /* Only for saved pages. */
     struct assay_buffer passage; /* Owns the snippet of a page or of reasons. */
@@ -224,21 +224,25 @@ bool search_query_admits(const struct search_query *query,
 
 /* Finds the checked claim that a claim translates in any of its wordings, as a
  * team that counts says. *original_out is NULL before, and stays so without
- * one. The errors of store_chain_walk. */
+ * one. The errors of store_check_read. */
 ASSAY_MUST_CHECK
 enum assay_err search_original_find(struct store_view *view,
                                     const struct search_asker *asker,
-                                    const struct store_chain *chain,
-                                    struct store_chain **original_out);
+                                    const struct store_check *check,
+                                    struct store_check **original_out);
 
 /* Finds the claim under which is_split_once lists a part. *whole_out is NULL
- * before, and stays so without one. The errors of store_chain_walk. */
+ * before, and stays so without one. The errors of store_check_read. */
 ASSAY_MUST_CHECK
 enum assay_err search_whole_find(struct store_view *view,
                                  const struct search_asker *asker,
                                  const struct search_query *query,
-                                 const struct store_chain *chain,
-                                 struct store_chain **whole_out);
+                                 const struct store_check *check,
+                                 struct store_check **whole_out);
+
+/* Who gets the checks that an asker finds. */
+struct store_viewer search_viewer_of(struct store_view *view,
+                                     const struct search_asker *asker);
 
 /* Reads "best", "newest", "spread" or "speaker". */
 bool search_sort_by_name(struct assay_bytes name, enum search_sort *sort_out);

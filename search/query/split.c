@@ -2,66 +2,61 @@
 #include "split.h"
 
 #include "protocol/rules/trace.h"
-#include "store/fact_check/state.h"
 #include "store/fact_check/whole.h"
+#include "store/presented/read.h"
 
 #define NO_HIT ((struct search_position){0, 0})
 
 struct family {
-    const struct store_chain *members[ASSAY_PARTS_MAX + 1]; /* Whole first. */
+    const struct store_check *members[ASSAY_PARTS_MAX + 1]; /* Whole first. */
     size_t count;
 };
 
 /* Another desk's link must not put its words in front of the desk's check. */
 static const struct assay_id *splitter_of(const struct search_query *query,
-                                          const struct store_chain *chain)
+                                          const struct store_check *check)
 {
-    const struct assay_authority *author = chain->item.validity.authority;
-
     if (query->team != NULL) {
         return query->team;
     }
-    if (chain->summary.is_own) {
-        return &chain->summary.desk;
-    }
-    return author != NULL ? &author->team : NULL;
+    return check->is_own ? check->desk : store_item_team(check->item);
 }
 
 /* Gives the claim itself if it is no part. */
 static enum assay_err find_whole(struct store_view *view,
                                  const struct search_asker *asker,
                                  const struct search_query *query,
-                                 const struct store_chain *chain,
+                                 const struct store_check *check,
                                  struct assay_id *whole_out)
 {
-    const struct assay_id *team = splitter_of(query, chain);
+    const struct assay_id *team = splitter_of(query, check);
 
-    *whole_out = chain->current->item.id;
-    if (team == NULL || chain->link_count == 0) {
+    *whole_out = check->statements->newest->item->id;
+    if (team == NULL || check->link_count == 0) {
         return ASSAY_OK;
     }
     const struct store_whole_query asked = {
         *team, STORE_FOR_PUBLIC, {asker->shows, asker->context}};
 
-    return store_whole_find(view, &asked, &chain->item.id, whole_out);
+    return store_whole_find(view, &asked, &check->item->id, whole_out);
 }
 
 static struct assay_id whole_of(struct search_filter *filter,
-                                const struct store_chain *chain)
+                                const struct store_check *check)
 {
     struct assay_id whole;
 
     (void)search_sql_ok(
         &filter->index->sql,
-        find_whole(filter->view, filter->asker, filter->query, chain, &whole));
+        find_whole(filter->view, filter->asker, filter->query, check, &whole));
     return whole;
 }
 
 static bool has_member(const struct family *family,
-                       const struct store_chain *claim)
+                       const struct store_check *claim)
 {
     for (size_t i = 0; i < family->count; i++) {
-        if (assay_id_equal(&family->members[i]->item.id, &claim->item.id)) {
+        if (assay_id_equal(&family->members[i]->item->id, &claim->item->id)) {
             return true;
         }
     }
@@ -70,7 +65,7 @@ static bool has_member(const struct family *family,
 
 /* A part that has two wholes belongs to the family of the first. */
 static struct family family_of(struct search_filter *filter,
-                               const struct store_chain *whole)
+                               const struct store_check *whole)
 {
     struct family family = {{whole}, 1};
 
@@ -78,10 +73,10 @@ static struct family family_of(struct search_filter *filter,
         for (size_t i = 0; i < family.members[at]->part_count &&
                            family.count <= ASSAY_PARTS_MAX;
              i++) {
-            const struct store_chain *part = family.members[at]->parts[i];
+            const struct store_check *part = family.members[at]->parts[i];
             const struct assay_id its = whole_of(filter, part);
 
-            if (assay_id_equal(&its, &whole->current->item.id) &&
+            if (assay_id_equal(&its, &whole->statements->newest->item->id) &&
                 !has_member(&family, part)) {
                 family.members[family.count++] = part;
             }
@@ -99,9 +94,9 @@ static struct search_position judge_family(struct search_matcher *matcher,
     size_t first_index = 0;
 
     for (size_t i = 0; i < family->count; i++) {
-        struct search_hit hit = {.chain = NULL};
+        struct search_hit hit = {.check = NULL};
         const struct search_position position =
-            search_matcher_claim(matcher, family->members[i]->item.row, &hit);
+            search_matcher_claim(matcher, family->members[i]->item->row, &hit);
 
         if (position.tie != 0 &&
             search_position_compare(&position, &first) > 0) {
@@ -111,7 +106,7 @@ static struct search_position judge_family(struct search_matcher *matcher,
         search_hit_clear(&hit);
     }
     for (size_t i = 0; i < family->count; i++) {
-        const uint64_t lsn = family->members[i]->item.row->lsn;
+        const uint64_t lsn = family->members[i]->item->row->lsn;
 
         *SEARCH_CLAIM_ENTRY(matcher->judged, lsn) =
             (struct search_judged){lsn, i == first_index ? first : NO_HIT};
@@ -121,10 +116,10 @@ static struct search_position judge_family(struct search_matcher *matcher,
 
 /* A claim that has a rated part is no longer open. */
 static bool is_unwanted(const struct search_query *query,
-                        const struct store_chain *whole)
+                        const struct store_check *whole)
 {
     return query->standings == SEARCH_STANDING_BIT(ASSAY_STANDING_NONE) &&
-           store_state_is_rated(whole);
+           whole->is_rated;
 }
 
 struct search_position search_split_claim(struct search_matcher *matcher,
@@ -134,31 +129,31 @@ struct search_position search_split_claim(struct search_matcher *matcher,
     struct search_filter *filter = &matcher->filter;
     const struct search_position position =
         search_matcher_claim(matcher, claim, hit);
-    struct store_chain *whole = NULL;
+    struct store_check *whole = NULL;
 
     if (position.tie == 0 ||
         !search_sql_ok(&filter->index->sql,
                        search_whole_find(filter->view, filter->asker,
-                                         filter->query, hit->chain, &whole))) {
+                                         filter->query, hit->check, &whole))) {
         return NO_HIT;
     }
     const struct family family =
-        family_of(filter, whole != NULL ? whole : hit->chain);
+        family_of(filter, whole != NULL ? whole : hit->check);
 
-    if (family.count == 1 || !has_member(&family, hit->chain)) {
-        store_chain_free(whole);
+    if (family.count == 1 || !has_member(&family, hit->check)) {
+        store_check_free(whole);
         return position;
     }
     const struct search_position first = judge_family(matcher, &family);
 
     if (whole != NULL) {
-        store_chain_free(hit->chain);
-        hit->chain = whole;
-        hit->record = whole->item.id;
+        store_check_free(hit->check);
+        hit->check = whole;
+        hit->record = whole->item->id;
     }
     hit->has_parts = true;
     return search_position_compare(&position, &first) == 0 &&
-                   !is_unwanted(filter->query, hit->chain)
+                   !is_unwanted(filter->query, hit->check)
                ? position
                : NO_HIT;
 }
@@ -166,22 +161,23 @@ struct search_position search_split_claim(struct search_matcher *matcher,
 enum assay_err search_whole_find(struct store_view *view,
                                  const struct search_asker *asker,
                                  const struct search_query *query,
-                                 const struct store_chain *chain,
-                                 struct store_chain **whole_out)
+                                 const struct store_check *check,
+                                 struct store_check **whole_out)
 {
     struct search_filter filter = {
         .view = view, .asker = asker, .query = query};
     struct assay_id whole;
-    enum assay_err err = find_whole(view, asker, query, chain, &whole);
+    enum assay_err err = find_whole(view, asker, query, check, &whole);
 
-    if (err != ASSAY_OK || store_chain_has(chain, &whole)) {
+    if (err != ASSAY_OK || store_check_has(check, &whole)) {
         return err;
     }
     err = search_filter_walk(&filter, &whole, 0, whole_out);
-    if (*whole_out == NULL || (*whole_out)->shown == *whole_out) {
+    if (*whole_out == NULL ||
+        (*whole_out)->statements->shown == (*whole_out)->statements) {
         return err;
     }
-    whole = (*whole_out)->shown->item.id;
-    store_chain_free(*whole_out);
+    whole = (*whole_out)->statements->shown->item->id;
+    store_check_free(*whole_out);
     return search_filter_walk(&filter, &whole, 0, whole_out);
 }

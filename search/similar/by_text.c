@@ -100,7 +100,7 @@ static void gather_by_words(struct search_scoring *scoring, size_t count_max)
 
 static uint8_t language_at(const struct search_scoring *scoring, size_t at)
 {
-    return search_vectors_language(scoring->list[at].hit.chain->claim.lang);
+    return search_vectors_language(scoring->list[at].hit.check->claim->lang);
 }
 
 static void move_up(struct search_scoring *scoring, size_t from, size_t to)
@@ -175,7 +175,7 @@ static void gather_by_meaning(struct search_scoring *scoring, size_t limit,
 static struct search_comparison compare(struct search_scoring *scoring,
                                         size_t at)
 {
-    const struct assay_claim *claim = &scoring->list[at].hit.chain->claim;
+    const struct assay_claim *claim = scoring->list[at].hit.check->claim;
     struct search_index *index = scoring->filter.index;
     struct search_comparison comparison = {.differences = 0};
 
@@ -252,7 +252,7 @@ static void describe(struct search_scoring *scoring, size_t at)
     struct search_hit *hit = &scoring->list[at].hit;
 
     hit->snippet = (struct search_snippet){.field = SEARCH_FIELD_CLAIM,
-                                           .text = hit->chain->claim.text};
+                                           .text = hit->check->claim->text};
     search_filter_complete(&scoring->filter, hit);
     if (hit->closeness != SEARCH_CLOSE) {
         return;
@@ -287,7 +287,7 @@ static void hand_over(struct asking *asking)
         later = hit->closeness;
         describe(scoring, i);
         hits->list[i] = *hit;
-        *hit = (struct search_hit){.chain = NULL};
+        *hit = (struct search_hit){.check = NULL};
     }
 }
 

@@ -9,7 +9,7 @@
 
 #include "../query/hits.h"
 #include "store/damaged.h"
-#include "store/public/check_chain.h"
+#include "store/presented/read.h"
 #include "store/refs.h"
 
 #define LIMIT_DEFAULT 5
@@ -32,9 +32,9 @@ static bool is_listed(const struct search_hits *hits,
                       const struct assay_id *claim)
 {
     for (size_t i = 0; i < hits->count; i++) {
-        const struct store_chain *chain = hits->list[i].chain;
+        const struct store_check *check = hits->list[i].check;
 
-        if (chain != NULL && store_chain_has(chain, claim)) {
+        if (check != NULL && store_check_has(check, claim)) {
             return true;
         }
     }
@@ -45,10 +45,8 @@ static bool is_listed(const struct search_hits *hits,
 static enum assay_err add_claim(struct listing *listing, struct store_row *row)
 {
     const struct search_filter *filter = &listing->filter;
-    const struct store_chain_options options = {
-        .desk = filter->asker->desk,
-        .own_teams = filter->asker->own_teams,
-        .own_team_count = filter->asker->own_team_count};
+    const struct store_viewer viewer =
+        search_viewer_of(filter->view, filter->asker);
     const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
     const struct assay_id *claim = on != NULL ? on : &row->record.id;
     struct search_hit hit = listing->copy;
@@ -62,16 +60,17 @@ static enum assay_err add_claim(struct listing *listing, struct store_row *row)
     if (!is_listed(listing->hits, claim)) {
         struct store_fence fence = store_fence_begin(filter->view);
 
-        err =
-            store_fence_end(&fence, store_check_chain(filter->view, NULL, claim,
-                                                      &options, &hit.chain));
+        err = store_fence_end(&fence,
+                              store_check_read(&viewer, claim,
+                                               &(struct store_check_options){},
+                                               &hit.check));
     }
     if (err != ASSAY_OK || search_filter_pass(filter, &hit) == 0) {
-        store_chain_free(hit.chain);
+        store_check_free(hit.check);
         return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
     }
     hit.record = listing->copy.record;
-    err = search_original_find(filter->view, filter->asker, hit.chain,
+    err = search_original_find(filter->view, filter->asker, hit.check,
                                &hit.original);
     listing->hits->list[listing->hits->count++] = hit;
     return err;
@@ -216,8 +215,8 @@ static void warn(struct search_hits *copies, struct search_hit *by_text)
     for (size_t i = 0; i < copies->count; i++) {
         struct search_hit *copy = &copies->list[i];
 
-        if (copy->chain != NULL &&
-            store_chain_has(copy->chain, &by_text->chain->item.id)) {
+        if (copy->check != NULL &&
+            store_check_has(copy->check, &by_text->check->item->id)) {
             assay_buffer_clear(&copy->passage);
             copy->differences = by_text->differences;
             copy->asked = by_text->asked;
@@ -235,10 +234,10 @@ void search_image_add_hits(const struct search_query *query,
     for (size_t i = 0; i < by_text->count; i++) {
         struct search_hit *hit = &by_text->list[i];
 
-        if (!is_listed(hits, &hit->chain->item.id) &&
+        if (!is_listed(hits, &hit->check->item->id) &&
             hits->count < limit_of(query)) {
             hits->list[hits->count++] = *hit;
-            *hit = (struct search_hit){.chain = NULL};
+            *hit = (struct search_hit){.check = NULL};
         } else if (hit->differences != 0) {
             warn(hits, hit);
         }

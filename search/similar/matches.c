@@ -10,7 +10,7 @@
 
 #include "../query/filter.h"
 #include "../query/hits.h"
-#include "store/public/check_chain.h"
+#include "store/presented/read.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
 
@@ -48,41 +48,38 @@ static bool accepts(void *context, const struct assay_record *link,
 }
 
 /* The name of the desk from whose archive a claim came, else its team's id. */
-static struct assay_bytes desk_of(const struct store_chain *chain)
+static struct assay_bytes desk_of(const struct store_check *check)
 {
-    for (size_t i = 0; i < chain->source_count && chain->verdict_count == 0;
-         i++) {
-        if (chain->sources[i].is_check) {
-            return chain->sources[i].source.check.desk;
-        }
+    if (check->statements->verdict_count == 0 && check->reported.count > 0) {
+        return check->reported.list[0]->source.check.desk;
     }
-    return (struct assay_bytes){chain->item.validity.authority->team.hash,
+    return (struct assay_bytes){check->item->validity.authority->team.hash,
                                 ASSAY_ID_SIZE};
 }
 
 /* Whether any link that counts leads from the one group of claims to the other.
  */
 static enum assay_err is_decided(struct search *search,
-                                 const struct store_chain *other,
+                                 const struct store_check *other,
                                  bool *is_decided_out)
 {
     struct assay_asker asker = {.view = store_view_logs(search->view),
                                 .validity = NULL,
                                 .accepts = accepts,
                                 .context = search};
-    const struct store_chain *chain = search->match.claim.chain;
-    struct assay_joined others = {.count = other->joined_count + 1};
+    const struct store_check *check = search->match.claim.check;
+    struct assay_joined others = {.count = other->statement_count};
     enum assay_err err = store_view_validity(search->view, &asker.validity);
 
     for (size_t i = 0; i < others.count; i++) {
-        others.claims[i].id = store_chain_at(other, i)->item.id;
+        others.claims[i].id = other->statements[i].item->id;
     }
     *is_decided_out = false;
     for (size_t i = 0;
-         err == ASSAY_OK && !*is_decided_out && i <= chain->joined_count; i++) {
-        err =
-            assay_joining_is_linked(&asker, &store_chain_at(chain, i)->item.id,
-                                    &others, is_decided_out);
+         err == ASSAY_OK && !*is_decided_out && i < check->statement_count;
+         i++) {
+        err = assay_joining_is_linked(&asker, &check->statements[i].item->id,
+                                      &others, is_decided_out);
     }
     return err;
 }
@@ -90,13 +87,13 @@ static enum assay_err is_decided(struct search *search,
 static bool is_candidate(const struct search_match *match,
                          const struct search_hit *hit)
 {
-    const struct store_chain *chain = match->claim.chain;
-    const struct store_chain *other = hit->chain;
+    const struct store_check *check = match->claim.check;
+    const struct store_check *other = hit->check;
 
-    if (other->item.row->lsn >= chain->item.row->lsn || other->is_replaced ||
-        other->has_too_many_joined ||
-        other->joined_count + chain->joined_count + 2 > ASSAY_JOINED_MAX ||
-        assay_bytes_equal(desk_of(chain), desk_of(other))) {
+    if (other->item->row->lsn >= check->item->row->lsn ||
+        other->statements->is_replaced || other->has_too_many_joined ||
+        other->statement_count + check->statement_count > ASSAY_JOINED_MAX ||
+        assay_bytes_equal(desk_of(check), desk_of(other))) {
         return false;
     }
     if (!match->hits->is_similar) {
@@ -125,7 +122,7 @@ static enum assay_err try_query(struct search *search,
 
         match->other = &match->hits->list[i];
         if (is_candidate(match, match->other)) {
-            err = is_decided(search, match->other->chain, &is_out);
+            err = is_decided(search, match->other->check, &is_out);
         }
         if (!is_out) {
             return err;
@@ -146,7 +143,7 @@ static enum assay_err try_words(struct search *search,
                         !search_hits_are_partial(match->hits);
     outcome->has_other = err == ASSAY_OK;
     if (outcome->has_other) {
-        outcome->other = match->other->chain->item.id;
+        outcome->other = match->other->check->item->id;
         outcome->is_likely = match->other->is_likely;
         outcome->closeness = match->other->closeness;
     }
@@ -155,7 +152,7 @@ static enum assay_err try_words(struct search *search,
 
 static enum assay_err describe(struct assay_bytes text, struct search_hit *hit)
 {
-    const struct assay_claim *claim = &hit->chain->claim;
+    const struct assay_claim *claim = hit->check->claim;
     struct search_stemmers stemmers = {0};
     struct search_comparison found;
 
@@ -200,23 +197,23 @@ static enum assay_err recall(struct search *search,
  */
 static enum assay_err find_other(struct search *search)
 {
-    const struct store_chain *chain = search->match.claim.chain;
+    const struct store_check *check = search->match.claim.check;
     struct search_query query = {
-        .words = chain->claim.text, .spares_model = true, .limit = CANDIDATES};
+        .words = check->claim->text, .spares_model = true, .limit = CANDIDATES};
     const struct search_filter filter = {
         .view = search->view, .asker = search->asker, .query = &query};
 
     if (search_filter_pass(&filter, &search->match.claim) == 0 ||
-        chain->is_replaced || chain->has_too_many_joined) {
+        check->statements->is_replaced || check->has_too_many_joined) {
         return ASSAY_E_NOT_FOUND;
     }
     enum assay_err err = search->outcome->is_known ? recall(search, &query)
                                                    : try_words(search, &query);
     query.words = ASSAY_BYTES_NONE;
-    for (size_t i = 0;
-         err == ASSAY_E_NOT_FOUND && i < chain->place_count && i < PLACES_MAX;
+    for (size_t i = 0; err == ASSAY_E_NOT_FOUND &&
+                       i < check->statements->place_count && i < PLACES_MAX;
          i++) {
-        const struct store_place *place = &chain->places[i];
+        const struct store_place *place = &check->statements->places[i];
 
         query.url = store_place_url(place);
         if (query.url.len > 0) {
@@ -244,17 +241,15 @@ enum assay_err search_match_find_with(struct store_view *view,
                                       struct search_match_outcome *outcome,
                                       struct search_match *match_out)
 {
-    const struct store_chain_options options = {.desk = asker->desk,
-                                                .own_teams = asker->own_teams,
-                                                .own_team_count =
-                                                    asker->own_team_count};
+    const struct store_viewer viewer = search_viewer_of(view, asker);
     struct search search = {.view = view, .asker = asker, .outcome = outcome};
 
     if (outcome->is_unmatched) {
         return ASSAY_E_NOT_FOUND;
     }
-    enum assay_err err = store_check_chain(view, NULL, claim, &options,
-                                           &search.match.claim.chain);
+    enum assay_err err = store_check_read(
+        &viewer, claim, &(struct store_check_options){.is_for_list = true},
+        &search.match.claim.check);
 
     if (err == ASSAY_OK) {
         err = find_other(&search);
@@ -269,7 +264,7 @@ enum assay_err search_match_find_with(struct store_view *view,
 
 void search_match_clear(struct search_match *match)
 {
-    store_chain_free(match->claim.chain);
+    store_check_free(match->claim.check);
     search_hits_free(match->hits);
     *match = (struct search_match){.hits = NULL};
 }

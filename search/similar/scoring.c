@@ -9,11 +9,11 @@
 
 /* The index may have titles from drafts and from hidden records. */
 static void read_wording(struct search_scoring *scoring,
-                         const struct store_chain *chain)
+                         const struct store_check *check)
 {
-    search_wording_begin(&scoring->wording, &chain->claim);
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+    search_wording_begin(&scoring->wording, check->claim);
+    for (size_t i = 0; i < check->statements->verdict_count; i++) {
+        const struct store_verdict *verdict = &check->statements->verdicts[i];
 
         if (search_filter_reads(&scoring->filter, &verdict->item)) {
             search_wording_add_review(
@@ -22,11 +22,13 @@ static void read_wording(struct search_scoring *scoring,
                                                   : verdict->verdict.rationale);
         }
     }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        const struct assay_source *source = &chain->sources[i].source;
+    for (size_t i = 0; i < check->statements->source_count; i++) {
+        const struct assay_source *source =
+            &check->statements->sources[i].source;
 
         if (source->check.desk.len > 0 &&
-            search_filter_reads(&scoring->filter, &chain->sources[i].item)) {
+            search_filter_reads(&scoring->filter,
+                                &check->statements->sources[i].item)) {
             search_wording_add_review(&scoring->wording, source->place.url,
                                       source->note);
         }
@@ -65,18 +67,18 @@ static double likeness_of(const struct search_terms *a,
 static bool score(struct search_scoring *scoring, struct search_scored *scored)
 {
     struct search_stemmers *stemmers = &scoring->filter.index->stemmers;
-    const struct store_chain *chain = scored->hit.chain;
+    const struct store_check *check = scored->hit.check;
     struct search_terms *terms = &scoring->terms;
     struct search_terms *own = &scored->terms;
 
-    read_wording(scoring, chain);
+    read_wording(scoring, check);
     if (scoring->wording.text.has_failed) {
         return false;
     }
     /* A wording's first line is the claim's text. */
     search_terms_with_head(terms, stemmers, scoring->wording.languages,
                            assay_buffer_bytes(&scoring->wording.text),
-                           chain->claim.text.len, own);
+                           check->claim->text.len, own);
     search_ranking_score(&scoring->ranking, terms, scored->scores);
     (void)search_sql_ok(&scoring->filter.index->sql,
                         assay_buffer_err(&own->buffer));
@@ -85,17 +87,17 @@ static bool score(struct search_scoring *scoring, struct search_scored *scored)
     scored->share = shared > 0 ? shared / count_pieces(own) : 0;
     scored->hit.likeness = likeness_of(own, &scoring->question, shared);
     scored->is_same_text =
-        search_words_equal(scoring->filter.query->words, chain->claim.text);
+        search_words_equal(scoring->filter.query->words, check->claim->text);
     return scored->scores[SEARCH_STEMS] > 0 ||
            scored->hit.likeness >= LIKENESS_MIN;
 }
 
 static bool is_joined_to_one(const struct search_scoring *scoring,
-                             const struct store_chain *chain)
+                             const struct store_check *check)
 {
     for (size_t i = 0; i < scoring->count; i++) {
-        for (size_t n = 0; n < chain->joined_count; n++) {
-            if (assay_id_equal(&chain->joined[n].item.id,
+        for (size_t n = 1; n < check->statement_count; n++) {
+            if (assay_id_equal(&check->statements[n].item->id,
                                &scoring->list[i].hit.record)) {
                 return true;
             }
@@ -107,7 +109,7 @@ static bool is_joined_to_one(const struct search_scoring *scoring,
 static bool is_listed(const struct search_scoring *scoring, uint64_t claim)
 {
     for (size_t i = 0; i < scoring->count; i++) {
-        if (scoring->list[i].hit.chain->item.row->lsn == claim) {
+        if (scoring->list[i].hit.check->item->row->lsn == claim) {
             return true;
         }
     }
@@ -126,8 +128,8 @@ static int compare_scored(const void *left, const void *right)
     if (a->score != b->score) {
         return a->score > b->score ? -1 : 1;
     }
-    return system_array_order(a->hit.chain->item.row->lsn,
-                              b->hit.chain->item.row->lsn);
+    return system_array_order(a->hit.check->item->row->lsn,
+                              b->hit.check->item->row->lsn);
 }
 
 void search_scoring_begin(struct search_scoring *scoring)
@@ -167,11 +169,11 @@ enum search_outcome search_scoring_add(struct search_scoring *scoring,
          assay_id_equal(scoring->except, &row.record.id))) {
         return SEARCH_LEFT_OUT;
     }
-    struct search_scored scored = {.hit.chain =
-                                       search_filter_brief_chain(filter, &row)};
+    struct search_scored scored = {.hit.check =
+                                       search_filter_brief_check(filter, &row)};
     const bool passes = search_filter_pass(filter, &scored.hit) != 0 &&
                         !(filter->query->is_joined_once &&
-                          is_joined_to_one(scoring, scored.hit.chain));
+                          is_joined_to_one(scoring, scored.hit.check));
 
     if (passes && (score(scoring, &scored) || is_near)) {
         scoring->list[scoring->count++] = scored;
@@ -191,8 +193,8 @@ void search_scoring_sort(struct search_scoring *scoring, size_t from,
     }
     for (size_t i = 0; i < scoring->count; i++) {
         struct search_scored *one = &scoring->list[i];
-        const struct search_neighbour near =
-            search_meaning_of(&scoring->meaning, one->hit.chain->item.row->lsn);
+        const struct search_neighbour near = search_meaning_of(
+            &scoring->meaning, one->hit.check->item->row->lsn);
 
         one->hit.nearness = near.nearness;
         one->score = by_meaning

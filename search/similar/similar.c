@@ -154,16 +154,16 @@ static bool is_sentence(struct assay_bytes text, size_t words_min)
 /* A claim that its address and the words find keeps its marks. */
 static void keep_marks(struct search_hits *hits, struct search_hit *by_words)
 {
-    for (size_t i = 0; by_words->chain != NULL && i < hits->count; i++) {
+    for (size_t i = 0; by_words->check != NULL && i < hits->count; i++) {
         struct search_hit *hit = &hits->list[i];
 
         if (hit->closeness == SEARCH_EXACT &&
             by_words->closeness == SEARCH_CLOSE &&
             by_words->asked.mark_count > 0 &&
-            store_chain_has(hit->chain, &by_words->chain->item.id)) {
+            store_check_has(hit->check, &by_words->check->item->id)) {
             search_hit_clear(hit);
             *hit = *by_words;
-            *by_words = (struct search_hit){.chain = NULL};
+            *by_words = (struct search_hit){.check = NULL};
         }
     }
 }
@@ -184,7 +184,7 @@ static enum assay_err add_mistyped(const struct asking *asking,
 
         if (hit->snippet.field == SEARCH_FIELD_CLAIM) {
             hit->closeness = SEARCH_CLOSE;
-            err = search_difference_find(&stemmers, &asked, &hit->chain->claim,
+            err = search_difference_find(&stemmers, &asked, hit->check->claim,
                                          &comparison);
             err = err == ASSAY_OK ? search_difference_show(&comparison, hit)
                                   : err;
@@ -266,7 +266,7 @@ static enum assay_err warn_of_opposites(struct assay_bytes text,
         if (hit->snippet.field != SEARCH_FIELD_CLAIM) {
             continue;
         }
-        err = search_difference_find(&stemmers, &asked, &hit->chain->claim,
+        err = search_difference_find(&stemmers, &asked, hit->check->claim,
                                      &found);
         if (err == ASSAY_OK && found.differences != 0 &&
             (found.differences != SEARCH_DIFFERS_WORD ||
@@ -313,7 +313,7 @@ static enum assay_err raise_named(struct assay_bytes words,
         struct search_hit *hit = &hits->list[i];
         struct search_keywords keywords;
 
-        err = search_keywords_count(words, &hit->chain->item.row->record,
+        err = search_keywords_count(words, &hit->check->item->row->record,
                                     &keywords);
         if (err == ASSAY_OK && keywords.conflict == 0 &&
             search_keywords_may_name(&keywords, hit)) {

@@ -422,7 +422,7 @@ static void check_kept(struct store_act *act,
                        const struct store_succession *succession)
 {
     enum store_same_verdict answer = STORE_SAME_ALLOWED;
-    const struct store_chain_verdict *latest = NULL;
+    const struct store_verdict *latest = NULL;
     bool needs_rating = succession->chain->is_replaced;
     size_t count = 0;
 

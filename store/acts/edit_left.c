@@ -38,7 +38,7 @@ static bool is_named(const struct store_editing *editing,
                      const struct assay_record *draft)
 {
     const struct assay_id *from = editing->edit->from_verdict;
-    const struct store_chain_verdict *began =
+    const struct store_verdict *began =
         from != NULL ? store_succession_verdict(succession, from) : NULL;
 
     return began != NULL && began->item.is_waiting &&
@@ -49,7 +49,7 @@ static bool is_named(const struct store_editing *editing,
 /* An edit mends the one that waits for its hour if it has an hour, too, or if
  * it stays a draft and has no note of its own. */
 static bool continues(const struct store_editing *editing,
-                      const struct store_chain_verdict *draft,
+                      const struct store_verdict *draft,
                       const struct store_schedule *schedule)
 {
     const struct store_edit *edit = editing->edit;
@@ -78,7 +78,7 @@ static bool has_public(const struct store_succession *succession)
 /* A first verdict is all that there is to edit. */
 static bool is_left(struct store_editing *editing,
                     const struct store_succession *succession,
-                    const struct store_chain_verdict *draft)
+                    const struct store_verdict *draft)
 {
     const struct assay_record *record = &draft->item.row->record;
     const bool is_meant = is_named(editing, succession, record);
@@ -100,7 +100,7 @@ static bool is_left(struct store_editing *editing,
 
 /* The drafts that a left one has replaced stay replaced. */
 static bool is_behind(const struct store_succession *left,
-                      const struct store_chain_verdict *verdict)
+                      const struct store_verdict *verdict)
 {
     bool is_found = false;
 
@@ -120,7 +120,7 @@ void store_editing_leave_drafts(struct store_editing *editing,
     size_t count = 0;
 
     for (size_t i = 0; i < succession->count; i++) {
-        const struct store_chain_verdict *open = succession->open[i];
+        const struct store_verdict *open = succession->open[i];
 
         if (open->item.is_waiting &&
             store_act_ok(editing->act,
@@ -144,7 +144,7 @@ void store_editing_leave_drafts(struct store_editing *editing,
 void store_editing_leave_minor_edits(struct store_editing *editing,
                                      const struct store_succession *succession)
 {
-    const struct store_chain_verdict *newest = store_succession_verdict(
+    const struct store_verdict *newest = store_succession_verdict(
         succession, &editing->verdicts[STORE_NEWEST].id);
     struct store_draft *next = &editing->draft;
     size_t count = 0;
@@ -154,7 +154,7 @@ void store_editing_leave_minor_edits(struct store_editing *editing,
     }
     for (size_t i = 0; i < next->about_count; i++) {
         const struct assay_id *id = &next->about[i].id;
-        const struct store_chain_verdict *old =
+        const struct store_verdict *old =
             store_succession_verdict(succession, id);
 
         if (old == NULL || old->item.is_waiting ||

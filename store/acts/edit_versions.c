@@ -86,7 +86,7 @@ void store_edited_copy_verdict(struct store_act *act, const struct assay_id *id,
            payload->about_count * sizeof(payload->about[0]));
 }
 
-static bool descends(const struct store_chain_verdict *verdict,
+static bool descends(const struct store_verdict *verdict,
                      const struct assay_id *older)
 {
     return assay_names_earlier(&verdict->item.row->record, older);
@@ -94,7 +94,7 @@ static bool descends(const struct store_chain_verdict *verdict,
 
 /* Whether no other open verdict or draft replaces one. */
 static bool is_head(const struct store_succession *succession,
-                    const struct store_chain_verdict *verdict)
+                    const struct store_verdict *verdict)
 {
     for (size_t i = 0; i < succession->count; i++) {
         if (descends(succession->open[i], &verdict->item.id)) {
@@ -106,17 +106,17 @@ static bool is_head(const struct store_succession *succession,
 
 /* Of several, the last that has come of the member's version. Otherwise the
  * edit would replace a colleague's text that nobody has compared with it. */
-static const struct store_chain_verdict *
+static const struct store_verdict *
 find_newest(const struct store_editing *editing,
             const struct store_succession *succession)
 {
     const struct assay_id *from = editing->edit->from_verdict;
-    const struct store_chain_verdict *any = NULL;
-    const struct store_chain_verdict *later = NULL;
+    const struct store_verdict *any = NULL;
+    const struct store_verdict *later = NULL;
     size_t count = 0;
 
     for (size_t i = 0; i < succession->count; i++) {
-        const struct store_chain_verdict *head = succession->open[i];
+        const struct store_verdict *head = succession->open[i];
 
         if (!is_head(succession, head)) {
             continue;
@@ -134,11 +134,11 @@ find_newest(const struct store_editing *editing,
     return later != NULL ? later : any;
 }
 
-static const struct store_chain_verdict *
+static const struct store_verdict *
 find_public(const struct store_succession *succession,
-            const struct store_chain_verdict *newest)
+            const struct store_verdict *newest)
 {
-    const struct store_chain_verdict *found = NULL;
+    const struct store_verdict *found = NULL;
 
     for (size_t i = 0; found != newest && i < succession->count; i++) {
         if (store_succession_is_public(succession->open[i])) {
@@ -151,7 +151,7 @@ find_public(const struct store_succession *succession,
 /* The next version follows the one that readers had last, which is retracted.
  */
 static void read_retracted(struct store_editing *editing,
-                           const struct store_chain_verdict *past)
+                           const struct store_verdict *past)
 {
     const struct assay_id *from = editing->edit->from_verdict;
     const bool is_later = past != NULL && !past->item.is_overtaken &&
@@ -174,7 +174,7 @@ static void read_verdicts(struct store_editing *editing,
 {
     struct store_edited_verdict *verdicts = editing->verdicts;
     const struct assay_id *from = editing->edit->from_verdict;
-    const struct store_chain_verdict *newest = find_newest(editing, succession);
+    const struct store_verdict *newest = find_newest(editing, succession);
     struct store_act *act = editing->act;
 
     if (succession->past != NULL) {
@@ -195,8 +195,7 @@ static void read_verdicts(struct store_editing *editing,
     if (newest == NULL) {
         return;
     }
-    const struct store_chain_verdict *published =
-        find_public(succession, newest);
+    const struct store_verdict *published = find_public(succession, newest);
 
     editing->is_covered =
         published != NULL && store_act_is_covered_alone(act, &published->item);

@@ -58,7 +58,7 @@ static void name_given(struct store_act *act,
  * leave its wording behind. */
 static bool is_left(struct store_act *act,
                     const struct store_succession *succession,
-                    const struct store_chain_verdict *open)
+                    const struct store_verdict *open)
 {
     const struct assay_record *record = &open->item.row->record;
     bool has_public = false;
@@ -79,7 +79,7 @@ static void name_open(struct store_act *act,
 {
     act->outcome.replaced_count = 0;
     for (size_t i = 0; i < succession->count; i++) {
-        const struct store_chain_verdict *open = succession->open[i];
+        const struct store_verdict *open = succession->open[i];
 
         if (is_left(act, succession, open)) {
             continue;
@@ -96,7 +96,7 @@ void store_act_hint_at_rest(struct store_act *act,
                             const struct store_draft *draft)
 {
     struct store_outcome *outcome = &act->outcome;
-    const struct store_chain_verdict *joined = succession->joined;
+    const struct store_verdict *joined = succession->joined;
 
     if (succession->chain->is_replaced) {
         outcome->hints |= STORE_HINT_OTHER_WORDING;
@@ -108,9 +108,9 @@ void store_act_hint_at_rest(struct store_act *act,
         outcome->staying = joined->item.id;
     }
     for (size_t i = 0; i < succession->count; i++) {
-        const struct store_chain_verdict *open = succession->open[i];
+        const struct store_verdict *open = succession->open[i];
 
-        if (open->is_current &&
+        if (open->is_latest &&
             !store_draft_names(draft, ASSAY_REL_SUPERSEDES, &open->item.id)) {
             outcome->hints =
                 (outcome->hints & ~(unsigned)STORE_HINT_JOINED_STAYS) |
@@ -122,7 +122,7 @@ void store_act_hint_at_rest(struct store_act *act,
 
 static void check_is_not_later(struct store_act *act,
                                const struct store_chain *chain,
-                               const struct store_chain_verdict *replaced)
+                               const struct store_verdict *replaced)
 {
     const struct assay_record *record = &replaced->item.row->record;
 
@@ -141,7 +141,7 @@ static void check_wording(struct store_act *act,
                           const struct store_draft *draft, bool has_cause)
 {
     const bool replaces = draft->about_count > 1;
-    const struct store_chain_verdict *past = succession->past;
+    const struct store_verdict *past = succession->past;
 
     for (size_t i = 0; replaces && i < succession->count; i++) {
         if (store_succession_is_public(succession->open[i])) {
@@ -159,10 +159,10 @@ static void inherit(const struct store_succession *succession,
                     const struct store_draft *draft,
                     struct assay_verdict *verdict)
 {
-    const struct store_chain_verdict *giver = NULL;
+    const struct store_verdict *giver = NULL;
 
     for (size_t i = 0; i < succession->count; i++) {
-        const struct store_chain_verdict *old = succession->open[i];
+        const struct store_verdict *old = succession->open[i];
 
         if (old->item.rating == verdict->rating &&
             store_succession_is_public(old) &&

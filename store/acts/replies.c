@@ -24,7 +24,7 @@ static bool find_for_editor(struct store_act *act, const struct assay_id *id,
 /* Readers would not see the mark on any other verdict. */
 static void need_current(struct store_act *act, const struct store_item *item)
 {
-    const struct store_chain_options options = {.page_max = VERDICTS_MAX,
+    const struct store_check_options options = {.page_max = VERDICTS_MAX,
                                                 .own_teams = &act->by.team,
                                                 .own_team_count = 1};
     const struct assay_id *claim =
@@ -38,7 +38,7 @@ static void need_current(struct store_act *act, const struct store_item *item)
         return;
     }
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+        const struct store_verdict *verdict = &chain->verdicts[i];
 
         if (assay_id_equal(&verdict->item.id, &item->id)) {
             (void)store_act_need(act, !item->is_retracted,

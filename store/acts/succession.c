@@ -30,7 +30,7 @@ static bool takes_over(const struct store_act *act,
                        const struct store_chain *theirs)
 {
     for (size_t i = 0; i < ours->link_count; i++) {
-        const struct store_chain_link *link = &ours->links[i];
+        const struct store_link *link = &ours->links[i];
 
         if (link->relation != ASSAY_REL_REPLACES || !link->is_outward ||
             !store_item_is_live(&link->item) ||
@@ -51,7 +51,7 @@ static bool takes_over(const struct store_act *act,
 
 /* The latest ones take the place of others when the list is full. */
 static void add(struct store_succession *succession,
-                const struct store_chain_verdict *verdict)
+                const struct store_verdict *verdict)
 {
     size_t at = succession->count;
 
@@ -78,7 +78,7 @@ static bool is_others_draft(const struct store_act *act,
 /* It stays withheld, and the black-out's copy is the version to edit. */
 static bool has_missed_black_out(struct store_act *act,
                                  const struct store_chain *claim,
-                                 const struct store_chain_verdict *verdict)
+                                 const struct store_verdict *verdict)
 {
     return claim->item.is_blacked_out && verdict->part != ASSAY_PART_NONE &&
            assay_record_about(&verdict->item.row->record,
@@ -99,7 +99,7 @@ static void add_claim(struct store_act *act,
         return;
     }
     for (size_t i = 0; i < claim->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &claim->verdicts[i];
+        const struct store_verdict *verdict = &claim->verdicts[i];
 
         if (verdict->item.validity.state != ASSAY_STANDS ||
             verdict->item.is_retracted || verdict->is_superseded ||
@@ -109,7 +109,7 @@ static void add_claim(struct store_act *act,
         }
         if (is_same_check) {
             add(succession, verdict);
-        } else if (verdict->is_current && verdict->part != ASSAY_PART_NONE) {
+        } else if (verdict->is_latest && verdict->part != ASSAY_PART_NONE) {
             succession->joined = verdict;
         }
     }
@@ -124,7 +124,7 @@ static bool find_chain(struct store_act *act, const struct assay_id *claim,
     if (store_act_has(act, claim, ASSAY_KIND_CLAIM) &&
         store_act_ok(act, store_counted_by_desk(store_act_view(act),
                                                 &act->by.team, &counted))) {
-        const struct store_chain_options options = {.page_max = VERDICTS_MAX,
+        const struct store_check_options options = {.page_max = VERDICTS_MAX,
                                                     .own_teams = counted.ids,
                                                     .own_team_count =
                                                         counted.count,
@@ -137,7 +137,7 @@ static bool find_chain(struct store_act *act, const struct assay_id *claim,
     return act->err == ASSAY_OK;
 }
 
-static const struct store_chain_verdict *
+static const struct store_verdict *
 find_past(const struct store_succession *succession)
 {
     const struct store_chain *chain = succession->chain;
@@ -180,7 +180,7 @@ void store_succession_clear(struct store_succession *succession)
     *succession = (struct store_succession){.chain = NULL};
 }
 
-const struct store_chain_verdict *
+const struct store_verdict *
 store_succession_verdict(const struct store_succession *succession,
                          const struct assay_id *id)
 {
@@ -194,14 +194,14 @@ store_succession_verdict(const struct store_succession *succession,
     return NULL;
 }
 
-bool store_succession_is_latest(const struct store_chain_verdict *verdict)
+bool store_succession_is_latest(const struct store_verdict *verdict)
 {
     return !verdict->is_superseded &&
-           (!verdict->is_current || verdict->part != ASSAY_PART_NONE);
+           (!verdict->is_latest || verdict->part != ASSAY_PART_NONE);
 }
 
-bool store_succession_is_public(const struct store_chain_verdict *verdict)
+bool store_succession_is_public(const struct store_verdict *verdict)
 {
     return verdict->is_published && !verdict->item.is_waiting &&
-           verdict->is_current && verdict->part != ASSAY_PART_NONE;
+           verdict->is_latest && verdict->part != ASSAY_PART_NONE;
 }

@@ -16,12 +16,12 @@ struct store_succession {
     struct store_chain *chain;
     /* The verdicts and drafts that the next one replaces: on any wording, and
      * on another desk's claim that this one has replaced. */
-    const struct store_chain_verdict *open[STORE_SUCCESSION_MAX];
+    const struct store_verdict *open[STORE_SUCCESSION_MAX];
     size_t count;
     /* A current verdict on a claim that is only joined; or NULL. */
-    const struct store_chain_verdict *joined;
+    const struct store_verdict *joined;
     /* The last version that readers had, if they have none now; or NULL. */
-    const struct store_chain_verdict *past;
+    const struct store_verdict *past;
 };
 
 bool store_succession_find(struct store_act *act, const struct assay_id *claim,
@@ -30,14 +30,14 @@ bool store_succession_find(struct store_act *act, const struct assay_id *claim,
 void store_succession_clear(struct store_succession *succession);
 
 /* Any verdict of the team on the check or a joined claim; or NULL. */
-const struct store_chain_verdict *
+const struct store_verdict *
 store_succession_verdict(const struct store_succession *succession,
                          const struct assay_id *id);
 
 /* Whether no verdict on a later wording has replaced an open one. */
-bool store_succession_is_latest(const struct store_chain_verdict *verdict);
+bool store_succession_is_latest(const struct store_verdict *verdict);
 
 /* Whether readers have it as the team's verdict today. */
-bool store_succession_is_public(const struct store_chain_verdict *verdict);
+bool store_succession_is_public(const struct store_verdict *verdict);
 
 #endif

@@ -137,7 +137,7 @@ static void check_not_of_edit(struct store_act *act,
 static bool check_rewording(struct store_act *act, const struct assay_id *claim,
                             const struct assay_claim *wording)
 {
-    const struct store_chain_options options = {
+    const struct store_check_options options = {
         .page_max = 1, .own_teams = &act->by.team, .own_team_count = 1};
     struct store_chain *old = NULL;
     bool is_detail = false;

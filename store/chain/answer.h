@@ -6,7 +6,7 @@
 #ifndef ASSAY_STORE_CHAIN_ANSWER_H
 #define ASSAY_STORE_CHAIN_ANSWER_H
 
-#include "chain.h"
+#include "item.h"
 
 /* Finds the newest answer that stands and was not withdrawn. The text is lent
  * by the view. ASSAY_E_NOT_FOUND, and the view's errors. */

@@ -5,7 +5,6 @@
 #include "../teams/trust.h"
 #include "chain_walk.h"
 #include "links.h"
-#include "markup.h"
 #include "original.h"
 #include "protocol/check.h"
 #include "summary.h"
@@ -216,7 +215,7 @@ enum assay_err store_chain_is_accepted(struct store_chain_walk *walk,
     return ASSAY_OK;
 }
 
-static size_t page_max_of(const struct store_chain_options *options)
+static size_t page_max_of(const struct store_check_options *options)
 {
     if (options->page_max == 0) {
         return PAGE_DEFAULT;
@@ -225,12 +224,12 @@ static size_t page_max_of(const struct store_chain_options *options)
                                                      : STORE_CHAIN_ITEMS_MAX;
 }
 
-static bool keeps_past(const struct store_chain_options *options)
+static bool keeps_past(const struct store_check_options *options)
 {
     return options->keeps_past || options->is_for_list;
 }
 
-static bool is_plain(const struct store_chain_options *options,
+static bool is_plain(const struct store_check_options *options,
                      size_t item_count)
 {
     for (size_t i = 0; i < options->after_count; i++) {
@@ -243,7 +242,7 @@ static bool is_plain(const struct store_chain_options *options,
 }
 
 /* Chains for such options are cut alike. */
-static bool is_list_entry(const struct store_chain_options *options)
+static bool is_list_entry(const struct store_check_options *options)
 {
     return options->is_for_list && options->page_max == 0 &&
            is_plain(options, 0);
@@ -252,7 +251,7 @@ static bool is_list_entry(const struct store_chain_options *options)
 /* Looks up the records behind which lists go on. */
 static enum assay_err take_cursors(struct store_chain_walk *walk)
 {
-    const struct store_chain_options *options = walk->options;
+    const struct store_check_options *options = walk->options;
 
     walk->cursors = system_arena_alloc_array(
         walk->scratch, options->after_count, sizeof(*walk->cursors));
@@ -453,10 +452,11 @@ static struct chain_memory *new_memory(void)
 enum assay_err store_chain_walk(struct store_view *view,
                                 struct store_ledger *captures_of,
                                 const struct assay_id *claim,
-                                const struct store_chain_options *options,
+                                const struct store_check_options *options,
                                 struct store_chain **chain_out)
 {
     struct chain_memory *memory = new_memory();
+    struct store_check_options ours = *options;
     struct system_arena scratch;
     struct store_chain_walk walk;
     enum assay_err err;
@@ -469,7 +469,7 @@ enum assay_err store_chain_walk(struct store_view *view,
     walk = (struct store_chain_walk){
         .view = view,
         .captures_of = captures_of,
-        .options = options,
+        .options = &ours,
         .claim = *claim,
         .keeps_past = keeps_past(options),
         .page_max = page_max_of(options),
@@ -478,6 +478,9 @@ enum assay_err store_chain_walk(struct store_view *view,
         .scratch = &scratch,
         .search_left = STORE_CHAIN_SEARCH_MAX,
     };
+    if (ours.listed != NULL && store_chain_accepts(&walk, ours.listed)) {
+        ours.desk = ours.listed;
+    }
     memory->chain.as_of_s = store_view_as_of(view);
     err = take_all(&walk);
     memory->item_count = walk.item_count;
@@ -498,7 +501,7 @@ enum assay_err store_chain_walk(struct store_view *view,
 }
 
 bool store_chain_share(struct store_chain *chain,
-                       const struct store_chain_options *options)
+                       const struct store_check_options *options)
 {
     struct chain_memory *memory = (struct chain_memory *)chain;
     const bool is_cut_alike =
@@ -528,13 +531,6 @@ void store_chain_free(struct store_chain *chain)
         system_arena_clear(&memory->arena);
         free(memory);
     }
-}
-
-const struct store_chain *store_chain_current(const struct store_chain *whole,
-                                              const struct store_chain *claim)
-{
-    (void)whole;
-    return claim->current;
 }
 
 bool store_chain_has(const struct store_chain *whole,

@@ -112,7 +112,7 @@ static enum assay_err find_next_version(struct store_chain_walk *walk,
 }
 
 static enum assay_err find_later_version(struct store_chain_walk *walk,
-                                         struct store_chain_source *source)
+                                         struct store_source *source)
 {
     const struct store_row *own = source->item.row;
     const struct assay_id *claim =
@@ -142,7 +142,7 @@ static enum assay_err find_later_version(struct store_chain_walk *walk,
  * its page. */
 static enum assay_err compare_with_sibling(struct store_chain_walk *walk,
                                            struct store_row *row,
-                                           struct store_chain_source *source)
+                                           struct store_source *source)
 {
     const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
     struct store_item sibling;
@@ -169,7 +169,7 @@ static enum assay_err compare_with_sibling(struct store_chain_walk *walk,
 }
 
 static enum assay_err compare_with_siblings(struct store_chain_walk *walk,
-                                            struct store_chain_source *source)
+                                            struct store_source *source)
 {
     struct store_row row;
     uint64_t lsn = 0;
@@ -255,7 +255,7 @@ enum assay_err store_chain_successor(struct store_chain_walk *walk,
 }
 
 enum assay_err store_chain_doubt(struct store_chain_walk *walk,
-                                 struct store_chain_source *source)
+                                 struct store_source *source)
 {
     const struct store_item *item = &source->item;
     const struct store_item *capture = source->place.capture;
@@ -290,10 +290,10 @@ enum assay_err store_chain_doubt(struct store_chain_walk *walk,
     return err == ASSAY_OK ? store_copies_doubt(walk, source) : err;
 }
 
-static void add_doubt(const struct store_chain_source *source,
-                      struct store_chain_verdict *verdict)
+static void add_doubt(const struct store_source *source,
+                      struct store_verdict *verdict)
 {
-    const struct store_chain_source *worst = verdict->stale_source;
+    const struct store_source *worst = verdict->stale_source;
 
     verdict->doubt_count++;
     if (worst == NULL || worst->doubt < source->doubt) {
@@ -302,8 +302,8 @@ static void add_doubt(const struct store_chain_source *source,
 }
 
 enum assay_err store_chain_weigh_doubt(struct store_chain_walk *walk,
-                                       const struct store_chain_source *source,
-                                       struct store_chain_verdict *verdict)
+                                       const struct store_source *source,
+                                       struct store_verdict *verdict)
 {
     if (source->doubt == STORE_DOUBT_NONE) {
         return ASSAY_OK;

@@ -117,9 +117,9 @@ static struct store_weighing weighing_of(struct store_chain_walk *walk,
 static bool is_signed(const struct store_chain *first, struct assay_bytes url)
 {
     for (size_t i = 0; url.data != NULL && i < first->version_count; i++) {
-        const struct store_chain_verdict *verdict = first->versions[i].verdict;
+        const struct store_verdict *verdict = first->versions[i].verdict;
 
-        if (verdict->is_current &&
+        if (verdict->is_latest &&
             assay_bytes_equal(verdict->verdict.review_url, url)) {
             return true;
         }
@@ -133,7 +133,7 @@ static void drop_signed_checks(struct store_chain *first)
         struct store_chain *chain = chain_at(first, at);
 
         for (size_t i = 0; i < chain->source_count; i++) {
-            struct store_chain_source *source = &chain->sources[i];
+            struct store_source *source = &chain->sources[i];
 
             source->is_check =
                 source->is_check && !is_signed(first, source->source.place.url);

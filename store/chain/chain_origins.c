@@ -19,7 +19,7 @@ struct graph {
 
 typedef enum assay_err (*cited_fn)(struct graph *graph,
                                    const struct assay_id *source,
-                                   struct store_chain_verdict *verdict);
+                                   struct store_verdict *verdict);
 
 static struct store_chain *chain_at(const struct graph *graph, size_t index)
 {
@@ -28,8 +28,8 @@ static struct store_chain *chain_at(const struct graph *graph, size_t index)
     return index == 0 ? whole : &whole->joined[index - 1];
 }
 
-static struct store_chain_source *find_listed(const struct graph *graph,
-                                              const struct assay_id *id)
+static struct store_source *find_listed(const struct graph *graph,
+                                        const struct assay_id *id)
 {
     for (size_t at = 0; at <= graph->walk->chain->joined_count; at++) {
         struct store_chain *chain = chain_at(graph, at);
@@ -54,7 +54,7 @@ static enum assay_err read_outside(struct store_chain_walk *walk,
     }
     const enum assay_err err =
         store_chain_keep_named(walk, id, &node->source->item);
-    return err == ASSAY_OK ? store_chain_source(walk, node->source) : err;
+    return err == ASSAY_OK ? store_source(walk, node->source) : err;
 }
 
 /* ASSAY_E_NOT_FOUND if the graph is full. */
@@ -102,7 +102,7 @@ static enum assay_err find_shown(struct store_chain_walk *walk,
 
 /* ASSAY_E_NOT_FOUND if the edge is left out. */
 static enum assay_err add_edge(struct graph *graph,
-                               const struct store_chain_source *source,
+                               const struct store_source *source,
                                const struct assay_id *id, size_t *to_out)
 {
     size_t from = 0;
@@ -121,7 +121,7 @@ static enum assay_err add_edge(struct graph *graph,
 }
 
 static enum assay_err take_trace(struct graph *graph, struct store_row *row,
-                                 struct store_chain_source *source)
+                                 struct store_source *source)
 {
     struct store_chain_walk *walk = graph->walk;
     struct store_trace trace = {.next = source->traces};
@@ -149,8 +149,7 @@ static enum assay_err take_trace(struct graph *graph, struct store_row *row,
     return source->traces != NULL ? ASSAY_OK : ASSAY_E_NOMEM;
 }
 
-static enum assay_err visit(struct graph *graph,
-                            struct store_chain_source *source)
+static enum assay_err visit(struct graph *graph, struct store_source *source)
 {
     const struct assay_id *id = &source->item.id;
     struct assay_id successor;
@@ -203,9 +202,9 @@ static enum assay_err visit_all(struct graph *graph)
 
 static enum assay_err weigh_cited(struct graph *graph,
                                   const struct assay_id *id,
-                                  struct store_chain_verdict *verdict)
+                                  struct store_verdict *verdict)
 {
-    const struct store_chain_source *cited = find_listed(graph, id);
+    const struct store_source *cited = find_listed(graph, id);
     const size_t at = store_source_graph_find(&graph->sources, id);
     enum assay_err err = ASSAY_OK;
 
@@ -224,7 +223,7 @@ static enum assay_err weigh_cited(struct graph *graph,
 
 /* A verdict's basis may be on a claim that is not joined. */
 static enum assay_err add_cited(struct graph *graph, const struct assay_id *id,
-                                struct store_chain_verdict *verdict)
+                                struct store_verdict *verdict)
 {
     size_t at = 0;
 
@@ -238,9 +237,8 @@ static enum assay_err add_cited(struct graph *graph, const struct assay_id *id,
 }
 
 /* A verdict rests on what it cites, and on what its basis rests on. */
-static enum assay_err each_cited_by(struct graph *graph,
-                                    struct store_chain_verdict *verdict,
-                                    cited_fn take)
+static enum assay_err
+each_cited_by(struct graph *graph, struct store_verdict *verdict, cited_fn take)
 {
     struct store_chain_walk *walk = graph->walk;
     const struct assay_record *record = &verdict->item.row->record;

@@ -20,7 +20,7 @@ struct queue {
 static enum assay_err walk_part(struct store_chain_walk *outer,
                                 struct assay_id claim, struct store_chain *part)
 {
-    struct store_chain_options options = *outer->options;
+    struct store_check_options options = *outer->options;
     struct store_chain_walk walk = {
         .view = outer->view,
         .captures_of = outer->captures_of,
@@ -202,7 +202,7 @@ enum assay_err store_chain_parts(struct store_chain_walk *walk)
 }
 
 bool store_chain_links_part(const struct store_chain *whole,
-                            const struct store_chain_link *link)
+                            const struct store_link *link)
 {
     return link->relation == ASSAY_REL_PART_OF && !link->is_outward &&
            has_part(whole, &link->other.id);

@@ -9,7 +9,7 @@
 struct row_list {
     struct store_row **rows;
     size_t count;
-    struct store_chain_more more;
+    struct store_more more;
 };
 
 static enum assay_err add_row(struct store_chain_walk *walk,
@@ -52,7 +52,7 @@ static enum assay_err gather(struct store_chain_walk *walk,
     if (lsn != 0) {
         /* The pages before this one had all records of earlier kinds. */
         list->count = 0;
-        list->more = (struct store_chain_more){0, 0};
+        list->more = (struct store_more){0, 0};
     }
 
     for (;;) {
@@ -208,7 +208,7 @@ static enum assay_err keep_other(struct store_chain_walk *walk,
 
 static enum assay_err fill_link(struct store_chain_walk *walk,
                                 const struct store_row *row,
-                                struct store_chain_link *link)
+                                struct store_link *link)
 {
     const struct assay_about *joint = joint_of(&row->record);
     const struct assay_id *other = &joint->id;

@@ -39,11 +39,11 @@ static enum assay_err list_cites(struct store_chain_walk *walk,
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+        const struct store_verdict *verdict = &chain->verdicts[i];
 
         for (size_t j = 0; j < verdict->cite_count; j++) {
             err = store_id_list_add(all, walk->scratch, &verdict->cites[j]);
-            if (err == ASSAY_OK && verdict->is_current) {
+            if (err == ASSAY_OK && verdict->is_latest) {
                 err = store_id_list_add(current, walk->scratch,
                                         &verdict->cites[j]);
             }
@@ -194,7 +194,7 @@ static enum assay_err take_cited(struct store_chain_walk *walk,
 /* What a source says, and where; of one that cannot be read, what its payload
  * names. */
 static enum assay_err read_source(struct store_chain_walk *walk,
-                                  struct store_chain_source *source)
+                                  struct store_source *source)
 {
     const struct assay_record *record = &source->item.row->record;
     enum assay_err err;
@@ -213,8 +213,8 @@ static enum assay_err read_source(struct store_chain_walk *walk,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-enum assay_err store_chain_source(struct store_chain_walk *walk,
-                                  struct store_chain_source *source)
+enum assay_err store_source(struct store_chain_walk *walk,
+                            struct store_source *source)
 {
     enum assay_err err;
 
@@ -247,12 +247,12 @@ static enum assay_err fill_all(struct store_chain_walk *walk,
         return ASSAY_E_NOMEM;
     }
     for (size_t i = 0; i < items->count; i++) {
-        struct store_chain_source *source = &chain->sources[i];
+        struct store_source *source = &chain->sources[i];
         enum assay_err err;
 
         source->item = items->list[i];
         source->is_cited = store_id_list_has(current, &source->item.id);
-        err = store_chain_source(walk, source);
+        err = store_source(walk, source);
         if (err != ASSAY_OK) {
             return err;
         }
@@ -295,7 +295,7 @@ static enum assay_err count_all(struct store_chain_walk *walk, uint64_t after,
 static void leave_out_shown(struct store_chain_walk *walk,
                             const struct source_items *items, size_t page_count)
 {
-    struct store_chain_more *more = &walk->chain->source_more;
+    struct store_more *more = &walk->chain->source_more;
 
     for (size_t i = page_count; i < items->count; i++) {
         const struct store_row *row = items->list[i].row;

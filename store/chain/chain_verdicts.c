@@ -70,7 +70,7 @@ static int compare_ranks(const void *a, const void *b)
 }
 
 static enum assay_err fill_cites(struct store_chain_walk *walk,
-                                 struct store_chain_verdict *verdict)
+                                 struct store_verdict *verdict)
 {
     const struct assay_payload *payload = &verdict->item.row->record.payload;
 
@@ -144,7 +144,7 @@ static size_t find_endorser(const struct store_chain_endorsers *endorsers,
 static enum assay_err
 fill_endorsements(struct store_chain_walk *walk,
                   const struct store_chain_endorsers *endorsers,
-                  struct store_chain_verdict *verdict)
+                  struct store_verdict *verdict)
 {
     uint64_t after = store_chain_after(walk, &verdict->item.id,
                                        ASSAY_KIND_ENDORSE, assay_record_is_on);
@@ -187,7 +187,7 @@ fill_endorsements(struct store_chain_walk *walk,
 /* Reads a verdict again that was seen but not kept. */
 static enum assay_err read_again(struct store_chain_walk *walk,
                                  struct store_chain_seen *seen,
-                                 struct store_chain_verdict *verdict)
+                                 struct store_verdict *verdict)
 {
     enum assay_err err;
 
@@ -209,10 +209,10 @@ static enum assay_err read_again(struct store_chain_walk *walk,
  * origin, and to those whose sign-offs of the origin count." The origin may be
  * on another wording, or beyond the page, so it is read by itself. */
 static enum assay_err fill_origin(struct store_chain_walk *walk,
-                                  struct store_chain_verdict *verdict)
+                                  struct store_verdict *verdict)
 {
     struct store_chain_seen seen = {.lsn = 0};
-    struct store_chain_verdict *origin =
+    struct store_verdict *origin =
         system_arena_alloc_array(walk->arena, 1, sizeof(*origin));
 
     if (origin == NULL) {
@@ -237,9 +237,9 @@ static enum assay_err fill_origin(struct store_chain_walk *walk,
  * its origin names with edit-of, if the origin also names it with supersedes,
  * and it is a standing verdict of the same team by another person." */
 static enum assay_err fill_draft(struct store_chain_walk *walk,
-                                 struct store_chain_verdict *verdict)
+                                 struct store_verdict *verdict)
 {
-    const struct store_item *origin = &store_chain_credit(verdict)->item;
+    const struct store_item *origin = &store_verdict_credit(verdict)->item;
     const struct assay_id *id =
         assay_record_about(&origin->row->record, ASSAY_REL_EDIT_OF);
 
@@ -269,7 +269,7 @@ static enum assay_err fill_draft(struct store_chain_walk *walk,
 }
 
 static enum assay_err fill_original(struct store_chain_walk *walk,
-                                    struct store_chain_verdict *verdict)
+                                    struct store_verdict *verdict)
 {
     struct store_original *original =
         system_arena_alloc_array(walk->arena, 1, sizeof(*original));
@@ -285,7 +285,7 @@ static enum assay_err fill_original(struct store_chain_walk *walk,
 
 static enum assay_err fill_parts(struct store_chain_walk *walk,
                                  const struct store_chain_seen *seen,
-                                 struct store_chain_verdict *verdict)
+                                 struct store_verdict *verdict)
 {
     enum assay_err err = fill_cites(walk, verdict);
 
@@ -307,8 +307,7 @@ static enum assay_err fill_parts(struct store_chain_walk *walk,
 
 static enum assay_err fill_verdict(struct store_chain_walk *walk,
                                    const struct store_chain_findings *findings,
-                                   size_t index,
-                                   struct store_chain_verdict *verdict)
+                                   size_t index, struct store_verdict *verdict)
 {
     const struct assay_finding *finding = &findings->list[index];
     struct store_chain_seen *seen = &findings->seen[index];
@@ -320,7 +319,7 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
     verdict->verdict = verdict->item.verdict;
     verdict->is_accepted = finding->is_accepted;
     verdict->is_published = finding->is_published && !verdict->item.is_waiting;
-    verdict->is_current = finding->is_current;
+    verdict->is_latest = finding->is_current;
     verdict->is_superseded = finding->is_superseded;
     verdict->signoffs_needed = seen->signoffs_needed;
     verdict->signoffs_count = seen->signoffs_count;

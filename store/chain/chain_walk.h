@@ -61,7 +61,7 @@ struct store_chain_cursor {
 struct store_chain_walk {
     struct store_view *view;
     struct store_ledger *captures_of;
-    const struct store_chain_options *options;
+    const struct store_check_options *options;
     struct assay_id claim;
     bool keeps_past;
     size_t page_max;
@@ -204,8 +204,8 @@ bool store_chain_has_say(const struct store_chain_walk *walk,
 
 /* Fills a source that has its item. */
 ASSAY_MUST_CHECK
-enum assay_err store_chain_source(struct store_chain_walk *walk,
-                                  struct store_chain_source *source);
+enum assay_err store_source(struct store_chain_walk *walk,
+                            struct store_source *source);
 
 /* Finds the source that has taken the place of a retracted one: its blacked-out
  * copy, its edit, or the same evidence entered again; or what has succeeded
@@ -218,14 +218,14 @@ enum assay_err store_chain_successor(struct store_chain_walk *walk,
 /* Sets the doubt of a source that has no successor. */
 ASSAY_MUST_CHECK
 enum assay_err store_chain_doubt(struct store_chain_walk *walk,
-                                 struct store_chain_source *source);
+                                 struct store_source *source);
 
 /* Sets a verdict's stale_source if the doubt of a source on which it rests is
  * its weightiest so far. */
 ASSAY_MUST_CHECK
 enum assay_err store_chain_weigh_doubt(struct store_chain_walk *walk,
-                                       const struct store_chain_source *source,
-                                       struct store_chain_verdict *verdict);
+                                       const struct store_source *source,
+                                       struct store_verdict *verdict);
 
 /* Each follows store_chain_joined. */
 ASSAY_MUST_CHECK

@@ -35,7 +35,7 @@ static enum assay_err fill(struct store_witness_search *search,
     return item->witnesses == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
 }
 
-static bool was_published(const struct store_chain_verdict *verdict)
+static bool was_published(const struct store_verdict *verdict)
 {
     return verdict->is_published && !verdict->item.is_waiting &&
            verdict->item.validity.state == ASSAY_STANDS;
@@ -43,8 +43,8 @@ static bool was_published(const struct store_chain_verdict *verdict)
 
 /* A verdict has room to name only so many earlier versions. One that leads to
  * it through others is no second history, unless it has the same seq. */
-static bool are_in_line(const struct store_chain_verdict *a,
-                        const struct store_chain_verdict *b)
+static bool are_in_line(const struct store_verdict *a,
+                        const struct store_verdict *b)
 {
     return a->entry->line == b->entry->line &&
            a->item.row->record.payload.seq != b->item.row->record.payload.seq;
@@ -52,14 +52,14 @@ static bool are_in_line(const struct store_chain_verdict *a,
 
 static enum assay_err find_other_history(struct store_view *view,
                                          const struct store_chain *chain,
-                                         struct store_chain_verdict *verdict)
+                                         struct store_verdict *verdict)
 {
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && verdict->other_history == NULL &&
                        i < chain->verdict_count && i < RIVALS_MAX;
          i++) {
-        const struct store_chain_verdict *other = &chain->verdicts[i];
+        const struct store_verdict *other = &chain->verdicts[i];
         bool differ = false;
 
         if (other != verdict && was_published(verdict) &&

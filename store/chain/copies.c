@@ -26,7 +26,7 @@ struct copy {
 
 struct listing {
     struct store_chain_walk *walk;
-    const struct store_chain_source *source;
+    const struct store_source *source;
     struct copy own;
     struct assay_buffer newer; /* Of struct copy. */
 };
@@ -210,7 +210,7 @@ static enum assay_err compare_text(const struct store_comparison *comparison,
 
 /* A copy that can't be read here says nothing. */
 static enum assay_err find_fate(struct store_chain_walk *walk,
-                                const struct store_chain_source *source,
+                                const struct store_source *source,
                                 const struct store_row *row,
                                 enum store_quote_fate *fate_out)
 {
@@ -350,7 +350,7 @@ enum assay_err store_copies_search(const struct store_comparison *comparison,
 }
 
 enum assay_err store_copies_doubt(struct store_chain_walk *walk,
-                                  struct store_chain_source *source)
+                                  struct store_source *source)
 {
     const struct store_place *place = &source->place;
     struct listing listing = {.walk = walk, .source = source};

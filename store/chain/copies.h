@@ -63,6 +63,6 @@ struct store_chain_walk;
 /* Sets the doubt of a source with a readable capture, if its quote is gone. */
 ASSAY_MUST_CHECK
 enum assay_err store_copies_doubt(struct store_chain_walk *walk,
-                                  struct store_chain_source *source);
+                                  struct store_source *source);
 
 #endif

@@ -14,8 +14,7 @@
 #ifndef ASSAY_STORE_CHAIN_ORIGINAL_H
 #define ASSAY_STORE_CHAIN_ORIGINAL_H
 
-#include "chain.h"
-#include "event_kind.h"
+#include "evidence.h"
 
 struct assay_proof;
 
@@ -65,7 +64,7 @@ store_original_outdates(const struct store_original *original)
 
 /* A verdict with only the words that readers get as current. */
 static inline const struct assay_verdict *
-store_words_of(const struct store_chain_verdict *verdict)
+store_words_of(const struct store_verdict *verdict)
 {
     return verdict->original != NULL ? &verdict->original->words
                                      : &verdict->verdict;
@@ -77,13 +76,5 @@ enum assay_err store_original_speaker(struct store_view *view,
                                       const struct assay_id *claim,
                                       struct assay_bytes speaker,
                                       struct store_corrected *corrected_out);
-
-/* For a place without room for a correction: none if it was corrected. */
-static inline struct assay_bytes
-store_speaker_of(const struct store_chain *claim)
-{
-    return claim->speaker.is_corrected ? ASSAY_BYTES_NONE
-                                       : claim->claim.speaker;
-}
 
 #endif

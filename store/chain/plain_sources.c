@@ -61,7 +61,7 @@ static bool has_seen_all_cited(const struct seen_sources *seen,
                                const struct store_chain *chain)
 {
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+        const struct store_verdict *verdict = &chain->verdicts[i];
 
         for (size_t n = 0; n < verdict->cite_count; n++) {
             if (!has_seen(seen, &verdict->cites[n])) {

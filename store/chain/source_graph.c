@@ -83,8 +83,8 @@ static enum assay_err add_origin(const struct store_source_graph *graph,
             return ASSAY_OK;
         }
     }
-    origin.resting = system_arena_alloc_array(
-        arena, graph->count, sizeof(struct store_chain_source *));
+    origin.resting = system_arena_alloc_array(arena, graph->count,
+                                              sizeof(struct store_source *));
     if (origin.resting == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -111,10 +111,10 @@ size_t store_source_graph_find(const struct store_source_graph *graph,
     return at;
 }
 
-void store_source_replace(struct store_chain_source *old,
-                          struct store_chain_source *successor)
+void store_source_replace(struct store_source *old,
+                          struct store_source *successor)
 {
-    const struct store_chain_source *known = successor->replaced;
+    const struct store_source *known = successor->replaced;
 
     old->has_successor = true;
     /* Several joined claims may list one source. */
@@ -137,8 +137,8 @@ enum assay_err store_source_graph_end(struct store_source_graph *graph,
     close_transitively(graph);
     whole->origins =
         system_arena_alloc_array(arena, graph->count, sizeof(*whole->origins));
-    whole->traced = system_arena_alloc_array(
-        arena, graph->count, sizeof(struct store_chain_source *));
+    whole->traced = system_arena_alloc_array(arena, graph->count,
+                                             sizeof(struct store_source *));
     if (whole->origins == NULL || whole->traced == NULL) {
         return ASSAY_E_NOMEM;
     }

@@ -14,7 +14,7 @@
 #define STORE_SOURCE_NODES_MAX 128
 
 struct store_source_node {
-    struct store_chain_source *source;
+    struct store_source *source;
     bool is_outside; /* Of the chain's lists. */
     bool reaches[STORE_SOURCE_NODES_MAX];
 };
@@ -30,8 +30,8 @@ size_t store_source_graph_find(const struct store_source_graph *graph,
                                const struct assay_id *id);
 
 /* Notes that a source has taken the place of a retracted one. */
-void store_source_replace(struct store_chain_source *old,
-                          struct store_chain_source *successor);
+void store_source_replace(struct store_source *old,
+                          struct store_source *successor);
 
 /* Makes the edges transitive, and lists the origins and the traced sources of
  * whole, in the arena. ASSAY_E_NOMEM. */

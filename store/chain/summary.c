@@ -26,12 +26,6 @@ static struct store_chain *chain_at(struct store_chain *whole, size_t index)
     return index == 0 ? whole : &whole->joined[index - 1];
 }
 
-static bool is_of(const struct store_item *item, const struct assay_id *team)
-{
-    return team != NULL && item->validity.authority != NULL &&
-           assay_id_equal(&item->validity.authority->team, team);
-}
-
 static bool counts(enum assay_part part)
 {
     return part == ASSAY_PART_CHECK || part == ASSAY_PART_REPEAT;
@@ -186,7 +180,8 @@ static const struct store_chain *shown_of(const struct store_weighing *weighing,
     while (at != NULL && at != at->current) {
         const struct store_chain *next = at->next;
 
-        if (!is_of(&at->item, weighing->desk) && !next->item.is_waiting &&
+        if (!store_item_is_by(&at->item, weighing->desk) &&
+            !next->item.is_waiting &&
             (!is_same(whole, at, next, has_same_statement) ||
              is_withdrawn_after(at) ||
              (is_rated(at) && rated_from(whole, next) != NULL))) {
@@ -202,7 +197,8 @@ static bool is_reworded_since_link(const struct store_weighing *weighing)
     const struct store_chain *whole = weighing->whole;
     bool is_linked = false;
 
-    if (whole->is_outdated || is_of(&whole->current->item, weighing->desk)) {
+    if (whole->is_outdated ||
+        store_item_is_by(&whole->current->item, weighing->desk)) {
         return false;
     }
     for (size_t i = 0; i <= whole->joined_count; i++) {
@@ -268,7 +264,7 @@ static void take_restated(const struct store_chain *whole,
     const bool is_restated = is_same(whole, claim, next, has_same_statement);
 
     claim->restated = is_restated ? next->restated : claim;
-    if (author == NULL || !is_of(&next->item, &author->team)) {
+    if (author == NULL || !store_item_is_by(&next->item, &author->team)) {
         claim->mended = is_restated ? next->restated : claim;
     } else if (is_restated ||
                assay_minor_is_wording_of(&next->item.row->record,
@@ -338,7 +334,8 @@ static bool is_kept(const struct store_chain *whole,
                     const struct store_chain *shown)
 {
     if (shown->is_replaced && shown->next == NULL) {
-        return is_rated(claim) && !is_of(&claim->item, &whole->summary.desk);
+        return is_rated(claim) &&
+               !store_item_is_by(&claim->item, &whole->summary.desk);
     }
     return shown != shown->current &&
            is_same(whole, claim, shown, has_same_statement);
@@ -431,7 +428,7 @@ static void find_applying(struct store_applying *applying,
                           (weighing->desk != NULL &&
                            store_applying_has(applying, weighing->desk, claim));
     for (size_t i = 0; i < claim->verdict_count; i++) {
-        struct store_chain_verdict *verdict = &claim->verdicts[i];
+        struct store_verdict *verdict = &claim->verdicts[i];
         const struct assay_authority *by = verdict->item.validity.authority;
 
         verdict->applies = claim->shares_ratings && by != NULL &&
@@ -486,10 +483,10 @@ static unsigned desk_states_of(const struct store_chain *whole,
 /* False if the verdict contradicts the lead. */
 static bool offer_lead(struct store_summary *summary,
                        const struct store_chain *claim,
-                       const struct store_chain_verdict *verdict)
+                       const struct store_verdict *verdict)
 {
     if (!counts(verdict->part) || !verdict->applies ||
-        !is_of(&verdict->item, &summary->desk)) {
+        !store_item_is_by(&verdict->item, &summary->desk)) {
         return true;
     }
     if (summary->lead == NULL) {
@@ -518,10 +515,10 @@ static bool agrees_with_lead(const struct store_chain *claim,
                              const struct store_summary *summary)
 {
     for (size_t i = 0; i < claim->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &claim->verdicts[i];
+        const struct store_verdict *verdict = &claim->verdicts[i];
 
         if (verdict->item.is_concurrent && counts(verdict->part) &&
-            is_of(&verdict->item, &summary->desk) &&
+            store_item_is_by(&verdict->item, &summary->desk) &&
             claim->current == summary->lead_claim->current &&
             verdict->item.rating != summary->lead->item.rating) {
             return false;
@@ -678,8 +675,8 @@ enum assay_err store_summary_hear(const struct assay_asker *asker,
         asker->view, asker->validity, &verdict->row->record,
         &voice->is_concurrent);
 
-    if (err != ASSAY_OK || !is_of(verdict, asker->desk) ||
-        is_of(&claim->item, asker->desk)) {
+    if (err != ASSAY_OK || !store_item_is_by(verdict, asker->desk) ||
+        store_item_is_by(&claim->item, asker->desk)) {
         return err;
     }
     err = assay_review_is_superseded(

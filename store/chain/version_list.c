@@ -81,7 +81,7 @@ static int compare(const void *left, const void *right)
 
 static void add_entries(struct listing *listing,
                         const struct store_chain *wording,
-                        const struct store_chain_verdict *verdict)
+                        const struct store_verdict *verdict)
 {
     struct store_version entry = {
         .verdict = verdict,
@@ -325,8 +325,8 @@ static bool says_same(const struct assay_verdict *a,
 /* Whether a verdict has the date and sources of one that was retracted only
  * because its article was gone. */
 static bool brings_back(const struct listing *listing,
-                        const struct store_chain_verdict *verdict,
-                        const struct store_chain_verdict *older)
+                        const struct store_verdict *verdict,
+                        const struct store_verdict *older)
 {
     return older->item.is_retracted &&
            assay_bytes_equal(older->item.retract_reason,
@@ -345,7 +345,7 @@ static void compare_with(const struct listing *listing,
                          struct store_version *version,
                          const struct store_version *older)
 {
-    const struct store_chain_verdict *verdict = version->verdict;
+    const struct store_verdict *verdict = version->verdict;
     const enum assay_rating rating = item_of(older)->rating;
 
     if (!says_same(&verdict->verdict, &older->verdict->verdict) ||

@@ -24,7 +24,7 @@
 #include "system/arena.h"
 
 struct store_version {
-    const struct store_chain_verdict *verdict;
+    const struct store_verdict *verdict;
     const struct store_chain *wording;
     bool is_public; /* If not, it is a draft, is overtaken or has fallen. */
     /* It is on a wording of the chain's first claim, or a version there names
@@ -47,7 +47,7 @@ struct store_version {
     bool is_changed;     /* More than a move or a minor edit has replaced it. */
     /* The verdict whose rating it took from readers; NULL if the rating has
      * stayed, if the room doesn't show that verdict, and for a retraction. */
-    const struct store_chain_verdict *was;
+    const struct store_verdict *was;
     bool has_withheld_correction; /* Any before it, or the one after it. */
 };
 

@@ -22,7 +22,7 @@ static enum assay_err find_source(struct store_stale_search *search,
     struct store_teams counted = {NULL, 0};
     enum assay_err err = store_counted_by_desk(
         search->view, &verdict->validity.authority->team, &counted);
-    const struct store_chain_options options = {.page_max = PAGE_MAX,
+    const struct store_check_options options = {.page_max = PAGE_MAX,
                                                 .own_teams = counted.ids,
                                                 .own_team_count =
                                                     counted.count};

@@ -20,7 +20,7 @@ struct store_stale_search {
 
     /* The last verdict's source in doubt, until the next call. NULL if only its
      * basis has changed. */
-    const struct store_chain_source *source;
+    const struct store_source *source;
     size_t doubt_count; /* Its sources in doubt, and 1 for a changed basis. */
     struct store_chain *chain;
     bool has_suspects;

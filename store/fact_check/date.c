@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "date.h"
 
-#include "../chain/version_list.h"
 #include "protocol/date.h"
-#include "wordings.h"
 
 static struct assay_bytes stated_in(const struct assay_record *record)
 {
@@ -68,29 +66,4 @@ enum assay_err store_date_find(struct store_view *view,
         *date_out = date_of(record, stated_in(record), &publication);
     }
     return err;
-}
-
-uint64_t store_date_in_list(const struct store_chain *whole, uint64_t listed_s)
-{
-    const struct store_summary *summary = &whole->summary;
-    uint64_t newest_s = 0;
-
-    if (summary->is_own && summary->lead != NULL) {
-        return summary->lead_claim == whole
-                   ? listed_s
-                   : store_date_of(&summary->lead->item).time_s;
-    }
-    for (size_t i = 0;
-         whole->standing.current_count == 0 && i < whole->version_count; i++) {
-        const struct store_chain_verdict *verdict = whole->versions[i].verdict;
-
-        if (verdict->is_accepted && verdict->is_published &&
-            !verdict->is_superseded && !verdict->item.is_blacked_out &&
-            store_wordings_have(whole, whole->versions[i].wording)) {
-            const uint64_t time_s = store_date_of(&verdict->item).time_s;
-
-            newest_s = time_s > newest_s ? time_s : newest_s;
-        }
-    }
-    return newest_s != 0 ? newest_s : listed_s;
 }

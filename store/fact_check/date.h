@@ -6,7 +6,7 @@
 #ifndef ASSAY_STORE_FACT_CHECK_DATE_H
 #define ASSAY_STORE_FACT_CHECK_DATE_H
 
-#include "../chain/chain.h"
+#include "../chain/item.h"
 
 struct store_date {
     uint64_t time_s;
@@ -23,10 +23,5 @@ ASSAY_MUST_CHECK
 enum assay_err store_date_find(struct store_view *view,
                                const struct assay_record *record,
                                struct store_date *date_out);
-
-/* The date to show for a claim that a list has at listed_s. The desk's own
- * check has that of its verdict. Any other wording without a verdict has that
- * of the newest on an earlier wording. */
-uint64_t store_date_in_list(const struct store_chain *whole, uint64_t listed_s);
 
 #endif

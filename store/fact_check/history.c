@@ -123,7 +123,7 @@ static void visit_version(const struct store_chain *whole,
                           const struct store_version *version,
                           store_event_fn visit, void *context)
 {
-    const struct store_chain_verdict *verdict = version->verdict;
+    const struct store_verdict *verdict = version->verdict;
     const struct store_item *item = &verdict->item;
     const struct assay_publication *dated = &item->publication;
     struct store_event event = store_history_of(version);
@@ -147,7 +147,7 @@ static void visit_version(const struct store_chain *whole,
         visit(context, &event);
     }
     if (item->review.is_open &&
-        (!verdict->is_current || verdict->part != ASSAY_PART_NONE)) {
+        (!verdict->is_latest || verdict->part != ASSAY_PART_NONE)) {
         event = beside(event, STORE_EVENT_REVIEW, &item->review.mark,
                        item->review.time_s);
         event.text = item->review.reason;
@@ -220,7 +220,7 @@ bool store_history_is_restored(const struct store_chain *whole,
                                 &retracted->validity.authority->team) &&
             !assay_names_earlier(&retracted->row->record, &later->id) &&
             assay_has_earlier(
-                &store_chain_credit(version->verdict)->item.row->record) &&
+                &store_verdict_credit(version->verdict)->item.row->record) &&
             (!is_for_export || version->is_of_check)) {
             return true;
         }
@@ -254,7 +254,7 @@ bool store_history_is_taken_back(const struct store_chain *whole,
 
 struct store_event store_history_of(const struct store_version *version)
 {
-    const struct store_chain_verdict *first = version->first->verdict;
+    const struct store_verdict *first = version->first->verdict;
     struct store_event event = publication(version->notice, &first->item);
 
     if (event.kind == STORE_EVENT_RETRACTED) {

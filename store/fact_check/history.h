@@ -9,18 +9,6 @@
 #include "../chain/version_list.h"
 #include "event_kind.h"
 
-/* Borrows from the chain. */
-struct store_event {
-    enum store_event_kind kind;
-    const struct store_item *of;
-    const struct store_chain *wording; /* That it is, or is on. */
-    struct assay_id record;            /* That made it happen. */
-    uint64_t time_s;                   /* When readers got that, */
-    struct assay_bytes date; /* or the date that a first verdict states. */
-    struct assay_bytes text; /* The desk's explanation; may be none. */
-    const struct store_version *version; /* NULL unless it is a verdict's. */
-};
-
 /* Whether a verdict is changed, or retracted and not restored as it was. */
 bool store_history_is_taken_back(const struct store_chain *whole,
                                  const struct store_version *version);

@@ -194,9 +194,8 @@ const struct store_version *store_notice_next(const struct store_chain *whole,
     return NULL;
 }
 
-const struct store_chain_verdict *
-store_notice_was(const struct store_chain *whole,
-                 const struct store_version *notice)
+const struct store_verdict *store_notice_was(const struct store_chain *whole,
+                                             const struct store_version *notice)
 {
     const struct store_item *item = &notice->verdict->item;
 

@@ -27,7 +27,7 @@ const struct store_version *store_notice_next(const struct store_chain *whole,
 
 /* The verdict whose rating a notice took from readers; or NULL. A retraction
  * takes none if a version with the same rating counts again. */
-const struct store_chain_verdict *
+const struct store_verdict *
 store_notice_was(const struct store_chain *whole,
                  const struct store_version *notice);
 

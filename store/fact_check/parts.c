@@ -427,7 +427,7 @@ static struct store_chain *find_chain(struct store_walk *walk,
 
     if (store_walk_ok(walk,
                       store_counted_by_desk(walk->view, team, &counted))) {
-        const struct store_chain_options options = {.page_max = VERSIONS_MAX,
+        const struct store_check_options options = {.page_max = VERSIONS_MAX,
                                                     .own_teams = counted.ids,
                                                     .own_team_count =
                                                         counted.count,

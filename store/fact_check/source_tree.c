@@ -9,19 +9,18 @@
 /* The sources that have no place in the tree yet; NULL for those that have. */
 struct waiting {
     const struct store_chain *whole;
-    const struct store_chain_source **list;
+    const struct store_source **list;
     size_t count;
 };
 
-static bool is_same(const struct store_chain_source *a,
-                    const struct store_chain_source *b)
+static bool is_same(const struct store_source *a, const struct store_source *b)
 {
     return a != NULL && assay_id_equal(&a->item.id, &b->item.id);
 }
 
 /* Each joined claim that lists a source knows only of its own verdicts. */
 static bool is_cited_itself(const struct store_chain *whole,
-                            const struct store_chain_source *source)
+                            const struct store_source *source)
 {
     for (size_t at = 0; !source->is_cited && at < whole->joined_count; at++) {
         const struct store_chain *chain = &whole->joined[at];
@@ -37,9 +36,9 @@ static bool is_cited_itself(const struct store_chain *whole,
 }
 
 static bool is_cited(const struct store_chain *whole,
-                     const struct store_chain_source *source)
+                     const struct store_source *source)
 {
-    const struct store_chain_source *old = source->replaced;
+    const struct store_source *old = source->replaced;
 
     while (old != NULL && !is_cited_itself(whole, old)) {
         old = old->next_replaced;
@@ -48,11 +47,11 @@ static bool is_cited(const struct store_chain *whole,
 }
 
 /* When its first version arrived. */
-static uint64_t first_lsn(const struct store_chain_source *source)
+static uint64_t first_lsn(const struct store_source *source)
 {
     uint64_t lsn = source->item.row->lsn;
 
-    for (const struct store_chain_source *old = source->replaced; old != NULL;
+    for (const struct store_source *old = source->replaced; old != NULL;
          old = old->next_replaced) {
         lsn = old->item.row->lsn < lsn ? old->item.row->lsn : lsn;
     }
@@ -60,10 +59,10 @@ static uint64_t first_lsn(const struct store_chain_source *source)
 }
 
 /* Moves each new version of a source to the place of its first one. */
-static void keep_places(const struct store_chain_source **list, size_t count)
+static void keep_places(const struct store_source **list, size_t count)
 {
     for (size_t i = 1; i < count; i++) {
-        const struct store_chain_source *source = list[i];
+        const struct store_source *source = list[i];
         size_t at = i;
 
         for (size_t n = i; source->replaced != NULL && n > 0 &&
@@ -80,7 +79,7 @@ static void gather(const struct store_chain *whole, struct assay_buffer *list)
 {
     for (int are_cited = 1; are_cited >= 0; are_cited--) {
         struct store_source_walk walk = {.whole = whole};
-        const size_t size = sizeof(const struct store_chain_source *);
+        const size_t size = sizeof(const struct store_source *);
         const size_t first = list->len / size;
 
         while (store_source_next(&walk)) {
@@ -90,13 +89,15 @@ static void gather(const struct store_chain *whole, struct assay_buffer *list)
             }
         }
         if (list->len / size > first) {
-            const struct store_chain_source **all = system_array_items(list);
+            const struct store_source **all = system_array_items(list);
 
             keep_places(all + first, list->len / size - first);
         }
         for (size_t i = 0; i < whole->traced_count; i++) {
             if (is_cited(whole, whole->traced[i]) == are_cited) {
-                SYSTEM_ARRAY_ADD(list, whole->traced[i]);
+                const struct store_source *traced = whole->traced[i];
+
+                SYSTEM_ARRAY_ADD(list, traced);
             }
         }
     }
@@ -104,7 +105,7 @@ static void gather(const struct store_chain *whole, struct assay_buffer *list)
 
 /* A trace may also lead to a source that is on a later page of the list. */
 static bool is_traced(const struct store_chain *whole,
-                      const struct store_chain_source *source)
+                      const struct store_source *source)
 {
     for (size_t i = 0; i < whole->traced_count; i++) {
         if (whole->traced[i] == source) {
@@ -119,19 +120,18 @@ static bool is_traced(const struct store_chain *whole,
 static void place(struct store_source_tree *tree, struct waiting waiting,
                   size_t index, bool is_resting)
 {
-    const struct store_chain_source *source = waiting.list[index];
+    const struct store_source *source = waiting.list[index];
     const struct store_source_entry entry = {
         .source = source,
         .is_resting = is_resting,
         .is_cited = is_cited(waiting.whole, source),
         .is_traced = is_traced(waiting.whole, source)};
 
-    SYSTEM_ARRAY_ADD(&tree->memory, entry);
-    tree->count++;
+    tree->entries[tree->count++] = entry;
     waiting.list[index] = NULL;
 }
 
-static bool leads_to(const struct store_chain_source *source,
+static bool leads_to(const struct store_source *source,
                      const struct store_origin *origin)
 {
     for (size_t i = 0; i < origin->resting_count; i++) {
@@ -162,11 +162,7 @@ static void place_origin(struct store_source_tree *tree, struct waiting waiting,
             place(tree, waiting, i, true);
         }
     }
-    if (!tree->memory.has_failed) {
-        struct store_source_entry *entries = system_array_items(&tree->memory);
-
-        entries[at].resting_count = tree->count - at - 1;
-    }
+    tree->entries[at].resting_count = tree->count - at - 1;
 }
 
 static void place_others(struct store_source_tree *tree, struct waiting waiting)
@@ -187,28 +183,29 @@ static void place_others(struct store_source_tree *tree, struct waiting waiting)
 }
 
 enum assay_err store_source_tree_init(struct store_source_tree *tree,
-                                      const struct store_chain *whole)
+                                      const struct store_chain *whole,
+                                      struct system_arena *arena)
 {
     struct assay_buffer list = {0};
 
-    *tree = (struct store_source_tree){.count = 0};
     gather(whole, &list);
-
     const struct waiting waiting = {whole, system_array_items(&list),
                                     list.len / sizeof(*waiting.list)};
 
-    for (size_t i = 0; i < whole->origin_count; i++) {
+    *tree = (struct store_source_tree){
+        .entries = system_arena_alloc_array(arena, waiting.count,
+                                            sizeof(*tree->entries))};
+    const enum assay_err err =
+        tree->entries != NULL ? assay_buffer_err(&list) : ASSAY_E_NOMEM;
+
+    for (size_t i = 0; err == ASSAY_OK && i < whole->origin_count; i++) {
         place_origin(tree, waiting, &whole->origins[i]);
     }
-    place_others(tree, waiting);
-    assay_buffer_clear_for(&list, &tree->memory);
-    tree->entries = system_array_items(&tree->memory);
-    return assay_buffer_err(&tree->memory);
-}
-
-void store_source_tree_clear(struct store_source_tree *tree)
-{
-    assay_buffer_clear(&tree->memory);
+    if (err == ASSAY_OK) {
+        place_others(tree, waiting);
+    }
+    assay_buffer_clear(&list);
+    return err;
 }
 
 bool store_source_tree_has_one_origin(const struct store_source_tree *tree)
@@ -223,10 +220,10 @@ enum assay_stance store_source_stance(const struct store_source_entry *entry)
                             : entry->source->source.stance;
 }
 
-bool store_source_is_cited_by(const struct store_chain_source *source,
+bool store_source_is_cited_by(const struct store_source *source,
                               const struct assay_record *citing)
 {
-    const struct store_chain_source *old = source->replaced;
+    const struct store_source *old = source->replaced;
 
     while (old != NULL &&
            !assay_record_names(citing, ASSAY_REL_CITES, &old->item.id)) {
@@ -236,7 +233,7 @@ bool store_source_is_cited_by(const struct store_chain_source *source,
            assay_record_names(citing, ASSAY_REL_CITES, &source->item.id);
 }
 
-bool store_source_is_withdrawn(const struct store_chain_source *source)
+bool store_source_is_withdrawn(const struct store_source *source)
 {
     const struct store_item *item = &source->item;
 

@@ -34,7 +34,7 @@ static bool next_of_any_stance(struct store_source_walk *walk)
     return false;
 }
 
-static bool is_article_copy(const struct store_chain_source *source)
+static bool is_article_copy(const struct store_source *source)
 {
     return assay_article_is_copy(&source->source) &&
            store_item_is_live(&source->item);
@@ -61,7 +61,7 @@ static const struct store_chain *check_of(const struct store_source_walk *walk)
  * newest, and any that somebody has replied to. */
 static bool is_outdated_copy(const struct store_source_walk *walk)
 {
-    const struct store_chain_source *source = walk->source;
+    const struct store_source *source = walk->source;
     struct store_source_walk other = {.whole = walk->whole};
 
     if (!is_article_copy(source) || source->challenges.count > 0 ||

@@ -12,7 +12,7 @@
 struct store_source_walk {
     const struct store_chain *whole;
     const struct assay_record *citing; /* Only its sources; NULL for all. */
-    const struct store_chain_source *source;
+    const struct store_source *source;
     size_t stance_index;
     size_t chain_index;
     size_t index;

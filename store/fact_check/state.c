@@ -4,16 +4,6 @@
 #include "../chain/summary.h"
 #include "../chain/version_list.h"
 
-const char *store_state_name(enum store_state state)
-{
-    static const char *const names[] = {
-        "replaced",      "withdrawn", "rated",      "reworded",
-        "basis-changed", "retracted", "taken-down", "erased",
-        "in-parts",      "elsewhere", "none"};
-
-    return names[state];
-}
-
 bool store_state_is_rated(const struct store_chain *whole)
 {
     return whole->state == STORE_STATE_RATED ||
@@ -33,7 +23,7 @@ const struct store_chain *store_state_leads_to(const struct store_chain *whole)
 
 bool store_state_shows(const struct store_chain *whole,
                        const struct store_chain *claim,
-                       const struct store_chain_verdict *verdict)
+                       const struct store_verdict *verdict)
 {
     const enum assay_standing standing = whole->summary.applied.standing;
 
@@ -57,7 +47,7 @@ struct assay_bytes store_state_rated_speaker(const struct store_chain *whole,
 
 bool store_state_is_related(const struct store_chain *whole,
                             const struct store_chain *claim,
-                            const struct store_chain_verdict *verdict)
+                            const struct store_verdict *verdict)
 {
     const bool has_lapsed = whole->summary.is_reworded_since_link &&
                             claim->current != whole->current &&
@@ -68,87 +58,6 @@ bool store_state_is_related(const struct store_chain *whole,
            (claim->shares_ratings || claim->mended == whole->mended ||
             has_lapsed) &&
            !store_state_shows(whole, claim, verdict);
-}
-
-static bool goes_before(const struct store_chain *shown,
-                        const struct store_item *a, const struct store_item *b)
-{
-    const bool is_on_shown =
-        assay_record_is_on(&a->row->record, &shown->item.id);
-
-    if (is_on_shown != assay_record_is_on(&b->row->record, &shown->item.id)) {
-        return is_on_shown;
-    }
-    return assay_id_compare(&a->id, &b->id) < 0;
-}
-
-bool store_state_is_doubled(const struct store_chain *whole,
-                            const struct store_item *verdict)
-{
-    bool is_concurrent = false;
-    bool has_better = false;
-
-    for (size_t i = 0; i < whole->version_count; i++) {
-        const struct store_version *version = &whole->versions[i];
-        const struct store_item *other = &version->verdict->item;
-
-        if (other->is_concurrent && version->verdict->part != ASSAY_PART_NONE &&
-            version->wording->current == whole->current &&
-            other->rating == verdict->rating &&
-            store_version_is_by(version, &verdict->validity.authority->team)) {
-            is_concurrent |= assay_id_equal(&other->id, &verdict->id);
-            has_better |= goes_before(whole->shown, other, verdict);
-        }
-    }
-    return is_concurrent && has_better;
-}
-
-/* Whether the words are outdated, or the verdict's own team has replaced them,
- * as it does for another speaker. */
-static bool is_left_behind(const struct store_chain *claim,
-                           const struct store_item *verdict)
-{
-    const struct assay_authority *author = claim->item.validity.authority;
-
-    return claim->is_outdated ||
-           (claim != claim->current && author != NULL &&
-            verdict->validity.authority != NULL &&
-            assay_id_equal(&author->team, &verdict->validity.authority->team));
-}
-
-bool store_state_keeps_rating(const struct store_chain *whole,
-                              const struct store_chain *shown,
-                              const struct store_chain_verdict *verdict)
-{
-    /* The retracted verdict may be on a wording that is blacked out. */
-    bool is_taken_back = is_left_behind(whole, &verdict->item) &&
-                         shown->state == STORE_STATE_RETRACTED &&
-                         verdict->part == ASSAY_PART_NONE;
-
-    if (!verdict->is_current || verdict->item.is_concurrent ||
-        verdict->item.validity.authority == NULL ||
-        (verdict->part != ASSAY_PART_NONE && !whole->is_outdated)) {
-        return verdict->is_current;
-    }
-    for (const struct store_chain *at = whole; at != whole->current;) {
-        at = at->next;
-        for (size_t i = 0; i < at->verdict_count; i++) {
-            const struct store_chain_verdict *later = &at->verdicts[i];
-
-            if (!later->is_published ||
-                later->item.validity.authority == NULL ||
-                !assay_id_equal(&later->item.validity.authority->team,
-                                &verdict->item.validity.authority->team)) {
-                continue;
-            }
-            if (later->part != ASSAY_PART_NONE &&
-                later->item.rating == verdict->item.rating) {
-                return true;
-            }
-            is_taken_back = true;
-        }
-    }
-    return !is_taken_back;
 }
 
 bool store_state_is_lost(const struct store_chain *whole)
@@ -168,7 +77,7 @@ bool store_state_lacks_text(const struct store_chain *whole)
     }
     for (size_t i = 0;
          whole->state == STORE_STATE_NONE && i < whole->version_count; i++) {
-        const struct store_chain_verdict *verdict = whole->versions[i].verdict;
+        const struct store_verdict *verdict = whole->versions[i].verdict;
 
         if (verdict->is_accepted && verdict->item.publication.was_public &&
             verdict->item.body == STORE_BODY_MISSING) {
@@ -183,7 +92,7 @@ bool store_state_is_part(const struct store_chain *claim)
     const struct assay_authority *author = claim->item.validity.authority;
 
     for (size_t i = 0; author != NULL && i < claim->link_count; i++) {
-        const struct store_chain_link *link = &claim->links[i];
+        const struct store_link *link = &claim->links[i];
 
         if (link->relation == ASSAY_REL_PART_OF && link->is_outward &&
             link->item.validity.state == ASSAY_STANDS &&

@@ -8,9 +8,6 @@
 
 #include "../chain/chain.h"
 
-/* "replaced", "withdrawn", "rated" and so on; static and stable. */
-const char *store_state_name(enum store_state state);
-
 /* Whether a claim, or a part of it, has a rating today. */
 bool store_state_is_rated(const struct store_chain *whole);
 
@@ -26,7 +23,7 @@ const struct store_chain *store_state_leads_to(const struct store_chain *whole);
  */
 bool store_state_shows(const struct store_chain *whole,
                        const struct store_chain *claim,
-                       const struct store_chain_verdict *verdict);
+                       const struct store_verdict *verdict);
 
 /* A claim, or its blacked-out copy if that has what is left of its words. */
 static inline const struct store_chain *
@@ -44,20 +41,7 @@ struct assay_bytes store_state_rated_speaker(const struct store_chain *whole,
  * claim, or of a wording with another speaker or a typing error. */
 bool store_state_is_related(const struct store_chain *whole,
                             const struct store_chain *claim,
-                            const struct store_chain_verdict *verdict);
-
-/* Whether a concurrent version with the same rating stands for a verdict in a
- * list of checks: that on the wording which is shown, or else the smallest id.
- */
-bool store_state_is_doubled(const struct store_chain *whole,
-                            const struct store_item *verdict);
-
-/* Whether a verdict is current on the first claim, and its team has not taken
- * its rating back on a later wording. shown is the chain to which that claim
- * leads. */
-bool store_state_keeps_rating(const struct store_chain *whole,
-                              const struct store_chain *shown,
-                              const struct store_chain_verdict *verdict);
+                            const struct store_verdict *verdict);
 
 /* Whether it is the desk's own check, and none of its verdicts counts. */
 bool store_state_is_lost(const struct store_chain *whole);

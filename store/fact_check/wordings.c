@@ -62,32 +62,6 @@ bool store_wordings_have_changed(const struct store_chain *whole)
              ->item.publication.origin);
 }
 
-static bool is_replaced(const struct store_chain *whole,
-                        const struct assay_id *claim)
-{
-    for (size_t i = 0; i < whole->joined_count; i++) {
-        if (assay_id_equal(&whole->joined[i].item.id, claim)) {
-            return whole->joined[i].is_replaced;
-        }
-    }
-    return false;
-}
-
-bool store_wordings_is_dropped_later(const struct store_chain *whole)
-{
-    for (size_t i = 0; whole->item.is_retracted && i < whole->link_count; i++) {
-        const struct store_chain_link *link = &whole->links[i];
-
-        if (link->relation == ASSAY_REL_REPLACES && link->is_outward &&
-            store_item_is_withdrawn(&link->other) &&
-            link->other.publication.was_public &&
-            !is_replaced(whole, &link->other.id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 bool store_wordings_is_left_behind(const struct store_chain *whole)
 {
     return whole->state == STORE_STATE_REWORDED && whole->summary.is_own &&
@@ -136,21 +110,4 @@ bool store_wordings_have(const struct store_chain *whole,
                          const struct store_chain *claim)
 {
     return claim->current == whole->current;
-}
-
-bool store_wordings_is_mended_for(const struct store_chain *whole,
-                                  const struct assay_id *team)
-{
-    for (size_t i = 0; team != NULL && whole->mended == whole->current &&
-                       i < whole->verdict_count;
-         i++) {
-        const struct store_chain_verdict *verdict = &whole->verdicts[i];
-
-        if ((verdict->part == ASSAY_PART_CHECK ||
-             verdict->part == ASSAY_PART_REPEAT) &&
-            assay_id_equal(&verdict->item.validity.authority->team, team)) {
-            return true;
-        }
-    }
-    return false;
 }

@@ -26,10 +26,6 @@ bool store_wordings_have_changed(const struct store_chain *whole);
  * other desk has cut the link since. */
 bool store_wordings_is_left_behind(const struct store_chain *whole);
 
-/* Whether a wording was dropped along with an earlier one that is no longer
- * replaced, and so stands for the check in lists. */
-bool store_wordings_is_dropped_later(const struct store_chain *whole);
-
 /* The wording that was published first. Its id names the check for good. */
 const struct store_chain *store_wordings_first(const struct store_chain *whole,
                                                const struct store_chain *claim);
@@ -37,10 +33,5 @@ const struct store_chain *store_wordings_first(const struct store_chain *whole,
 /* Whether a joined claim is whole's own, in any wording. */
 bool store_wordings_have(const struct store_chain *whole,
                          const struct store_chain *claim);
-
-/* Whether only its desk's minor edits have replaced the first claim, and a
- * verdict of another team still counts on it. False for NULL. */
-bool store_wordings_is_mended_for(const struct store_chain *whole,
-                                  const struct assay_id *team);
 
 #endif

@@ -51,12 +51,12 @@ static bool is_withheld(void *context, const struct store_row *row)
 enum assay_err store_check_chain(struct store_view *view,
                                  struct store_ledger *captures_of,
                                  const struct assay_id *claim,
-                                 const struct store_chain_options *options,
+                                 const struct store_check_options *options,
                                  struct store_chain **chain_out)
 {
     struct asking asking = {
         .room = store_cover_visibility(store_view_lowest(view), options->desk)};
-    struct store_chain_options ours = *options;
+    struct store_check_options ours = *options;
     struct store_chain *chain = NULL;
 
     asking.has_page = has_page(&asking.room, claim);
@@ -64,6 +64,9 @@ enum assay_err store_check_chain(struct store_view *view,
     enum assay_err err =
         store_chain_walk(view, captures_of, claim, &ours, &chain);
 
+    if (err == ASSAY_OK && !asking.has_page) {
+        chain->is_kept_back = is_kept_back(&asking.room, claim);
+    }
     store_visibility_clear(&asking.room);
     err = asking.room.err != ASSAY_OK ? asking.room.err : err;
     if (err == ASSAY_OK) {

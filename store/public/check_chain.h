@@ -9,12 +9,13 @@
 #include "../chain/chain.h"
 
 /* As store_chain_walk, but a verdict that the desk's room withholds doesn't
- * count, so the summary is that room's. */
+ * count, so the summary is that room's. A check that the desk or its operator
+ * keeps back as a whole is summed up as it would be, and is marked. */
 ASSAY_MUST_CHECK
 enum assay_err store_check_chain(struct store_view *view,
                                  struct store_ledger *captures_of,
                                  const struct assay_id *claim,
-                                 const struct store_chain_options *options,
+                                 const struct store_check_options *options,
                                  struct store_chain **chain_out);
 
 #endif

@@ -99,10 +99,10 @@ static void add_event(void *context, const struct store_event *event)
     }
 }
 
-static bool is_current_of(const struct store_chain_verdict *verdict,
+static bool is_current_of(const struct store_verdict *verdict,
                           const struct assay_id *team)
 {
-    return verdict->is_current && verdict->item.rating != 0 &&
+    return verdict->is_latest && verdict->item.rating != 0 &&
            assay_id_equal(&verdict->item.validity.authority->team, team);
 }
 
@@ -120,8 +120,7 @@ static bool describe(const struct store_chain *whole, struct found *found)
 
     for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *claim = store_chain_at(whole, at);
-        const bool is_wording =
-            store_chain_current(whole, claim) == found->wording;
+        const bool is_wording = claim->current == found->wording;
         const bool has_words =
             is_wording && !store_item_is_withdrawn(&shown->item) &&
             assay_bytes_equal(claim->claim.text, shown->claim.text);
@@ -151,7 +150,7 @@ static enum assay_err add_check(struct store_visibility *room,
                                 const struct assay_id *claim,
                                 struct assay_buffer *list)
 {
-    const struct store_chain_options options = {.page_max = PAGE_MAX,
+    const struct store_check_options options = {.page_max = PAGE_MAX,
                                                 .desk = room->team,
                                                 .is_for_list = true,
                                                 .spares_sources = true};

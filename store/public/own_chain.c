@@ -32,7 +32,7 @@ enum assay_err store_own_chain(struct store_view *view,
         return err;
     }
     const struct assay_id teams[] = {*desk, log.team};
-    const struct store_chain_options options = {
+    const struct store_check_options options = {
         .own_teams = teams,
         .own_team_count = 2,
         .ignores_trust = true,

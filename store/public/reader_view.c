@@ -55,9 +55,9 @@ static void follow_desk(struct store_visibility *room, struct store_view *view,
                         const struct store_chain *chain, struct assay_id *next)
 {
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+        const struct store_verdict *verdict = &chain->verdicts[i];
 
-        if (verdict->is_current &&
+        if (verdict->is_latest &&
             assay_id_equal(&verdict->item.validity.authority->team,
                            &chain->summary.desk) &&
             find_moved(room, view, &verdict->item, next)) {
@@ -81,10 +81,10 @@ enum assay_err store_reader_view(struct store_visibility *room,
 enum assay_err store_reader_chain(struct store_visibility *room,
                                   struct store_view *view,
                                   const struct assay_id *claim,
-                                  const struct store_chain_options *options,
+                                  const struct store_check_options *options,
                                   struct store_chain **chain_out)
 {
-    struct store_chain_options ours = *options;
+    struct store_check_options ours = *options;
     struct store_chain *chain = NULL;
     struct store_row row;
     enum assay_err err = ASSAY_E_NOT_FOUND;

@@ -27,7 +27,7 @@ ASSAY_MUST_CHECK
 enum assay_err store_reader_chain(struct store_visibility *room,
                                   struct store_view *view,
                                   const struct assay_id *claim,
-                                  const struct store_chain_options *options,
+                                  const struct store_check_options *options,
                                   struct store_chain **chain_out);
 
 /* Finds the wording to which readers are led from that chain. False if its

@@ -203,7 +203,7 @@ static uint64_t walk_once(struct store_ledger *ledger,
                           const struct assay_id *claim,
                           const struct assay_id *own)
 {
-    struct store_chain_options options = {.own_teams = own,
+    struct store_check_options options = {.own_teams = own,
                                           .own_team_count = 1};
     struct store_view *view = NULL;
     struct store_chain *chain = NULL;

@@ -21,7 +21,7 @@ static void must(enum assay_err err)
 
 static uint64_t walk_ns(struct store_ledger *ledger)
 {
-    const struct store_chain_options options = {.check_captures = true};
+    const struct store_check_options options = {.check_captures = true};
     struct store_view *view = NULL;
     struct store_chain *chain = NULL;
     struct store_row claim;

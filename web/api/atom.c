@@ -17,7 +17,6 @@
 
 #include "../html/finding.h"
 #include "../html/look.h"
-#include "../html/verdict_walk.h"
 #include "../room/search.h"
 #include "atom_changes.h"
 #include "atom_words.h"
@@ -25,43 +24,44 @@
 #include "formats/text/display.h"
 #include "present/json/chain.h"
 #include "store/chain/original.h"
+#include "store/chain/wordings.h"
 #include "store/damaged.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/notice.h"
-#include "store/fact_check/wordings.h"
+#include "store/presented/read.h"
 #include "system/array.h"
 
 #define CORRECTIONS_MAX 100
 
-struct update {
-    struct store_view *view;
-    uint64_t last_s;
-};
-
 /* By receipt: an author can state any time. */
-static void note_event(void *context, const struct store_event *event)
+static uint64_t last_event_s(struct store_view *view,
+                             const struct store_check *check)
 {
-    struct update *update = context;
     struct store_row row;
+    uint64_t last_s = 0;
 
-    if (event->kind != STORE_EVENT_MOVED &&
-        event->kind != STORE_EVENT_MINOR_EDIT &&
-        store_view_by_id(update->view, &event->record, &row) == ASSAY_OK) {
-        update->last_s = web_atom_later(update->last_s, row.received_s);
+    for (size_t i = 0; i < check->history.count; i++) {
+        const struct store_event *event = &check->history.list[i];
+
+        if (event->kind != STORE_EVENT_MOVED &&
+            event->kind != STORE_EVENT_MINOR_EDIT &&
+            store_view_by_id(view, &event->record, &row) == ASSAY_OK) {
+            last_s = web_atom_later(last_s, row.received_s);
+        }
     }
+    return last_s;
 }
 
 static uint64_t updated_s(struct store_view *view,
                           const struct web_atom_entry *entry)
 {
-    const struct store_chain *whole = entry->chain;
-    struct update update = {view, entry->changed_s};
+    const struct store_check *check = entry->check;
+    uint64_t last_s =
+        web_atom_later(entry->changed_s, last_event_s(view, check));
 
-    store_history_each(whole, note_event, &update);
-    for (size_t i = 0; i < whole->part_count; i++) {
-        store_history_each(whole->parts[i], note_event, &update);
+    for (size_t i = 0; i < check->part_count; i++) {
+        last_s = web_atom_later(last_s, last_event_s(view, check->parts[i]));
     }
-    return update.last_s != 0 ? update.last_s : whole->item.row->received_s;
+    return last_s != 0 ? last_s : check->item->row->received_s;
 }
 
 static void write_time(struct web_html *xml, const char *element,
@@ -79,23 +79,22 @@ static void write_time(struct web_html *xml, const char *element,
 static void write_name(struct web_html *xml, struct present_visit *visit,
                        const struct web_atom_entry *entry)
 {
-    const struct store_chain *chain = entry->chain;
+    const struct store_check *check = entry->check;
     const struct store_event *change = &entry->correction;
 
     WEB_HTML(xml, "<title>");
     if (change->kind == STORE_EVENT_NONE) {
-        web_atom_title(xml, visit, chain);
+        web_atom_title(xml, visit, check);
         WEB_HTML(xml, "</title>\n<id>assay:{}</id>\n",
-                 web_id(ASSAY_ID_CLAIM,
-                        &store_wordings_first(chain, chain)->item.id));
+                 web_id(ASSAY_ID_CLAIM, &check->first->item->id));
         return;
     }
     const bool is_removal = change->kind == STORE_EVENT_RETRACTED ||
                             change->kind == STORE_EVENT_WITHDRAWN;
 
-    web_event_words(xml, chain, change);
+    web_event_words(xml, check, change);
     WEB_HTML(xml, " ({}) – ", web_rater_name(xml, visit, change->of));
-    web_finding_title(xml, visit, chain);
+    web_finding_title(xml, visit, check);
     WEB_HTML(xml, "</title>\n<id>assay:{}:{}</id>\n",
              web_string(is_removal ? "retraction" : "correction"),
              web_id(change->version != NULL ? ASSAY_ID_VERDICT : ASSAY_ID_CLAIM,
@@ -105,27 +104,44 @@ static void write_name(struct web_html *xml, struct present_visit *visit,
 static void write_entry(struct web_html *xml, struct present_visit *visit,
                         const struct web_atom_entry *entry)
 {
-    const struct store_chain *chain = entry->chain;
+    const struct store_check *check = entry->check;
     const bool is_check = entry->correction.kind == STORE_EVENT_NONE;
     const struct store_event notice =
-        is_check ? store_notice_of(chain, NULL) : entry->correction;
+        is_check ? check->notice : entry->correction;
     const uint64_t last_s = updated_s(visit->view, entry);
-    const uint64_t first_s = is_check
-                                 ? store_date_in_list(chain, entry->published_s)
-                                 : notice.time_s;
+    const uint64_t first_s =
+        is_check ? store_check_date(check, entry->published_s) : notice.time_s;
 
     WEB_HTML(xml, "<entry>\n");
     write_name(xml, visit, entry);
     WEB_HTML(xml, "<link type='text/html' href='{/}claim/{}/'/>\n",
-             web_id(ASSAY_ID_CLAIM, &chain->shown->item.id));
+             web_id(ASSAY_ID_CLAIM, &check->statements->shown->item->id));
     write_time(xml, "published", first_s < last_s ? first_s : last_s);
     write_time(xml, "updated", last_s);
-    for (size_t i = 0; i < chain->claim.topics.count; i++) {
+    for (size_t i = 0; i < check->claim->topics.count; i++) {
         WEB_HTML(xml, "<category term='{}'/>\n",
-                 web_text(chain->claim.topics.items[i]));
+                 web_text(check->claim->topics.items[i]));
     }
-    web_atom_content(xml, visit, chain, &notice);
+    web_atom_content(xml, visit, check, &notice);
     WEB_HTML(xml, "</entry>\n");
+}
+
+/* A correction stands above the new rating of the desk that has made it. */
+static void write_for_its_desk(struct web_html *xml,
+                               struct present_visit *visit,
+                               struct web_atom_entry entry)
+{
+    const struct store_viewer readers = present_visit_readers(visit);
+    struct store_check *theirs = NULL;
+
+    if (entry.correction.kind != STORE_EVENT_NONE) {
+        xml->out->has_failed |=
+            store_check_read_for(&readers, entry.check, &entry.correction,
+                                 &theirs) != ASSAY_OK;
+    }
+    entry.check = theirs != NULL ? theirs : entry.check;
+    write_entry(xml, visit, &entry);
+    store_check_free(theirs);
 }
 
 static void write_head(struct web_html *xml, const struct web_call *call,
@@ -164,33 +180,6 @@ static void write_head(struct web_html *xml, const struct web_call *call,
 
 /* --- The feed of corrections */
 
-struct corrections {
-    const struct assay_id *team;
-    struct web_atom_entry of; /* The check whose history is read. */
-    struct assay_buffer entries;
-};
-
-static void add_correction(struct corrections *list,
-                           const struct store_event *event)
-{
-    const struct assay_authority *by = event->of->validity.authority;
-
-    if (by != NULL &&
-        (list->team == NULL || assay_id_equal(&by->team, list->team))) {
-        list->of.correction = *event;
-        SYSTEM_ARRAY_ADD(&list->entries, list->of);
-    }
-}
-
-static void note_correction(void *context, const struct store_event *event)
-{
-    if (event->kind >= STORE_EVENT_CHANGED &&
-        event->kind <= STORE_EVENT_RETRACTED && event->version->is_of_check &&
-        event->version->verdict->is_accepted) {
-        add_correction(context, event);
-    }
-}
-
 /* The newest first. */
 static int compare_corrections(const void *left, const void *right)
 {
@@ -206,26 +195,6 @@ static int compare_corrections(const void *left, const void *right)
         system_array_compare_u64(&b->of->row->lsn, &a->of->row->lsn);
 
     return order != 0 ? order : (int)b->kind - (int)a->kind;
-}
-
-/* A change of the claim has an entry unless a verdict's change came with it. */
-static void list_corrections(const struct web_atom_feed *feed,
-                             struct corrections *list)
-{
-    for (size_t i = 0; i < feed->count; i++) {
-        const struct store_chain *chain = feed->entries[i].chain;
-        const struct store_event last = store_notice_of(chain, NULL);
-
-        list->of = feed->entries[i];
-        store_history_each(chain, note_correction, list);
-        if ((last.kind == STORE_EVENT_REWORDED ||
-             last.kind == STORE_EVENT_WITHDRAWN) &&
-            list->of.correction.time_s < last.time_s) {
-            add_correction(list, &last);
-        }
-    }
-    (void)system_array_unique(&list->entries, sizeof(struct web_atom_entry),
-                              compare_corrections);
 }
 
 /* --- The answer */
@@ -253,7 +222,7 @@ static enum assay_err write_entries(struct web_call *call,
         WEB_HTML(&xml, "<subtitle>{unsound.left-out}</subtitle>\n");
     }
     for (size_t i = 0; i < count; i++) {
-        write_entry(&xml, call->visit, &entries[i]);
+        write_for_its_desk(&xml, call->visit, entries[i]);
     }
     return web_call_bytes(call, "application/atom+xml; charset=utf-8",
                           assay_bytes_of("</feed>\n"));
@@ -263,18 +232,25 @@ static enum assay_err write_corrections(struct web_call *call,
                                         const struct web_atom_feed *feed,
                                         const char *way_up)
 {
-    struct corrections list = {.team = feed->query.team};
+    struct assay_buffer entries = {0};
 
-    list_corrections(feed, &list);
-    const size_t count = list.entries.len / sizeof(struct web_atom_entry);
-    enum assay_err err = assay_buffer_err(&list.entries);
+    for (size_t at = 0; at < feed->count; at++) {
+        struct web_atom_entry entry = feed->entries[at];
+
+        for (size_t i = 0; i < entry.check->changes.count; i++) {
+            entry.correction = entry.check->changes.list[i];
+            SYSTEM_ARRAY_ADD(&entries, entry);
+        }
+    }
+    const size_t count = system_array_unique(
+        &entries, sizeof(struct web_atom_entry), compare_corrections);
+    enum assay_err err = assay_buffer_err(&entries);
 
     if (err == ASSAY_OK) {
-        err =
-            write_entries(call, feed, way_up, system_array_items(&list.entries),
-                          count < CORRECTIONS_MAX ? count : CORRECTIONS_MAX);
+        err = write_entries(call, feed, way_up, system_array_items(&entries),
+                            count < CORRECTIONS_MAX ? count : CORRECTIONS_MAX);
     }
-    assay_buffer_clear(&list.entries);
+    assay_buffer_clear(&entries);
     return err;
 }
 
@@ -282,12 +258,14 @@ static enum assay_err write_corrections(struct web_call *call,
  * has an entry only in the feed of a desk that has rated no other. */
 static bool has_own_entry(const struct web_atom_feed *feed,
                           const struct search_hits *hits,
-                          const struct store_chain *chain)
+                          const struct store_check *check)
 {
-    for (size_t i = 0; chain->shown != chain && i < hits->count; i++) {
+    for (size_t i = 0;
+         check->statements->shown != check->statements && i < hits->count;
+         i++) {
         if (feed->query.team == NULL ||
-            assay_id_equal(&hits->list[i].chain->item.id,
-                           &chain->shown->item.id)) {
+            assay_id_equal(&hits->list[i].check->item->id,
+                           &check->statements->shown->item->id)) {
             return false;
         }
     }
@@ -306,9 +284,9 @@ static enum assay_err write_hits(struct web_call *call,
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; !hits->is_similar && i < hits->count; i++) {
-        if (has_own_entry(feed, hits, hits->list[i].chain)) {
+        if (has_own_entry(feed, hits, hits->list[i].check)) {
             feed->entries[feed->count++] = (struct web_atom_entry){
-                .chain = hits->list[i].chain,
+                .check = hits->list[i].check,
                 .published_s = hits->list[i].published_s};
         }
     }
@@ -316,7 +294,7 @@ static enum assay_err write_hits(struct web_call *call,
 
     for (size_t i = 0; err == ASSAY_OK && !hits->is_similar && i < hits->count;
          i++) {
-        err = web_atom_add_shown(feed, hits->list[i].chain);
+        err = web_atom_add_shown(feed, hits->list[i].check);
     }
     call->response->is_partial = hits->is_behind;
     for (size_t i = 0; err == ASSAY_OK && i < sizeof(kinds) / sizeof(*kinds);
@@ -330,7 +308,7 @@ static enum assay_err write_hits(struct web_call *call,
                 : write_entries(call, feed, way_up, feed->entries, feed->count);
     }
     while (feed->count > hit_count) {
-        store_chain_free(feed->entries[--feed->count].chain);
+        store_check_free(feed->entries[--feed->count].check);
     }
     return err;
 }
@@ -358,7 +336,6 @@ static enum assay_err write_feed(struct web_call *call,
     if (query->standings == 0 && !is_corrected) {
         query->standings = SEARCH_STANDINGS_CHECKED;
     }
-    call->visit->listed_team = query->team;
     query->sort = SEARCH_SORT_NEWEST;
     query->is_corrected = query->with_erased = query->with_withdrawn =
         is_corrected;
@@ -382,7 +359,6 @@ static enum assay_err write_feed(struct web_call *call,
         web_call_refuse(call, "The search", "is too long. Use fewer words");
         err = ASSAY_OK;
     }
-    call->visit->listed_team = NULL;
     search_hits_free(hits);
     assay_buffer_clear(&feed.filters);
     return err;

@@ -10,11 +10,11 @@
 #include "protocol/record/earlier.h"
 #include "protocol/rules/joining.h"
 #include "store/chain/original.h"
-#include "store/chain/version_list.h"
+#include "store/chain/wordings.h"
 #include "store/damaged.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/wordings.h"
 #include "store/lists.h"
+#include "store/presented/read.h"
 #include "store/public/bearing.h"
 
 /* The newest retractions that are looked at, and as many of each other kind. */
@@ -22,34 +22,49 @@
 /* From a retraction over a sign-off and its verdict to the claim. */
 #define DEPTH_MAX 3
 
+/* Whether a record is of a feed's desk; of any, for a feed of all. */
+static bool is_listed(const struct store_item *item,
+                      const struct assay_id *team)
+{
+    return team == NULL ? item->validity.authority != NULL
+                        : store_item_is_by(item, team);
+}
+
+static enum assay_err read_check(const struct web_atom_feed *feed,
+                                 const struct assay_id *claim,
+                                 struct store_check **check_out)
+{
+    const struct store_check_options options = {.listed = feed->query.team,
+                                                .is_for_list = true};
+
+    return present_visit_check(feed->visit, claim, &options, check_out);
+}
+
 /* Whether subscribers may have an entry for a claim: it had a verdict, or has
  * lost the records that would tell, by a rewording or an erasure, or it stood
  * for its parts. */
-static bool was_in_feed(const struct store_chain *chain,
+static bool was_in_feed(const struct store_check *check,
                         const struct assay_id *team)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct assay_authority *by =
-            chain->verdicts[i].item.validity.authority;
+    const struct store_statement *own = check->statements;
 
-        if (chain->verdicts[i].is_published && by != NULL &&
-            (team == NULL || assay_id_equal(&by->team, team))) {
+    for (size_t i = 0; i < own->verdict_count; i++) {
+        if (own->verdicts[i].is_published &&
+            is_listed(&own->verdicts[i].item, team)) {
             return true;
         }
     }
-    bool may_have_lost = chain->item.body != STORE_BODY_HELD;
-    for (size_t i = 0; i < chain->link_count; i++) {
-        const struct store_chain_link *link = &chain->links[i];
+    bool may_have_lost = check->item->body != STORE_BODY_HELD;
+    for (size_t i = 0; i < check->link_count; i++) {
+        const struct store_link *link = &check->links[i];
 
         may_have_lost |= (link->relation == ASSAY_REL_REPLACES ||
                           link->relation == ASSAY_REL_PART_OF) &&
                          !link->is_outward;
     }
-    return (chain->has_retracted ||
-            (may_have_lost && chain->item.is_retracted)) &&
-           chain->item.validity.authority != NULL &&
-           (team == NULL ||
-            assay_id_equal(&chain->item.validity.authority->team, team));
+    return (check->statements->has_retracted ||
+            (may_have_lost && check->item->is_retracted)) &&
+           is_listed(check->item, team);
 }
 
 /* From a record that is on a claim, a verdict or a sign-off. */
@@ -77,37 +92,37 @@ static enum assay_err move_to_claim(struct store_view *view,
 }
 
 static bool has_entry(const struct web_atom_feed *feed,
-                      const struct store_chain *chain)
+                      const struct store_check *check)
 {
     for (size_t i = 0; i < feed->count; i++) {
-        if (assay_id_equal(&feed->entries[i].chain->shown->item.id,
-                           &chain->shown->item.id)) {
+        if (assay_id_equal(&feed->entries[i].check->statements->shown->item->id,
+                           &check->statements->shown->item->id)) {
             return true;
         }
     }
     return false;
 }
 
-static void put_entry(struct web_atom_feed *feed, struct store_chain *chain)
+static void put_entry(struct web_atom_feed *feed, struct store_check *check)
 {
-    const struct store_item *dated =
-        chain->verdict_count > 0 ? &chain->verdicts[0].item : &chain->item;
+    const struct store_item *dated = check->statements->verdict_count > 0
+                                         ? &check->statements->verdicts->item
+                                         : check->item;
 
     feed->entries[feed->count++] = (struct web_atom_entry){
-        .chain = chain, .published_s = store_date_of(dated).time_s};
+        .check = check, .published_s = store_date_of(dated).time_s};
 }
 
 enum assay_err web_atom_add_shown(struct web_atom_feed *feed,
-                                  const struct store_chain *chain)
+                                  const struct store_check *check)
 {
-    struct store_chain *shown = NULL;
+    struct store_check *shown = NULL;
 
-    if (has_entry(feed, chain)) {
+    if (has_entry(feed, check)) {
         return ASSAY_OK;
     }
     const enum assay_err err =
-        present_visit_chain(feed->visit, &chain->shown->item.id,
-                            &(struct store_chain_options){0}, &shown);
+        read_check(feed, &check->statements->shown->item->id, &shown);
 
     if (err == ASSAY_OK) {
         put_entry(feed, shown);
@@ -117,29 +132,31 @@ enum assay_err web_atom_add_shown(struct web_atom_feed *feed,
 
 /* Takes the chain over. */
 static enum assay_err add_entry(struct web_atom_feed *feed,
-                                struct store_chain *chain)
+                                struct store_check *check)
 {
-    if (chain->shown == chain && !has_entry(feed, chain)) {
-        put_entry(feed, chain);
+    if (check->statements->shown == check->statements &&
+        !has_entry(feed, check)) {
+        put_entry(feed, check);
         return ASSAY_OK;
     }
-    const enum assay_err err = web_atom_add_shown(feed, chain);
+    const enum assay_err err = web_atom_add_shown(feed, check);
 
-    store_chain_free(chain);
+    store_check_free(check);
     return err;
 }
 
 /* A joined check may have had an entry of its own, so only a wording stands for
  * a claim. Another desk's rewording must not fold two of the desk's checks. */
-static bool stands_for(const struct store_chain *entry,
+static bool stands_for(const struct store_check *entry,
                        const struct assay_id *id)
 {
-    for (size_t i = 0; i <= entry->joined_count; i++) {
-        const struct store_chain *claim = store_chain_at(entry, i);
+    for (size_t i = 0; i < entry->statement_count; i++) {
+        const struct store_statement *claim = &entry->statements[i];
 
-        if (assay_id_equal(&claim->item.id, id)) {
-            return claim->current == entry->current &&
-                   (claim->desk_states == 0 || claim->shown == entry->shown);
+        if (assay_id_equal(&claim->item->id, id)) {
+            return claim->is_wording &&
+                   (!claim->was_rated ||
+                    claim->shown == entry->statements->shown);
         }
     }
     return false;
@@ -149,63 +166,72 @@ static struct web_atom_entry *find_entry(struct web_atom_feed *feed,
                                          const struct assay_id *claim)
 {
     for (size_t i = 0; i < feed->count; i++) {
-        if (stands_for(feed->entries[i].chain, claim)) {
+        if (stands_for(feed->entries[i].check, claim)) {
             return &feed->entries[i];
         }
     }
     return NULL;
 }
 
-/* Whether a part had a verdict before it was one of a published whole. */
-static bool was_alone(struct store_view *view, const struct store_chain *part,
-                      const struct store_chain *whole)
+/* When the room got the record that published another; 0 if it has none. */
+static uint64_t published_lsn(struct store_view *view,
+                              const struct store_item *item)
 {
-    const struct store_chain *first = store_wordings_first(part, part);
     struct store_row row;
-    uint64_t lsn = 0;
 
-    if (store_view_by_id(
-            view, &store_wordings_first(whole, whole)->item.publication.by,
-            &row) == ASSAY_OK) {
-        lsn = row.lsn;
-    }
-    for (size_t i = 0; i < first->link_count; i++) {
-        if (first->links[i].relation == ASSAY_REL_PART_OF) {
-            lsn = web_atom_later(lsn, first->links[i].item.row->lsn);
+    return store_view_by_id(view, &item->publication.by, &row) == ASSAY_OK
+               ? row.lsn
+               : 0;
+}
+
+/* Whether a part had a verdict before it was one of a published whole. */
+static bool was_alone(struct store_view *view, const struct store_check *part,
+                      const struct store_check *whole)
+{
+    uint64_t lsn = published_lsn(view, whole->first->item);
+
+    for (size_t i = 0; part->first == part->statements && i < part->link_count;
+         i++) {
+        if (part->links[i].relation == ASSAY_REL_PART_OF) {
+            lsn = web_atom_later(lsn, part->links[i].item.row->lsn);
         }
     }
-    return part->version_count > 0 &&
-           store_view_by_id(view,
-                            &part->versions[0].verdict->item.publication.by,
-                            &row) == ASSAY_OK &&
-           row.lsn < lsn;
+    for (size_t i = 0; i < part->verdicts.count; i++) {
+        const uint64_t rated_lsn =
+            published_lsn(view, &part->verdicts.list[i]->item);
+
+        if (rated_lsn != 0 && rated_lsn < lsn) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Takes the chain over. The entry of a whole claim has its parts' ratings.
  * Subscribers may also have one of the part, from before the whole claim was
  * published, and that must not keep a rating which has changed. */
 static enum assay_err add_check(struct web_atom_feed *feed,
-                                struct store_chain *chain, bool is_correction)
+                                struct store_check *check, bool is_correction)
 {
     const struct search_asker asker = web_visit_asker(feed->visit);
-    struct store_chain *whole = NULL;
+    struct store_check *whole = NULL;
     enum assay_err err = ASSAY_OK;
 
     if (feed->query.is_split_once) {
-        err = search_whole_find(feed->visit->view, &asker, &feed->query, chain,
+        err = search_whole_find(feed->visit->view, &asker, &feed->query, check,
                                 &whole);
     }
     if (err != ASSAY_OK || (whole != NULL && is_correction &&
-                            !was_alone(feed->visit->view, chain, whole))) {
-        store_chain_free(chain);
+                            !was_alone(feed->visit->view, check, whole))) {
+        store_check_free(check);
     } else {
-        err = add_entry(feed, chain);
+        err = add_entry(feed, check);
     }
     if (err == ASSAY_OK && whole != NULL &&
-        find_entry(feed, &whole->item.id) == NULL) {
+        find_entry(feed, &whole->item->id) == NULL) {
         return add_entry(feed, whole);
     }
-    store_chain_free(whole);
+    store_check_free(whole);
     return err;
 }
 
@@ -221,24 +247,21 @@ struct change {
 static bool may_extend(const struct web_atom_feed *feed,
                        const struct store_item *link)
 {
-    const struct assay_authority *by = link->validity.authority;
-
-    return link->is_held && by != NULL && !link->is_waiting &&
-           assay_record_about(&link->row->record, ASSAY_REL_SAME_AS) != NULL &&
-           (feed->query.team == NULL ||
-            assay_id_equal(&by->team, feed->query.team));
+    return link->is_held && !link->is_waiting &&
+           is_listed(link, feed->query.team) &&
+           assay_record_about(&link->row->record, ASSAY_REL_SAME_AS) != NULL;
 }
 
 /* A filter may have let a claim out with the rating of one that it is joined
  * to, or was. Without a filter, the claim that was rated stands for both. */
 static bool was_extended(const struct web_atom_feed *feed,
                          const struct change *change,
-                         const struct store_chain *chain)
+                         const struct store_check *check)
 {
     bool was = change->parts_claims;
 
-    for (size_t i = 0; i < chain->link_count; i++) {
-        was |= may_extend(feed, &chain->links[i].item);
+    for (size_t i = 0; i < check->link_count; i++) {
+        was |= may_extend(feed, &check->links[i].item);
     }
     return was && (feed->filters.len > 0 || feed->query.team != NULL);
 }
@@ -259,52 +282,48 @@ static bool retracts_link(const struct web_atom_feed *feed,
  * verdict with it says so. */
 static bool is_told(const struct web_atom_feed *feed,
                     const struct change *change,
-                    const struct store_chain *chain)
+                    const struct store_check *check)
 {
-    const struct assay_authority *by = chain->item.validity.authority;
     const struct assay_id *team = feed->query.team;
 
     if (change->kind != ASSAY_KIND_TAKEDOWN ||
-        (chain->state != STORE_STATE_TAKEN_DOWN &&
-         chain->item.body == STORE_BODY_HELD)) {
-        return (change->is_shown || chain->has_retracted) &&
-               (was_in_feed(chain, team) || was_extended(feed, change, chain));
+        (check->state != STORE_STATE_TAKEN_DOWN &&
+         check->item->body == STORE_BODY_HELD)) {
+        return (change->is_shown || check->statements->has_retracted) &&
+               (was_in_feed(check, team) || was_extended(feed, change, check));
     }
-    return chain->item.body == STORE_BODY_HELD &&
-           !store_chain_has(chain, &change->claim) && by != NULL &&
-           (team == NULL || assay_id_equal(&by->team, team));
+    return check->item->body == STORE_BODY_HELD &&
+           !store_check_has(check, &change->claim) &&
+           is_listed(check->item, team);
 }
 
 static enum assay_err add_subject(struct web_atom_feed *feed,
                                   const struct change *change,
                                   const struct assay_id *claim)
 {
-    const struct store_chain_options options = {0};
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     bool has_passed = true;
 
     if (find_entry(feed, claim) != NULL) {
         return ASSAY_OK;
     }
-    enum assay_err err =
-        present_visit_chain(feed->visit, claim, &options, &chain);
+    enum assay_err err = read_check(feed, claim, &check);
 
     if (err == ASSAY_OK && feed->filters.len > 0) {
-        err = web_filters_once_passed(&feed->query, chain, &has_passed);
+        err = web_filters_once_passed(&feed->query, check, &has_passed);
     }
-    if (err == ASSAY_OK && has_passed && is_told(feed, change, chain) &&
-        !store_wordings_is_dropped_later(chain) &&
-        !store_wordings_is_left_behind(chain)) {
-        return add_check(feed, chain, change->kind == ASSAY_KIND_VERDICT);
+    if (err == ASSAY_OK && has_passed && is_told(feed, change, check) &&
+        !check->is_dropped_later && !check->is_left_behind) {
+        return add_check(feed, check, change->kind == ASSAY_KIND_VERDICT);
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return assay_allow_not_found(err);
 }
 
-static bool has_changed_basis(const struct store_chain *chain)
+static bool has_changed_basis(const struct store_check *check)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+    for (size_t i = 0; i < check->statements->verdict_count; i++) {
+        const struct store_verdict *verdict = &check->statements->verdicts[i];
 
         if (verdict->is_current &&
             (assay_basis_has_changed(&verdict->item.basis) ||
@@ -332,9 +351,9 @@ static enum assay_err bring_back(struct web_atom_feed *feed,
         err == ASSAY_OK ? find_entry(feed, &row.record.id) : NULL;
 
     if (entry != NULL &&
-        (has_changed_basis(entry->chain) || entry->chain->has_withheld ||
-         entry->chain->part_count > 0 || change.parts_claims ||
-         was_extended(feed, &change, entry->chain))) {
+        (has_changed_basis(entry->check) || entry->check->has_withheld ||
+         entry->check->part_count > 0 || change.parts_claims ||
+         was_extended(feed, &change, entry->check))) {
         entry->changed_s = web_atom_later(entry->changed_s, change.time_s);
     }
     return assay_allow_not_found(store_fence_end(&fence, err));

@@ -4,7 +4,7 @@
 #define ASSAY_WEB_API_ATOM_CHANGES_H
 
 #include "../room/search.h"
-#include "store/fact_check/history.h"
+#include "store/presented/read.h"
 
 #define WEB_ATOM_ENTRIES_MAX 50
 
@@ -14,7 +14,7 @@ static inline uint64_t web_atom_later(uint64_t a_s, uint64_t b_s)
 }
 
 struct web_atom_entry {
-    struct store_chain *chain;
+    struct store_check *check;
     uint64_t published_s;
     uint64_t
         changed_s; /* When a basis, part or link changed: no event tells. */
@@ -35,7 +35,7 @@ struct web_atom_feed {
  * feed has one. The caller frees the new entry's chain. */
 ASSAY_MUST_CHECK
 enum assay_err web_atom_add_shown(struct web_atom_feed *feed,
-                                  const struct store_chain *chain);
+                                  const struct store_check *check);
 
 /* A feed reader keeps an entry that merely disappears. So the newest changes of
  * a kind bring their checks back, also those whose words were erased. */

@@ -2,8 +2,6 @@
 #include "atom_words.h"
 
 #include "../html/finding.h"
-#include "../html/original.h"
-#include "../html/verdict_walk.h"
 #include "formats/input/reasons.h"
 
 /* The claim's page has the rest. */
@@ -15,10 +13,7 @@ static void begin_verdict(struct web_html *xml, struct present_visit *visit,
                           const struct store_item *item)
 {
     WEB_HTML(xml, "<p><strong>{}: {}</strong>",
-             web_rater_name(xml, visit, item),
-             item->word.len > 0
-                 ? web_name(item->word)
-                 : web_word("rating", assay_rating_name(item->rating)));
+             web_rater_name(xml, visit, item), web_rating_word(item));
 }
 
 static void end_verdict(struct web_html *xml,
@@ -35,40 +30,37 @@ static void end_verdict(struct web_html *xml,
 }
 
 static void write_parts(struct web_html *xml, struct present_visit *visit,
-                        const struct store_chain *whole)
+                        const struct store_check *check)
 {
-    for (size_t i = 0; i < whole->part_count; i++) {
+    for (size_t i = 0; i < check->part_count; i++) {
         WEB_HTML(xml, "<p dir='auto'><a href='{/}claim/{}/'>",
-                 web_id(ASSAY_ID_CLAIM, &whole->parts[i]->item.id));
-        web_atom_title(xml, visit, whole->parts[i]);
+                 web_id(ASSAY_ID_CLAIM, &check->parts[i]->item->id));
+        web_atom_title(xml, visit, check->parts[i]);
         WEB_HTML(xml, "</a></p>\n");
     }
 }
 
 /* What is true comes first. The brackets keep the rating away from it. */
 void web_atom_title(struct web_html *xml, struct present_visit *visit,
-                    const struct store_chain *chain)
+                    const struct store_check *check)
 {
-    const struct store_chain_verdict *of = web_finding_headline(visit, chain);
+    const struct store_verdict *of = check->headline;
 
     if (of == NULL) {
-        web_finding_news(xml, visit, chain);
+        web_finding_news(xml, visit, check);
         return;
     }
     WEB_HTML(xml, "{} (",
              web_excerpt(of->verdict.headline, WEB_HEADLINE_LEN_MAX));
-    web_finding_news(xml, visit, chain);
+    web_finding_news(xml, visit, check);
     WEB_HTML(xml, ")");
 }
 
 void web_atom_content(struct web_html *xml, struct present_visit *visit,
-                      const struct store_chain *whole,
+                      const struct store_check *check,
                       const struct store_event *notice)
 {
-    struct web_verdict_walk walk = {
-        .whole = whole, .first = web_rater_lead(visit, whole).verdict};
-    struct web_original original;
-    const bool has_original = web_original_find(visit, whole, &original);
+    const struct store_lender *lender = check->lender;
     size_t count = 0;
 
     WEB_HTML(
@@ -76,37 +68,37 @@ void web_atom_content(struct web_html *xml, struct present_visit *visit,
         "<content type='xhtml'><div xmlns='http://www.w3.org/1999/xhtml'>\n");
     if (notice->kind != STORE_EVENT_NONE) {
         WEB_HTML(xml, "<p dir='auto'><strong>");
-        web_event_words(xml, whole, notice);
+        web_event_words(xml, check, notice);
         WEB_HTML(xml, "</strong> {}</p>\n",
                  web_excerpt(notice->text, RATIONALE_LEN_MAX));
     }
-    while (count < VERDICTS_MAX && web_verdict_next_current(&walk)) {
-        const struct store_item *item = &walk.verdict->item;
+    for (size_t i = 0; count < VERDICTS_MAX && i < check->current.count; i++) {
+        const struct store_verdict *verdict = check->current.list[i];
 
-        if (!web_verdict_is_unsettled(&walk) &&
-            !(has_original &&
-              assay_id_equal(&item->id, &original.verdict.id))) {
-            begin_verdict(xml, visit, item);
-            web_rater_write_other_speaker(xml, &walk);
-            end_verdict(xml, store_words_of(walk.verdict));
+        if (!verdict->is_unsettled &&
+            (lender == NULL ||
+             !assay_id_equal(&verdict->item.id, &lender->verdict.id))) {
+            begin_verdict(xml, visit, &verdict->item);
+            web_rater_write_other_speaker(xml, verdict);
+            end_verdict(xml, store_words_of(verdict));
             count++;
         }
     }
-    if (has_original) {
-        web_original_notice(xml, visit, &original);
-        begin_verdict(xml, visit, &original.verdict);
-        web_original_statement(xml, whole, &original);
-        end_verdict(xml, &original.verdict.verdict);
+    if (lender != NULL) {
+        web_lender_write_notice(xml, visit, lender);
+        begin_verdict(xml, visit, &lender->verdict);
+        web_lender_write_statement(xml, lender);
+        end_verdict(xml, &lender->verdict.verdict);
     }
-    walk = (struct web_verdict_walk){.whole = whole};
-    while (count++ < VERDICTS_MAX && web_verdict_next_related(&walk)) {
+    for (size_t i = 0; count++ < VERDICTS_MAX && i < check->related.count;
+         i++) {
         WEB_HTML(xml, "<p>{claim.related-check} ");
-        web_rater_write_related(xml, visit, &walk);
+        web_rater_write_related(xml, visit, check->related.list[i]);
         WEB_HTML(xml, "</p>\n");
     }
-    if (web_verdicts_have_unsettled(whole)) {
+    if (check->has_unsettled) {
         WEB_HTML(xml, "<p>{claim.unsettled}</p>\n");
     }
-    write_parts(xml, visit, whole);
+    write_parts(xml, visit, check);
     WEB_HTML(xml, "</div></content>\n");
 }

@@ -7,15 +7,15 @@
 
 #include "../html/html.h"
 #include "present/readers/visit.h"
-#include "store/fact_check/history.h"
+#include "store/presented/read.h"
 
 /* The text of the title. */
 void web_atom_title(struct web_html *xml, struct present_visit *visit,
-                    const struct store_chain *chain);
+                    const struct store_check *check);
 
 /* The whole content element. It begins with the notice, if that has a kind. */
 void web_atom_content(struct web_html *xml, struct present_visit *visit,
-                      const struct store_chain *whole,
+                      const struct store_check *check,
                       const struct store_event *notice);
 
 #endif

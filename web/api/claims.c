@@ -29,38 +29,38 @@ static size_t read_after(struct web_call *call, uint64_t after_out[AFTER_MAX])
 enum assay_err web_api_chain(struct web_call *call)
 {
     uint64_t after[AFTER_MAX] = {0};
-    const struct store_chain_options options = {
+    const struct store_check_options options = {
         .page_max = (uint32_t)web_call_limit(call, 50),
         .after = after,
         .after_count = read_after(call, after),
         .finds_witnesses = true};
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
 
     if (call->is_refused) {
         return ASSAY_OK;
     }
     enum assay_err err =
-        present_visit_chain(call->visit, &call->id, &options, &chain);
+        present_visit_check(call->visit, &call->id, &options, &check);
 
-    if (err == ASSAY_OK && chain->after_unknown != 0) {
+    if (err == ASSAY_OK && check->after_unknown != 0) {
         web_call_refuse(call, "after",
                         "must be a number from a _next field of this chain");
     } else if (err == ASSAY_OK) {
-        present_chain_dump(chain, &call->response->body);
+        present_chain_dump(check, &call->response->body);
         err = web_call_bytes(call, "application/json", assay_bytes_of(""));
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return err;
 }
 
 /* A proof may lack the text of a linked claim, but none of its own check. */
 static enum assay_err find_check(struct web_call *call)
 {
-    struct store_chain *chain = NULL;
-    const enum assay_err err = present_visit_chain(
-        call->visit, &call->id, &(struct store_chain_options){0}, &chain);
+    struct store_check *check = NULL;
+    const enum assay_err err = present_visit_check(
+        call->visit, &call->id, &(struct store_check_options){0}, &check);
 
-    store_chain_free(chain);
+    store_check_free(check);
     return err;
 }
 

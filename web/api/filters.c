@@ -103,49 +103,49 @@ static void look_at_record(struct past *past, const struct store_item *item)
 }
 
 /* A verdict whose words are gone may have had any rating. */
-static void look_at_verdict(struct past *past, const struct store_chain *chain,
+static void look_at_verdict(struct past *past, const struct store_statement *on,
                             const struct store_item *verdict)
 {
     const enum assay_rating rating =
         verdict->rating != 0 ? verdict->rating : past->query->rating;
 
     past->has_verdict |=
-        search_query_admits(past->query, &chain->claim, verdict, rating);
+        search_query_admits(past->query, on->claim, verdict, rating);
     past->verdict_count++;
     look_at_record(past, verdict);
 }
 
-static enum assay_err look_at_chain(struct past *past,
-                                    const struct store_chain *chain)
+static enum assay_err look_at_statement(struct past *past,
+                                        const struct store_statement *on)
 {
     struct search_keywords keywords = {.count = 0};
     struct search_fields fields;
 
-    search_fields_of(&chain->item.row->record, &fields);
+    search_fields_of(&on->item->row->record, &fields);
     if (search_pattern_rejects(&past->pattern, &fields)) {
         return ASSAY_OK;
     }
-    look_at_record(past, &chain->item);
-    for (size_t i = 0; i < chain->place_count; i++) {
-        look_at_url(past, chain->places[i].about.url);
+    look_at_record(past, on->item);
+    for (size_t i = 0; i < on->place_count; i++) {
+        look_at_url(past, on->places[i].about.url);
     }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        look_at_record(past, &chain->sources[i].item);
-        look_at_url(past, chain->sources[i].place.about.url);
+    for (size_t i = 0; i < on->source_count; i++) {
+        look_at_record(past, &on->sources[i].item);
+        look_at_url(past, on->sources[i].place.about.url);
     }
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        look_at_verdict(past, chain, &chain->verdicts[i].item);
+    for (size_t i = 0; i < on->verdict_count; i++) {
+        look_at_verdict(past, on, &on->verdicts[i].item);
     }
-    if (chain->verdict_count == 0 &&
-        (chain->has_retracted || chain->item.is_retracted)) {
+    if (on->verdict_count == 0 &&
+        (on->has_retracted || on->item->is_retracted)) {
         /* The claim stands in for verdicts that the room no longer lists. */
-        look_at_verdict(past, chain, &chain->item);
+        look_at_verdict(past, on, on->item);
     }
     if (past->has_words) {
         return ASSAY_OK;
     }
     const enum assay_err err = search_keywords_count(
-        past->query->words, &chain->item.row->record, &keywords);
+        past->query->words, &on->item->row->record, &keywords);
 
     past->has_words = keywords.count > 0 && keywords.found == keywords.count;
     return err;
@@ -204,7 +204,7 @@ void web_filters_write(const struct web_call *call, struct assay_buffer *out)
 }
 
 enum assay_err web_filters_once_passed(const struct search_query *query,
-                                       const struct store_chain *whole,
+                                       const struct store_check *whole,
                                        bool *has_passed_out)
 {
     const bool is_address =
@@ -213,7 +213,7 @@ enum assay_err web_filters_once_passed(const struct search_query *query,
                         .url = is_address ? query->words : query->url};
 
     /* Nobody can tell any more what an erased claim was about. */
-    if (whole->item.body != STORE_BODY_HELD) {
+    if (whole->item->body != STORE_BODY_HELD) {
         *has_passed_out = true;
         return ASSAY_OK;
     }
@@ -222,12 +222,12 @@ enum assay_err web_filters_once_passed(const struct search_query *query,
 
     past.has_words = past.pattern.wanted_count == 0;
     past.has_url = past.url.len == 0;
-    for (size_t i = 0; err == ASSAY_OK && i <= whole->joined_count; i++) {
-        err = look_at_chain(&past, store_chain_at(whole, i));
+    for (size_t i = 0; err == ASSAY_OK && i < whole->statement_count; i++) {
+        err = look_at_statement(&past, &whole->statements[i]);
     }
     if (past.verdict_count == 0) {
         /* It may have had the rating of a claim that is no longer joined. */
-        look_at_verdict(&past, whole, &whole->item);
+        look_at_verdict(&past, whole->statements, whole->item);
     }
     if (err == ASSAY_OK) {
         err = assay_buffer_err(&past.pattern.scratch);

@@ -20,7 +20,7 @@ void web_filters_write(const struct web_call *call, struct assay_buffer *out);
  * retracted or erased. The team is not looked at. The errors of a search. */
 ASSAY_MUST_CHECK
 enum assay_err web_filters_once_passed(const struct search_query *query,
-                                       const struct store_chain *whole,
+                                       const struct store_check *whole,
                                        bool *has_passed_out);
 
 #endif

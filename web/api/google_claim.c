@@ -2,14 +2,13 @@
 #include "google_claim.h"
 
 #include "../html/rater.h"
-#include "../html/verdict_walk.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
 #include "present/json/chain.h"
 #include "protocol/date.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/state.h"
+#include "store/presented/read.h"
 #include "workflow/export/claimreview.h"
 
 #include <strings.h>
@@ -98,7 +97,7 @@ static struct assay_bytes site_of(struct assay_bytes url)
 
 /* From the verdict's ClaimReview, so that the two never differ. */
 static enum assay_err add_verdict(struct reviews *reviews,
-                                  const struct store_chain_verdict *verdict)
+                                  const struct store_verdict *verdict)
 {
     struct present_visit *visit = reviews->call->visit;
     const struct export_review_address address = {.room_url = visit->room->url};
@@ -127,7 +126,7 @@ static enum assay_err add_verdict(struct reviews *reviews,
 }
 
 static void add_reported(struct reviews *reviews,
-                         const struct store_chain_source *reported)
+                         const struct store_source *reported)
 {
     const struct assay_source *source = &reported->source;
     const struct store_date date = store_date_of(&reported->item);
@@ -151,20 +150,21 @@ static const struct assay_id *origin_of(const struct store_item *verdict)
 
 /* A check that several desks repeat is listed once: as the room's own, or else
  * as that of the desk that has made it. */
-static bool is_echo(const struct web_verdict_walk *at)
+static bool is_echo(const struct store_check *check,
+                    const struct store_verdict *verdict)
 {
-    const struct store_chain_verdict *lead = at->whole->summary.lead;
-    const struct store_item *item = &at->verdict->item;
-    struct web_verdict_walk walk = {.whole = at->whole};
+    const struct store_item *item = &verdict->item;
 
-    while (at->verdict != lead && at->whole->summary.applied.repeat_count > 0 &&
-           web_verdict_next_current(&walk)) {
-        const struct store_item *other = &walk.verdict->item;
+    for (size_t i = 0;
+         verdict != check->lead && check->applied.repeat_count > 0 &&
+         i < check->current.count;
+         i++) {
+        const struct store_verdict *other = check->current.list[i];
 
-        if (!web_verdicts_share_team(walk.verdict, at->verdict) &&
-            other->rating == item->rating &&
-            assay_id_equal(origin_of(other), origin_of(item)) &&
-            (walk.verdict == lead || walk.verdict->part == ASSAY_PART_CHECK)) {
+        if (!store_items_share_team(&other->item, item) &&
+            other->item.rating == item->rating &&
+            assay_id_equal(origin_of(&other->item), origin_of(item)) &&
+            (other == check->lead || !store_verdict_is_repeat(other))) {
             return true;
         }
     }
@@ -172,62 +172,59 @@ static bool is_echo(const struct web_verdict_walk *at)
 }
 
 /* The claim whose words and speaker go with a verdict; NULL to leave it out. */
-static const struct store_chain *statement_of(const struct reviews *reviews,
-                                              const struct web_verdict_walk *at)
+static const struct store_statement *
+statement_of(const struct reviews *reviews, const struct store_check *check,
+             const struct store_verdict *verdict)
 {
-    const struct store_chain *whole = at->whole;
-    const struct store_chain *claim = at->chain;
+    const struct store_statement *on = verdict->on;
 
-    if (!present_verdict_counts(at->verdict) || web_verdict_is_unsettled(at)) {
+    if (!verdict->counts || verdict->is_unsettled) {
         return NULL;
     }
-    if (at->verdict->applies && !web_rater_has_other_speaker(at)) {
-        return reviews->site.len == 0 && is_echo(at) ? NULL : whole;
+    if (verdict->is_beside && verdict->other_speaker == NULL) {
+        return reviews->site.len == 0 && is_echo(check, verdict)
+                   ? NULL
+                   : check->statements;
     }
     /* Each of the desk's own checks is a hit by itself. */
-    const bool is_listed =
-        whole->summary.is_own && !claim->is_own && claim->desk_states != 0;
+    const bool is_listed = check->is_own && !on->is_own && on->was_rated;
     const bool is_misattributed =
-        !assay_bytes_equal(claim->claim.speaker, claim->current->claim.speaker);
+        !assay_bytes_equal(on->claim->speaker, on->newest->claim->speaker);
 
-    return (at->verdict->applies ||
-            store_state_is_related(whole, claim, at->verdict)) &&
-                   !is_listed && !is_misattributed &&
-                   store_item_is_live(&claim->item)
-               ? claim
+    return (verdict->is_beside || verdict->is_related) && !is_listed &&
+                   !is_misattributed && store_item_is_live(on->item)
+               ? on
                : NULL;
 }
 
-/* Of a claim's verdicts and reported checks, those that go with a statement. */
+/* Of the verdicts and reported checks on a claim, those that go with a
+ * statement. */
 static enum assay_err add_all(struct reviews *reviews,
-                              const struct store_chain *whole,
-                              const struct store_chain *chain,
-                              const struct store_chain *statement)
+                              const struct store_check *check,
+                              const struct store_statement *on,
+                              const struct store_statement *statement)
 {
-    const struct store_chain *reported_for = chain->is_own ? whole : chain;
+    const bool has_reported =
+        on->shares_ratings &&
+        (on->is_own ? check->statements : on) == statement;
     enum assay_err err = ASSAY_OK;
 
-    for (size_t i = 0; err == ASSAY_OK && i < chain->verdict_count; i++) {
-        const struct web_verdict_walk at = {
-            .whole = whole, .chain = chain, .verdict = &chain->verdicts[i]};
-
-        if (statement_of(reviews, &at) == statement) {
-            err = add_verdict(reviews, at.verdict);
+    for (size_t i = 0; err == ASSAY_OK && i < on->verdict_count; i++) {
+        if (statement_of(reviews, check, &on->verdicts[i]) == statement) {
+            err = add_verdict(reviews, &on->verdicts[i]);
         }
     }
-    for (size_t i = 0; chain->shares_ratings && reported_for == statement &&
-                       i < chain->source_count;
-         i++) {
-        if (chain->sources[i].is_check) {
-            add_reported(reviews, &chain->sources[i]);
+    for (size_t i = 0; has_reported && i < on->source_count; i++) {
+        if (on->sources[i].is_check) {
+            add_reported(reviews, &on->sources[i]);
         }
     }
     return err;
 }
 
 enum assay_err web_google_claim(struct web_call *call,
-                                const struct store_chain *whole,
-                                const struct store_chain *statement,
+                                const struct store_check *check,
+                                const struct store_statement *statement,
                                 struct assay_bytes site, json_t **claim_out)
 {
     struct fmt_doc *doc = &call->doc;
@@ -235,11 +232,11 @@ enum assay_err web_google_claim(struct web_call *call,
     enum assay_err err = ASSAY_OK;
 
     *claim_out = NULL;
-    for (size_t i = 0; err == ASSAY_OK && i <= whole->joined_count; i++) {
-        const struct store_chain *chain = store_chain_at(whole, i);
+    for (size_t i = 0; err == ASSAY_OK && i < check->statement_count; i++) {
+        const struct store_statement *on = &check->statements[i];
 
-        if (statement == whole || chain == statement) {
-            err = add_all(&reviews, whole, chain, statement);
+        if (statement == check->statements || on == statement) {
+            err = add_all(&reviews, check, on, statement);
         }
     }
     if (err != ASSAY_OK || json_array_size(reviews.list) == 0) {
@@ -248,11 +245,11 @@ enum assay_err web_google_claim(struct web_call *call,
     }
     json_t *claim = fmt_doc_object(doc);
 
-    put_text(doc, claim, "text", statement->claim.text);
+    put_text(doc, claim, "text", statement->claim->text);
     put_text(doc, claim, "claimant", store_speaker_of(statement));
-    if (statement->claim.said.len > 0) {
+    if (statement->claim->said.len > 0) {
         put_time(doc, claim, "claimDate",
-                 assay_date_seconds(statement->claim.said));
+                 assay_date_seconds(statement->claim->said));
     }
     fmt_doc_put(doc, claim, "claimReview", reviews.list);
     *claim_out = claim;

@@ -8,13 +8,13 @@
 
 #include "call.h"
 
-/* The reviews that go with the words and speaker of whole, or of a claim that
- * is joined to it. Has only the reviews of a site and its subdomains, unless
- * site is empty. *claim_out is NULL if no review is left. The view's errors. */
+/* The reviews that go with the words and speaker of one of a check's
+ * statements. Has only the reviews of a site and its subdomains, unless site is
+ * empty. *claim_out is NULL if no review is left. The view's errors. */
 ASSAY_MUST_CHECK
 enum assay_err web_google_claim(struct web_call *call,
-                                const struct store_chain *whole,
-                                const struct store_chain *statement,
+                                const struct store_check *check,
+                                const struct store_statement *statement,
                                 struct assay_bytes site, json_t **claim_out);
 
 #endif

@@ -96,11 +96,11 @@ static uint64_t read_page_size(struct web_call *call)
 }
 
 static enum assay_err take_claim(struct listing *listing,
-                                 const struct store_chain *whole,
-                                 const struct store_chain *statement)
+                                 const struct store_check *check,
+                                 const struct store_statement *statement)
 {
     json_t *claim = NULL;
-    const enum assay_err err = web_google_claim(listing->call, whole, statement,
+    const enum assay_err err = web_google_claim(listing->call, check, statement,
                                                 listing->site, &claim);
 
     if (claim == NULL) {
@@ -124,17 +124,17 @@ static enum assay_err take_claim(struct listing *listing,
 static enum assay_err take_hit(struct listing *listing,
                                const struct search_hit *hit)
 {
-    const struct store_chain *whole = hit->chain;
+    const struct store_check *check = hit->check;
     enum assay_err err = ASSAY_OK;
 
-    if (hit->closeness > SEARCH_CLOSE || whole->state == STORE_STATE_REPLACED ||
+    if (hit->closeness > SEARCH_CLOSE || check->state == STORE_STATE_REPLACED ||
         (hit->differences & SEARCH_DIFFERS_NEGATION) != 0) {
         return ASSAY_OK;
     }
     for (size_t i = 0;
-         err == ASSAY_OK && !listing->is_full && i <= whole->joined_count;
+         err == ASSAY_OK && !listing->is_full && i < check->statement_count;
          i++) {
-        err = take_claim(listing, whole, store_chain_at(whole, i));
+        err = take_claim(listing, check, &check->statements[i]);
     }
     return err;
 }

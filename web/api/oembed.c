@@ -14,7 +14,6 @@
 #include "../problem.h"
 #include "../query.h"
 #include "formats/url/split.h"
-#include "present/readers/current_wording.h"
 #include "protocol/reading/ascii.h"
 
 /* In pixels. The height fits a long claim with two verdicts. */
@@ -126,8 +125,8 @@ static enum assay_err answer(struct web_call *call, const struct target *target)
     const char *format = web_pairs_get(call->request->query, "format");
     const uint64_t width = at_most(call, "maxwidth", WIDTH);
     const uint64_t height = at_most(call, "maxheight", HEIGHT);
-    const struct store_chain_options options = {0};
-    struct store_chain *chain = NULL;
+    const struct store_check_options options = {.follows_wordings = true};
+    struct store_check *check = NULL;
 
     if (store_view_as_of(call->visit->view) != STORE_NOW) {
         web_call_refuse(call, "as_of", "does not apply to a card");
@@ -139,14 +138,14 @@ static enum assay_err answer(struct web_call *call, const struct target *target)
         web_problem(call->response, 501, "The only format is json.");
         return ASSAY_OK;
     }
-    enum assay_err err = present_current_wording_chain(
-        call->visit, &target->claim, &options, &chain);
+    enum assay_err err =
+        present_visit_check(call->visit, &target->claim, &options, &check);
     if (err == ASSAY_OK) {
-        err = chain->item.body == STORE_BODY_HELD
+        err = check->item->body == STORE_BODY_HELD
                   ? describe(call, target, width, height)
                   : ASSAY_E_NOT_FOUND;
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return err;
 }
 

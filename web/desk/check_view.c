@@ -8,9 +8,9 @@
 #include "present/readers/reports.h"
 #include "present/readers/shown.h"
 #include "protocol/kinds/ratings.h"
-#include "store/chain/markup.h"
 #include "store/delivery/cut_off.h"
-#include "store/public/check_chain.h"
+#include "store/presented/markup.h"
+#include "store/presented/read.h"
 #include "store/publish/same_verdict.h"
 #include "store/teams/profile.h"
 #include "workflow/export/claimreview.h"
@@ -26,35 +26,34 @@ static void add_notes(struct web_desk_call *call, const struct assay_id *on,
 }
 
 static void put_notes(struct web_desk_call *call,
-                      const struct store_chain *whole,
+                      const struct store_check *check,
                       const struct store_wordings *wordings)
 {
     json_t *notes = web_desk_list(call, call->out, "notes");
 
-    for (size_t at = whole->joined_count + 1; at-- > 0;) {
-        const struct store_chain *chain = store_chain_at(whole, at);
+    for (size_t at = check->statement_count; at-- > 0;) {
+        const struct store_statement *on = &check->statements[at];
 
-        if (assay_joining_index(&wordings->all, &chain->item.id) >=
+        if (assay_joining_index(&wordings->all, &on->item->id) >=
             wordings->all.count) {
             continue;
         }
-        for (size_t i = 0; i < chain->verdict_count; i++) {
-            add_notes(call, &chain->verdicts[i].item.id, notes);
+        for (size_t i = 0; i < on->verdict_count; i++) {
+            add_notes(call, &on->verdicts[i].item.id, notes);
         }
-        add_notes(call, &chain->item.id, notes);
+        add_notes(call, &on->item->id, notes);
     }
 }
 
 static enum assay_err add_keepable(struct web_desk_call *call,
-                                   const struct store_chain_verdict *verdict,
+                                   const struct store_verdict *verdict,
                                    json_t *list)
 {
     const struct store_item *item = &verdict->item;
     enum store_same_verdict answer = STORE_SAME_REMOVED;
     enum assay_err err = ASSAY_OK;
 
-    if (verdict->is_current && verdict->part != ASSAY_PART_NONE &&
-        web_desk_is_ours(call, &item->row->record)) {
+    if (verdict->is_current && web_desk_is_ours(call, &item->row->record)) {
         err = store_same_verdict_check(call->unmasked, &call->me.team,
                                        &item->id, &answer);
     }
@@ -69,19 +68,19 @@ static enum assay_err add_keepable(struct web_desk_call *call,
 }
 
 static enum assay_err put_keepable(struct web_desk_call *call,
-                                   const struct store_chain *whole)
+                                   const struct store_check *check)
 {
     json_t *list = web_desk_list(call, call->out, "keepable");
     enum assay_err err = ASSAY_OK;
 
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
+    for (size_t at = 0; at < check->statement_count; at++) {
+        const struct store_statement *on = &check->statements[at];
 
-        if (!chain->is_outdated && chain->shown == chain->current) {
+        if (!on->is_outdated && on->shown == on->newest) {
             continue;
         }
-        for (size_t i = 0; err == ASSAY_OK && i < chain->verdict_count; i++) {
-            err = add_keepable(call, &chain->verdicts[i], list);
+        for (size_t i = 0; err == ASSAY_OK && i < on->verdict_count; i++) {
+            err = add_keepable(call, &on->verdicts[i], list);
         }
     }
     return err;
@@ -133,7 +132,7 @@ static enum assay_err put_wordings(struct web_desk_call *call,
 
 /* A source that is a draft would be withheld, too. */
 static enum assay_err put_withheld(struct web_desk_call *call,
-                                   const struct store_chain *whole)
+                                   const struct store_check *check)
 {
     json_t *list = web_desk_list(call, call->out, "withheld_files");
     struct store_visibility room = {.ledger = call->desk->ledger,
@@ -141,15 +140,15 @@ static enum assay_err put_withheld(struct web_desk_call *call,
                                     .team = &call->me.team};
     char id[ASSAY_ID_TEXT_MAX];
 
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
+    for (size_t at = 0; at < check->statement_count; at++) {
+        const struct store_statement *on = &check->statements[at];
 
-        for (size_t i = 0; i < chain->source_count; i++) {
-            const struct store_place *place = &chain->sources[i].place;
+        for (size_t i = 0; i < on->source_count; i++) {
+            const struct store_place *place = &on->sources[i].place;
 
             if (present_shown_suits(place->place.show,
                                     place->about.media_type) &&
-                present_checked_file_of(&room, whole, place) ==
+                present_checked_file_of(&room, check, place) ==
                     PRESENT_CHECKED_PERHAPS) {
                 assay_id_format(ASSAY_ID_CAPTURE, place->capture->id.hash, id);
                 fmt_doc_add(&call->doc, list, json_string(id));
@@ -208,33 +207,31 @@ static enum assay_err find_wordings(struct web_desk_call *call,
 
 enum assay_err web_desk_chain(struct web_desk_call *call)
 {
-    const struct store_chain_options options = {.page_max = PAGE_MAX,
-                                                .check_captures = true,
-                                                .desk = &call->me.team,
-                                                .own_teams = call->counted.ids,
-                                                .own_team_count =
-                                                    call->counted.count};
-    struct store_chain *chain = NULL;
+    const struct store_check_options options = {.page_max = PAGE_MAX,
+                                                .check_captures = true};
+    struct store_viewer members = web_entries_viewer(call);
+    struct store_check *check = NULL;
     struct store_wordings wordings;
     enum assay_err err = find_wordings(call, &wordings);
 
+    members.ledger = call->desk->ledger;
     if (err == ASSAY_OK) {
-        err = store_check_chain(call->view, call->desk->ledger,
-                                &wordings.all.claims[0].id, &options, &chain);
+        err = store_check_read(&members, &wordings.all.claims[0].id, &options,
+                               &check);
     }
     if (err != ASSAY_OK) {
         return err;
     }
-    store_chain_find_all_markup(call->view, chain);
+    store_check_find_all_markup(call->view, check);
     json_decref(call->out);
-    call->out = present_chain_json(&call->doc, chain);
-    put_notes(call, chain, &wordings);
-    web_entries_put_waiting_parts(call, call->out, chain);
-    err = put_keepable(call, chain);
+    call->out = present_chain_json(&call->doc, check);
+    put_notes(call, check, &wordings);
+    web_entries_put_waiting_parts(call, call->out, check);
+    err = put_keepable(call, check);
     if (err == ASSAY_OK) {
-        err = put_withheld(call, chain);
+        err = put_withheld(call, check);
     }
-    store_chain_free(chain);
+    store_check_free(check);
     if (err == ASSAY_OK) {
         err = put_wordings(call, &wordings);
     }

@@ -9,9 +9,8 @@
 #include "protocol/rules/retraction.h"
 #include "store/chain/answer.h"
 #include "store/chain/wordings.h"
-#include "store/fact_check/state.h"
 #include "store/fact_check/whole.h"
-#include "store/public/check_chain.h"
+#include "store/presented/read.h"
 #include "store/public/cover.h"
 #include "store/refs.h"
 #include "workflow/takedown_reason.h"
@@ -36,7 +35,7 @@ struct waiting_list {
     json_t *list;
 };
 
-static json_t *whole(struct web_desk_call *call, struct store_row *row)
+static json_t *check(struct web_desk_call *call, struct store_row *row)
 {
     struct store_item item;
 
@@ -67,19 +66,19 @@ static bool move_to_claim(struct store_view *view, struct store_row *row)
     return true;
 }
 
-static void add_verdicts(struct web_desk_call *call,
-                         const struct store_chain *first,
-                         const struct store_chain *chain, json_t *list)
+static void put_verdicts(struct web_desk_call *call, json_t *entry,
+                         const struct store_check *check)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+    json_t *list = web_desk_list(call, entry, "verdicts");
 
-        if (verdict->is_current && verdict->part != ASSAY_PART_NONE) {
-            json_t *entry = web_entry(call, verdict->item.row);
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
 
-            fmt_doc_put_bool(&call->doc, entry, "applies",
-                             store_state_shows(first, chain, verdict));
-            fmt_doc_add(&call->doc, list, entry);
+        if (verdict->is_current && verdict->on->shares_ratings) {
+            json_t *one = web_entry(call, verdict->item.row);
+
+            fmt_doc_put_bool(&call->doc, one, "applies", verdict->is_beside);
+            fmt_doc_add(&call->doc, list, one);
         }
     }
 }
@@ -113,7 +112,7 @@ static void add_all_on(struct web_desk_call *call, const struct assay_id *on,
         if (json_array_size(list) >= NOTES_MAX) {
             (void)json_array_remove(list, 0);
         }
-        fmt_doc_add(&call->doc, list, whole(call, &row));
+        fmt_doc_add(&call->doc, list, check(call, &row));
     }
 }
 
@@ -175,7 +174,7 @@ static void add_waiting(void *context, const struct present_waiting *waiting)
                          !store_approvals_have(&waiting->approvals, &call->me));
     fmt_doc_put(&call->doc, entry, "sent_back",
                 web_note_find_sent_back(call->view, waiting->item.row, &remark)
-                    ? whole(call, &remark)
+                    ? check(call, &remark)
                     : json_null());
     fmt_doc_add(&call->doc, to->list, entry);
 }
@@ -234,10 +233,10 @@ json_t *web_entry_bytes(struct web_desk_call *call,
 json_t *web_entry(struct web_desk_call *call, struct store_row *row)
 {
     struct store_row claim = *row;
-    json_t *entry = whole(call, row);
+    json_t *entry = check(call, row);
 
     fmt_doc_put(&call->doc, entry, "claim",
-                move_to_claim(call->view, &claim) ? whole(call, &claim)
+                move_to_claim(call->view, &claim) ? check(call, &claim)
                                                   : json_null());
     return entry;
 }
@@ -314,43 +313,36 @@ void web_entries_put_takedowns(struct web_desk_call *call,
     call->doc.has_failed |= err != ASSAY_E_NOT_FOUND;
 }
 
-/* The first check of a desk that is not on Assay. */
-static json_t *elsewhere_of(struct web_desk_call *call,
-                            const struct store_chain *chain)
+struct store_viewer web_entries_viewer(const struct web_desk_call *call)
 {
-    for (size_t i = 0; i < chain->source_count; i++) {
-        if (chain->sources[i].is_check) {
-            return web_entry_of(call, &chain->sources[i].item.id);
-        }
-    }
-    return json_null();
+    return (struct store_viewer){.view = call->view,
+                                 .desk = &call->me.team,
+                                 .teams = call->counted.ids,
+                                 .team_count = call->counted.count};
 }
 
-json_t *web_entry_of_chain(struct web_desk_call *call,
-                           const struct store_chain *chain)
+json_t *web_entry_of_check(struct web_desk_call *call,
+                           const struct store_check *check)
 {
-    json_t *entry = web_entry(call, chain->item.row);
-    json_t *verdicts = web_desk_list(call, entry, "verdicts");
-
-    fmt_doc_put(&call->doc, entry, "standing",
-                present_standing_json(&call->doc, &chain->standing));
-    fmt_doc_put(&call->doc, entry, "elsewhere", elsewhere_of(call, chain));
-    fmt_doc_put_word(&call->doc, entry, "check_state",
-                     store_state_name(chain->state));
-    fmt_doc_put(&call->doc, entry, "lead",
-                present_lead_json(&call->doc, chain));
-    web_entry_put_hidden(call, entry, &chain->item.id);
-    add_verdicts(call, chain, chain, verdicts);
-    for (size_t i = 0; i < chain->joined_count; i++) {
-        if (chain->joined[i].shares_ratings) {
-            add_verdicts(call, chain, &chain->joined[i], verdicts);
-        }
-    }
+    json_t *entry = web_entry(call, check->item->row);
     json_t *notes = web_desk_list(call, entry, "notes");
-    for (size_t i = chain->joined_count + 1; i-- > 0;) {
-        if (store_wordings_have(chain, store_chain_at(chain, i))) {
-            web_entries_add_notes(call, &store_chain_at(chain, i)->item.id,
-                                  notes);
+
+    fmt_doc_put(
+        &call->doc, entry, "standing",
+        present_standing_json(&call->doc, &check->statements->standing));
+    fmt_doc_put(&call->doc, entry, "elsewhere",
+                check->reported.count > 0
+                    ? web_entry_of(call, &check->reported.list[0]->item.id)
+                    : json_null());
+    fmt_doc_put_word(&call->doc, entry, "check_state",
+                     store_state_name(check->state));
+    fmt_doc_put(&call->doc, entry, "lead",
+                present_lead_json(&call->doc, check));
+    web_entry_put_hidden(call, entry, &check->item->id);
+    put_verdicts(call, entry, check);
+    for (size_t i = check->statement_count; i-- > 0;) {
+        if (check->statements[i].is_wording) {
+            web_entries_add_notes(call, &check->statements[i].item->id, notes);
         }
     }
     return entry;
@@ -359,27 +351,24 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
 json_t *web_entry_of_claim(struct web_desk_call *call,
                            const struct assay_id *claim)
 {
-    const struct store_chain_options options = {.desk = &call->me.team,
-                                                .own_teams = call->counted.ids,
-                                                .own_team_count =
-                                                    call->counted.count};
-    struct store_chain *chain = NULL;
+    const struct store_viewer members = web_entries_viewer(call);
+    const struct store_check_options options = {.is_for_list = true};
+    struct store_check *check = NULL;
 
-    if (store_check_chain(call->view, NULL, claim, &options, &chain) !=
-        ASSAY_OK) {
+    if (store_check_read(&members, claim, &options, &check) != ASSAY_OK) {
         call->doc.has_failed = true;
         return NULL;
     }
-    json_t *entry = web_entry_of_chain(call, chain);
+    json_t *entry = web_entry_of_check(call, check);
     json_t *parts = web_desk_list(call, entry, "parts");
 
-    for (size_t i = 0; i < chain->part_count; i++) {
+    for (size_t i = 0; i < check->part_count; i++) {
         fmt_doc_add(&call->doc, parts,
-                    web_entry_of_chain(call, chain->parts[i]));
+                    web_entry_of_check(call, check->parts[i]));
     }
-    web_entries_put_waiting_parts(call, entry, chain);
+    web_entries_put_waiting_parts(call, entry, check);
     put_whole(call, entry, claim);
-    store_chain_free(chain);
+    store_check_free(check);
     return entry;
 }
 
@@ -417,7 +406,7 @@ void web_entries_add_draft(struct web_desk_call *call,
         }
     }
     if (newest.lsn != 0) {
-        fmt_doc_add(&call->doc, list, whole(call, &newest));
+        fmt_doc_add(&call->doc, list, check(call, &newest));
     }
 }
 
@@ -517,7 +506,7 @@ void web_entries_put_rewordings(struct web_desk_call *call,
                 assay_joining_index(&wordings->all, old) <
                     wordings->all.count &&
                 (web_entry_is_live(call, &row) || still_replaces(call, &row))) {
-                fmt_doc_add(&call->doc, list, whole(call, &row));
+                fmt_doc_add(&call->doc, list, check(call, &row));
             }
         }
         call->doc.has_failed |= assay_allow_not_found(err) != ASSAY_OK;
@@ -541,16 +530,16 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
 }
 
 void web_entries_put_waiting_parts(struct web_desk_call *call, json_t *object,
-                                   const struct store_chain *whole)
+                                   const struct store_check *check)
 {
     struct store_wordings wordings;
 
-    for (size_t i = 0; i < whole->part_count; i++) {
+    for (size_t i = 0; i < check->part_count; i++) {
         json_t *part = json_array_get(json_object_get(object, "parts"), i);
         struct waiting_list to = {call, &wordings,
                                   web_desk_list(call, part, "waiting")};
         enum assay_err err =
-            web_entries_wordings(call, &whole->parts[i]->item.id, &wordings);
+            web_entries_wordings(call, &check->parts[i]->item->id, &wordings);
 
         if (err == ASSAY_OK) {
             err = present_waiting_on(call->view, &wordings, add_waiting, &to);

@@ -7,7 +7,8 @@
 #define ASSAY_WEB_DESK_ENTRIES_H
 
 #include "call.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
+#include "store/presented/read.h"
 
 /* A whole record, with the claim that it bears on. */
 json_t *web_entry(struct web_desk_call *call, struct store_row *row);
@@ -19,9 +20,12 @@ json_t *web_entry_bytes(struct web_desk_call *call,
 /* An entry by id; JSON's null if the record is not held. */
 json_t *web_entry_of(struct web_desk_call *call, const struct assay_id *id);
 
+/* The desk's members, for store_check_read. They get no saved files. */
+struct store_viewer web_entries_viewer(const struct web_desk_call *call);
+
 /* A claim with its standing, its current verdicts and the desk's notes. */
-json_t *web_entry_of_chain(struct web_desk_call *call,
-                           const struct store_chain *chain);
+json_t *web_entry_of_check(struct web_desk_call *call,
+                           const struct store_check *check);
 
 /* The same by the id of a claim that is held, with its parts. */
 json_t *web_entry_of_claim(struct web_desk_call *call,
@@ -77,7 +81,7 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
 
 /* Gives each object in the list "parts" what waits on that part of a chain. */
 void web_entries_put_waiting_parts(struct web_desk_call *call, json_t *object,
-                                   const struct store_chain *whole);
+                                   const struct store_check *check);
 
 /* As web_entries_put_waiting, for readers' open reports. */
 enum assay_err web_entries_put_reports(struct web_desk_call *call,

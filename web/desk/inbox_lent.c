@@ -5,7 +5,6 @@
 
 #include "present/readers/visit.h"
 #include "protocol/rules/joining.h"
-#include "store/chain/version_list.h"
 #include "store/chain/wordings.h"
 #include "store/damaged.h"
 #include "store/desk/stale_causes.h"
@@ -26,16 +25,14 @@ struct search {
 };
 
 /* The joined claim that has the desk's own rating; or NULL. */
-static const struct store_chain *find_rated(const struct store_chain *whole,
-                                            const struct assay_id *desk)
+static const struct store_statement *find_rated(const struct store_check *check,
+                                                const struct assay_id *desk)
 {
-    for (size_t i = 0; i < whole->version_count; i++) {
-        const struct store_version *version = &whole->versions[i];
-        const enum assay_part part = version->verdict->part;
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
 
-        if (store_version_is_by(version, desk) &&
-            (part == ASSAY_PART_CHECK || part == ASSAY_PART_REPEAT)) {
-            return version->wording;
+        if (verdict->counts && store_item_is_by(&verdict->item, desk)) {
+            return verdict->on;
         }
     }
     return NULL;
@@ -44,28 +41,28 @@ static const struct store_chain *find_rated(const struct store_chain *whole,
 static enum assay_err add_if_lent(struct search *search,
                                   const struct assay_id *claim)
 {
-    const struct store_chain_options options = {.is_for_list = true,
+    const struct store_check_options options = {.is_for_list = true,
                                                 .spares_sources = true};
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     enum assay_err err =
-        present_visit_chain(&search->visit, claim, &options, &chain);
+        present_visit_check(&search->visit, claim, &options, &check);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    if ((chain->has_too_many_joined ||
-         chain->joined_count > ASSAY_JOINED_MAX) &&
+    if ((check->has_too_many_joined ||
+         check->statement_count > ASSAY_JOINED_MAX + 1) &&
         ++search->crowded_count > CROWDED_MAX) {
-        store_bearing_name(&search->skipped, &chain->item.row->record);
+        store_bearing_name(&search->skipped, &check->item->row->record);
         store_bearing_spread(&search->skipped);
     }
-    if (chain->summary.has_lent && chain->state == STORE_STATE_NONE) {
-        const struct store_chain *rated =
-            find_rated(chain, &search->call->me.team);
+    if (check->has_lent && check->state == STORE_STATE_NONE) {
+        const struct store_statement *rated =
+            find_rated(check, &search->call->me.team);
         const struct web_inbox_item item = {
             .kind = WEB_INBOX_LENT,
-            .order = chain->item.row->lsn,
-            .subject = rated != NULL ? rated->item.id : *claim,
+            .order = check->item->row->lsn,
+            .subject = rated != NULL ? rated->item->id : *claim,
             .claim = *claim,
             .known_as = claim,
             .is_quiet = true,
@@ -76,7 +73,7 @@ static enum assay_err add_if_lent(struct search *search,
             search->inbox, &item,
             (struct assay_bytes){item.subject.hash, ASSAY_ID_SIZE});
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return err;
 }
 

@@ -4,7 +4,6 @@
 #include "present/readers/visit.h"
 #include "protocol/record/envelope.h"
 #include "store/chain/wordings.h"
-#include "store/fact_check/sources.h"
 #include "store/lists.h"
 #include "store/memo.h"
 #include "store/public/visibility.h"
@@ -121,22 +120,20 @@ static void save(struct search *search, const struct assay_buffer *stored)
     assay_buffer_clear(&memo);
 }
 
-static bool shows(const struct store_chain *chain, const struct assay_id *id)
+static bool shows(const struct store_check *check, const struct assay_id *id)
 {
-    struct store_source_walk walk = {.whole = chain};
+    const struct store_verdict *verdict = store_check_find(check, id);
 
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (assay_id_equal(&chain->verdicts[i].item.id, id)) {
-            return chain->verdicts[i].is_current;
+    if (verdict != NULL) {
+        return verdict->is_current;
+    }
+    for (size_t i = 0; i < check->sources.count; i++) {
+        if (assay_id_equal(&check->sources.list[i]->item.id, id)) {
+            return store_item_is_live(&check->sources.list[i]->item);
         }
     }
-    while (store_source_next(&walk)) {
-        if (assay_id_equal(&walk.source->item.id, id)) {
-            return store_item_is_live(&walk.source->item);
-        }
-    }
-    return assay_id_equal(&chain->item.id, id) &&
-           store_item_is_live(&chain->item);
+    return assay_id_equal(&check->item->id, id) &&
+           store_item_is_live(check->item);
 }
 
 static enum assay_err add_if_shown(struct present_visit *visit,
@@ -149,18 +146,18 @@ static enum assay_err add_if_shown(struct present_visit *visit,
                                   .order = row->lsn,
                                   .subject = row->record.id,
                                   .is_quiet = true};
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     enum assay_err err = store_wordings_public(
         visit->visibility->view, on != NULL ? on : &item.subject, &item.claim);
 
     if (err == ASSAY_OK) {
-        err = present_visit_chain(visit, &item.claim,
-                                  &(struct store_chain_options){0}, &chain);
+        err = present_visit_check(visit, &item.claim,
+                                  &(struct store_check_options){0}, &check);
     }
-    if (err == ASSAY_OK && shows(chain, &item.subject)) {
+    if (err == ASSAY_OK && shows(check, &item.subject)) {
         err = web_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return assay_allow_not_found(err);
 }
 

@@ -2,11 +2,9 @@
 #include "news.h"
 
 #include "entries.h"
-#include "present/json/chain.h"
 #include "protocol/rules/holding.h"
 #include "search/query/unsettled.h"
 #include "store/fact_check/history.h"
-#include "store/public/check_chain.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -100,24 +98,24 @@ static bool differ(enum assay_rating ours, enum assay_rating theirs)
 
 /* What a chain says of another team's verdict and of the desk. */
 struct reading {
-    const struct store_chain_verdict *theirs;
-    const struct store_chain_verdict *ours;
-    const struct store_chain *claim;
+    const struct store_verdict *theirs;
+    const struct store_verdict *ours;
+    const struct store_statement *claim;
 };
 
 static void find_ours(const struct web_desk_call *call,
-                      const struct store_chain *claim, struct reading *reading)
+                      const struct store_statement *claim,
+                      struct reading *reading)
 {
     if (reading->claim == NULL && !claim->is_replaced &&
-        !claim->item.is_retracted &&
-        web_desk_is_ours(call, &claim->item.row->record)) {
+        !claim->item->is_retracted &&
+        web_desk_is_ours(call, &claim->item->row->record)) {
         reading->claim = claim;
     }
     for (size_t i = 0; i < claim->verdict_count; i++) {
-        const struct store_chain_verdict *one = &claim->verdicts[i];
+        const struct store_verdict *one = &claim->verdicts[i];
 
-        if (present_verdict_counts(one) &&
-            web_desk_is_ours(call, &one->item.row->record)) {
+        if (one->counts && web_desk_is_ours(call, &one->item.row->record)) {
             reading->ours = one;
             reading->claim = claim;
         }
@@ -127,10 +125,10 @@ static void find_ours(const struct web_desk_call *call,
 static void add_reading(struct news *news, const struct store_row *unmoved,
                         const struct reading *reading)
 {
-    const struct store_chain_verdict *ours = reading->ours;
+    const struct store_verdict *ours = reading->ours;
     struct web_news item = {.verdict = reading->theirs->item.id,
                             .unmoved = unmoved->record.id,
-                            .claim = reading->claim->item.id,
+                            .claim = reading->claim->item->id,
                             .has_own = ours != NULL};
 
     if (ours != NULL) {
@@ -146,7 +144,8 @@ static void add_reading(struct news *news, const struct store_row *unmoved,
 
 /* Adds other teams' verdicts on one claim of a chain. */
 static void add_theirs(struct news *news, const struct assay_id *id,
-                       const struct store_chain *claim, struct reading reading)
+                       const struct store_statement *claim,
+                       struct reading reading)
 {
     for (size_t i = 0; i < claim->verdict_count; i++) {
         const struct store_row *row = claim->verdicts[i].item.row;
@@ -154,14 +153,10 @@ static void add_theirs(struct news *news, const struct assay_id *id,
             assay_record_about(&row->record, ASSAY_REL_ON);
 
         reading.theirs = &claim->verdicts[i];
-        if (present_verdict_counts(reading.theirs) &&
-            row->record.body.data != NULL && on != NULL &&
-            assay_id_equal(on, id) &&
+        if (reading.theirs->counts && row->record.body.data != NULL &&
+            on != NULL && assay_id_equal(on, id) &&
             !web_desk_is_ours(news->call, &row->record)) {
-            add_reading(
-                news,
-                store_version_unmoved(reading.theirs->entry)->verdict->item.row,
-                &reading);
+            add_reading(news, reading.theirs->unmoved->item.row, &reading);
         }
     }
 }
@@ -183,27 +178,25 @@ static bool has_verdict_of_others(const struct web_desk_call *call,
 static enum assay_err look_at(struct news *news, const struct assay_id *claim)
 {
     struct web_desk_call *call = news->call;
-    const struct store_chain_options options = {.page_max = PAGE_MAX,
-                                                .desk = &call->me.team,
-                                                .own_teams = call->counted.ids,
-                                                .own_team_count =
-                                                    call->counted.count};
+    const struct store_check_options options = {.page_max = PAGE_MAX,
+                                                .is_for_list = true};
+    const struct store_viewer members = web_entries_viewer(call);
     struct reading reading = {NULL, NULL, NULL};
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
 
     if (!has_verdict_of_others(call, claim) || !may_concern_us(call, claim)) {
         return ASSAY_OK;
     }
-    enum assay_err err =
-        store_check_chain(call->view, NULL, claim, &options, &chain);
+    enum assay_err err = store_check_read(&members, claim, &options, &check);
 
-    for (size_t i = 0; err == ASSAY_OK && i <= chain->joined_count; i++) {
-        find_ours(call, store_chain_at(chain, i), &reading);
+    for (size_t i = 0; err == ASSAY_OK && i < check->statement_count; i++) {
+        find_ours(call, &check->statements[i], &reading);
     }
-    for (size_t i = 0; reading.claim != NULL && i <= chain->joined_count; i++) {
-        add_theirs(news, claim, store_chain_at(chain, i), reading);
+    for (size_t i = 0; reading.claim != NULL && i < check->statement_count;
+         i++) {
+        add_theirs(news, claim, &check->statements[i], reading);
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return err;
 }
 

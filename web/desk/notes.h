@@ -8,7 +8,7 @@
 
 #include "formats/text/json_writer.h"
 #include "store/acts/begin.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
 
 /* The value of a note of this type that the team has signed and not withdrawn.
  * The caller frees it. NULL for any other record. */

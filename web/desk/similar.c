@@ -12,7 +12,7 @@
 #include "search/query/hits.h"
 #include "search/similar/matches.h"
 #include "store/lists.h"
-#include "store/public/check_chain.h"
+#include "store/presented/read.h"
 
 /* Claims of one list that are compared, at a few milliseconds each. */
 #define CLAIMS_MAX 100
@@ -51,7 +51,7 @@ struct search_asker web_desk_asker(const struct web_desk_call *call)
 static json_t *entry_of_hit(struct web_desk_call *call,
                             const struct search_hit *hit)
 {
-    json_t *entry = web_entry_of_chain(call, hit->chain);
+    json_t *entry = web_entry_of_check(call, hit->check);
     const unsigned first = hit->differences & -hit->differences;
 
     fmt_doc_put_bool(&call->doc, entry, "is_likely", hit->is_likely);
@@ -68,18 +68,19 @@ static json_t *entry_of_hit(struct web_desk_call *call,
     fmt_doc_put(&call->doc, entry, "asked",
                 present_json_passage(&call->doc, &hit->asked));
     fmt_doc_put(&call->doc, entry, "original",
-                hit->original != NULL ? web_entry_of_chain(call, hit->original)
+                hit->original != NULL ? web_entry_of_check(call, hit->original)
                                       : json_null());
     return entry;
 }
 
 static bool concerns_us(const struct web_desk_call *call,
-                        const struct store_chain *chain)
+                        const struct store_check *check)
 {
-    bool is_ours = web_desk_is_ours(call, &chain->item.row->record);
+    bool is_ours = web_desk_is_ours(call, &check->item->row->record);
 
-    for (size_t i = 0; i < chain->verdict_count && !is_ours; i++) {
-        is_ours = web_desk_is_ours(call, &chain->verdicts[i].item.row->record);
+    for (size_t i = 0; i < check->statements->verdict_count && !is_ours; i++) {
+        is_ours = web_desk_is_ours(
+            call, &check->statements->verdicts[i].item.row->record);
     }
     return is_ours;
 }
@@ -92,7 +93,7 @@ static void add_hit(struct web_desk_call *call, const struct search_hit *hit,
     json_t *entry = entry_of_hit(call, hit);
 
     if (json_is_true(json_object_get(entry, "is_taken_down")) &&
-        !concerns_us(call, hit->chain)) {
+        !concerns_us(call, hit->check)) {
         json_decref(entry);
     } else {
         fmt_doc_add(&call->doc, list, entry);
@@ -131,8 +132,8 @@ static enum assay_err add_pair(struct web_desk_call *call,
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
     }
-    const bool is_ours = concerns_us(call, match.claim.chain);
-    if (is_ours || concerns_us(call, match.other->chain)) {
+    const bool is_ours = concerns_us(call, match.claim.check);
+    if (is_ours || concerns_us(call, match.other->check)) {
         json_t *pair = fmt_doc_object(&call->doc);
 
         fmt_doc_put(&call->doc, pair, is_ours ? "ours" : "theirs",
@@ -203,15 +204,12 @@ static void add_pictured(struct web_desk_call *call,
                          const struct assay_id *claim, json_t *list)
 {
     const struct search_asker asker = asker_of(call);
-    const struct store_chain_options options = {.desk = asker.desk,
-                                                .own_teams = asker.own_teams,
-                                                .own_team_count =
-                                                    asker.own_team_count};
-    struct search_hit hit = {.chain = NULL};
+    const struct store_viewer members = web_entries_viewer(call);
+    const struct store_check_options options = {.is_for_list = true};
+    struct search_hit hit = {.check = NULL};
 
-    if (store_check_chain(call->view, NULL, claim, &options, &hit.chain) ==
-            ASSAY_OK &&
-        search_original_find(call->view, &asker, hit.chain, &hit.original) ==
+    if (store_check_read(&members, claim, &options, &hit.check) == ASSAY_OK &&
+        search_original_find(call->view, &asker, hit.check, &hit.original) ==
             ASSAY_OK) {
         add_hit(call, &hit, list);
     } else {

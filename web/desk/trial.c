@@ -5,7 +5,7 @@
 #include "../html/messages.h"
 #include "../pages/answer.h"
 #include "present/effect/effect.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
 #include "write_records.h"
 
 /* How often other writers may get between a trial and its write. */

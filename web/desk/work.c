@@ -7,8 +7,7 @@
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/history.h"
-#include "store/fact_check/state.h"
+#include "store/presented/read.h"
 #include "store/refs.h"
 
 /* A call looks at so many checks at a time, until it has this many to list or
@@ -96,7 +95,7 @@ static bool has_hour(const struct web_desk_call *call,
 }
 
 static void note_verdict(struct facts *facts,
-                         const struct store_chain_verdict *verdict)
+                         const struct store_verdict *verdict)
 {
     const struct web_desk_call *call = facts->listing->call;
     const struct store_item *item = &verdict->item;
@@ -108,7 +107,7 @@ static void note_verdict(struct facts *facts,
     }
     facts->was_public |= item->publication.was_public;
     if (verdict->is_published && !item->is_waiting) {
-        facts->is_in[PUBLISHED] |= verdict->is_current;
+        facts->is_in[PUBLISHED] |= verdict->is_latest;
 
     } else if (store_stage_of(call->view, item->row, &stage) == ASSAY_OK &&
                !stage.is_dropped) {
@@ -117,27 +116,26 @@ static void note_verdict(struct facts *facts,
     }
 }
 
-static void note_wording(struct facts *facts, const struct store_chain *chain)
+static void note_wording(struct facts *facts,
+                         const struct store_statement *wording)
 {
     const struct web_desk_call *call = facts->listing->call;
 
-    note_item(facts, &chain->item);
-    note_notes(facts, &chain->item.id);
-    facts->is_in[SCHEDULED] |= has_hour(call, &chain->item.id);
-    for (size_t i = 0; i < chain->source_count; i++) {
-        note_item(facts, &chain->sources[i].item);
+    note_item(facts, wording->item);
+    note_notes(facts, &wording->item->id);
+    facts->is_in[SCHEDULED] |= has_hour(call, &wording->item->id);
+    for (size_t i = 0; i < wording->source_count; i++) {
+        note_item(facts, &wording->sources[i].item);
     }
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (web_desk_is_ours(call, &chain->verdicts[i].item.row->record)) {
-            note_verdict(facts, &chain->verdicts[i]);
+    for (size_t i = 0; i < wording->verdict_count; i++) {
+        if (web_desk_is_ours(call, &wording->verdicts[i].item.row->record)) {
+            note_verdict(facts, &wording->verdicts[i]);
         }
     }
 }
 
-static void note_event(void *context, const struct store_event *event)
+static void note_event(struct facts *facts, const struct store_event *event)
 {
-    struct facts *facts = context;
-
     facts->is_in[CORRECTED] |=
         (event->kind == STORE_EVENT_REWORDED ||
          event->kind == STORE_EVENT_CHANGED ||
@@ -147,24 +145,26 @@ static void note_event(void *context, const struct store_event *event)
 }
 
 static struct facts facts_of(const struct listing *listing,
-                             const struct store_chain *whole)
+                             const struct store_check *check)
 {
     struct facts facts = {.listing = listing,
                           .has_person = listing->key_count == 0};
     bool *is_in = facts.is_in;
 
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        if (store_wordings_have(whole, store_chain_at(whole, at))) {
-            note_wording(&facts, store_chain_at(whole, at));
+    for (size_t i = 0; i < check->statement_count; i++) {
+        if (check->statements[i].is_wording) {
+            note_wording(&facts, &check->statements[i]);
         }
     }
-    if (whole->state == STORE_STATE_WITHDRAWN ||
-        whole->item.validity.state != ASSAY_STANDS) {
+    if (check->state == STORE_STATE_WITHDRAWN ||
+        check->item->validity.state != ASSAY_STANDS) {
         memset(facts.is_in, 0, sizeof(facts.is_in));
         is_in[WITHDRAWN] = true;
         return facts;
     }
-    store_history_each(whole, note_event, &facts);
+    for (size_t i = 0; i < check->history.count; i++) {
+        note_event(&facts, &check->history.list[i]);
+    }
     is_in[WAITING] = is_in[WAITING] && !is_in[SCHEDULED];
     is_in[WITHDRAWN] = facts.was_public && !is_in[PUBLISHED];
     is_in[OPEN] = !is_in[WAITING] && !is_in[SCHEDULED] && !is_in[PUBLISHED] &&
@@ -173,13 +173,14 @@ static struct facts facts_of(const struct listing *listing,
 }
 
 static bool is_listed_wording(struct web_desk_call *call,
-                              const struct store_chain *chain)
+                              const struct store_check *check)
 {
-    const struct assay_id *claim = &chain->item.id;
+    const struct store_statement *own = check->statements;
+    const struct assay_id *claim = &own->item->id;
     struct store_wordings wordings;
 
-    if (chain->shown != chain->current) {
-        return chain->shown == chain;
+    if (own->shown != own->newest) {
+        return own->shown == own;
     }
     return web_entries_wordings(call, claim, &wordings) == ASSAY_OK &&
            assay_id_equal(&wordings.current, claim);
@@ -206,20 +207,20 @@ static void add_hit(const struct listing *listing, const struct search_hit *hit,
                     json_t *list)
 {
     struct web_desk_call *call = listing->call;
-    const struct facts facts = facts_of(listing, hit->chain);
+    const struct facts facts = facts_of(listing, hit->check);
     bool has_state =
         listing->state == NULL || (wants_taken_down(listing) &&
-                                   is_taken_down(call, &hit->chain->item.id));
+                                   is_taken_down(call, &hit->check->item->id));
 
     for (size_t i = 0; i < STATES && !has_state; i++) {
         has_state =
             facts.is_in[i] && strcmp(listing->state, state_names[i]) == 0;
     }
     if (!has_state || !facts.has_person ||
-        !is_listed_wording(call, hit->chain)) {
+        !is_listed_wording(call, hit->check)) {
         return;
     }
-    json_t *entry = web_entry_of_chain(call, hit->chain);
+    json_t *entry = web_entry_of_check(call, hit->check);
     json_t *states = web_desk_list(call, entry, "states");
 
     for (size_t i = 0; i < STATES; i++) {
@@ -229,7 +230,7 @@ static void add_hit(const struct listing *listing, const struct search_hit *hit,
         }
     }
     fmt_doc_put_time(&call->doc, entry, "dated",
-                     store_date_in_list(hit->chain, hit->published_s));
+                     store_check_date(hit->check, hit->published_s));
     fmt_doc_add(&call->doc, list, entry);
 }
 

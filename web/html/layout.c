@@ -51,7 +51,7 @@ static void write_preview(struct web_page *page, const struct web_head *head)
                  "<meta property='og:site_name' content='{}'>\n"
                  "<meta property='og:type' content='website'>\n",
                  head->title, web_page_title(page));
-        web_preview_link(page, head->chain);
+        web_preview_link(page, head->check);
     }
     if (head->description.type != WEB_VALUE_END) {
         WEB_HTML(html,

@@ -9,7 +9,7 @@
 #include "../request.h"
 #include "html.h"
 #include "present/readers/visit.h"
-#include "store/chain/markup.h"
+#include "store/presented/markup.h"
 
 /* UTF-16 units in the search box: more would not fit into an address. */
 #define WEB_SEARCH_BOX_MAX 800
@@ -46,8 +46,8 @@ struct web_head {
     struct web_value description; /* For link previews; may be zeros. */
     const struct assay_id *team;  /* Whose feed to offer; NULL: the room's. */
     const struct assay_id *claim; /* Whose JSON to offer; may be NULL. */
-    const struct store_chain
-        *chain;       /* Whose finding a preview shows; or NULL. */
+    const struct store_check
+        *check;       /* Whose finding a preview shows; or NULL. */
     json_t *review;   /* A ClaimReview; may be NULL. */
     bool has_card;    /* The claim can be embedded. */
     bool is_unlisted; /* Not for search engines. */

@@ -66,7 +66,7 @@ static void find_version(struct web_page *page, struct plan *plan)
 }
 
 static void plan_init(struct plan *plan, struct web_page *page,
-                      const struct store_chain *chain)
+                      const struct store_check *check)
 {
     const struct assay_site *site = web_page_site(page);
     struct web_html plain = {.out = &plan->name,
@@ -75,25 +75,22 @@ static void plan_init(struct plan *plan, struct web_page *page,
 
     *plan = (struct plan){
         .card = {.logo = site->logo, .site_colour = site->colour}};
-    const struct web_finding finding = chain != NULL
-                                           ? web_finding_of(page->visit, chain)
-                                           : (struct web_finding){0};
 
     /* The site's name and logo must not stand above another desk's rating. */
-    if (finding.is_named && finding.desk_count > 0 &&
-        finding.lead.verdict == NULL) {
+    if (check != NULL && check->finding.is_named &&
+        check->finding.desk_count > 0 && check->lead == NULL) {
         plain.is_text_only = true;
         plan->card.logo = ASSAY_BYTES_NONE;
-        web_finding_desks(&plain, &finding);
+        web_finding_desks(&plain, page->visit, check);
     } else {
         WEB_HTML(&plain, "{}", web_page_title(page));
     }
     plan->card.site_name = assay_buffer_bytes(&plan->name);
-    if (chain != NULL) {
+    if (check != NULL) {
         plain.out = &plan->words;
-        web_finding_words(&plain, &finding);
+        web_finding_words(&plain, &check->finding);
         plan->card.finding.words = assay_buffer_bytes(&plan->words);
-        plan->card.finding.sign = web_finding_sign(&finding);
+        plan->card.finding.sign = web_finding_sign(&check->finding);
     }
     find_version(page, plan);
 }
@@ -261,27 +258,27 @@ const char *web_previews_missing(struct web_previews *previews)
     return missing;
 }
 
-bool web_preview_is_of(const struct store_chain *chain)
+bool web_preview_is_of(const struct store_check *check)
 {
-    return chain != NULL && chain->as_of_s == STORE_NOW &&
-           chain->item.body == STORE_BODY_HELD;
+    return check != NULL && check->as_of_s == STORE_NOW &&
+           check->item->body == STORE_BODY_HELD;
 }
 
-void web_preview_link(struct web_page *page, const struct store_chain *chain)
+void web_preview_link(struct web_page *page, const struct store_check *check)
 {
     struct web_html html = page->html;
     struct plan plan;
 
     /* Most makers of previews need a whole address. Without one, a picture for
      * each claim would only fill the folder. */
-    if (page->room->url == NULL || !web_preview_is_of(chain)) {
-        chain = NULL;
+    if (page->room->url == NULL || !web_preview_is_of(check)) {
+        check = NULL;
     }
     html.root = page->room->url != NULL ? page->room->url : html.root;
-    plan_init(&plan, page, chain);
+    plan_init(&plan, page, check);
     WEB_HTML(&html, "<meta property='og:image' content='{~}");
-    if (chain != NULL) {
-        WEB_HTML(&html, "claim/{}/", web_id(ASSAY_ID_CLAIM, &chain->item.id));
+    if (check != NULL) {
+        WEB_HTML(&html, "claim/{}/", web_id(ASSAY_ID_CLAIM, &check->item->id));
     } else {
         WEB_HTML(&html, WEB_LOOK_FOLDER);
     }
@@ -295,15 +292,15 @@ void web_preview_link(struct web_page *page, const struct store_chain *chain)
         "<meta name='twitter:card' content='summary_large_image'>\n",
         web_string(plan.version), web_digits(FMT_PICTURE_CARD_WIDTH),
         web_digits(FMT_PICTURE_CARD_HEIGHT), web_text(plan.card.finding.words),
-        web_string(chain != NULL ? " | " : ""), web_text(plan.card.site_name));
+        web_string(check != NULL ? " | " : ""), web_text(plan.card.site_name));
     plan_clear(&plan, page);
 }
 
-void web_preview_answer(struct web_page *page, const struct store_chain *chain)
+void web_preview_answer(struct web_page *page, const struct store_check *check)
 {
     struct plan plan;
 
-    plan_init(&plan, page, chain);
+    plan_init(&plan, page, check);
     page->response->media_type = "image/png";
     page->response->exposure = WEB_DATA;
     if (!recall(page->room->previews, plan.version, &page->response->body)) {

@@ -27,13 +27,13 @@ void web_previews_offer(struct web_previews *previews, const char *name,
 const char *web_previews_missing(struct web_previews *previews);
 
 /* Whether a claim has a picture of its own. */
-bool web_preview_is_of(const struct store_chain *chain);
+bool web_preview_is_of(const struct store_check *check);
 
 /* Writes the elements that name the picture of a claim, or with NULL the
  * neutral one. Nothing is drawn. */
-void web_preview_link(struct web_page *page, const struct store_chain *chain);
+void web_preview_link(struct web_page *page, const struct store_check *check);
 
 /* Answers with that picture, or with a built-in one if it can't be drawn. */
-void web_preview_answer(struct web_page *page, const struct store_chain *chain);
+void web_preview_answer(struct web_page *page, const struct store_check *check);
 
 #endif

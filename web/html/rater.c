@@ -12,6 +12,9 @@
 #define WORDS_LEN_MAX 240
 #define SPEAKERS_MAX 3
 
+/* The whole note stands at the original. */
+#define NOTE_LEN_MAX 500
+
 static bool has_namesake(struct present_visit *visit,
                          const struct assay_id *team, struct assay_bytes name)
 {
@@ -72,54 +75,12 @@ struct web_value web_rater_name(const struct web_html *html,
     return name_or_words(html, name);
 }
 
-struct web_value web_rater_own_name(const struct web_html *html,
-                                    struct present_visit *visit)
+struct web_value web_rater_name_of(const struct web_html *html,
+                                   struct present_visit *visit,
+                                   const struct assay_id *desk)
 {
-    const struct assay_id *desk = present_visit_desk(visit);
-    size_t count = 0;
-    const struct assay_id *teams = present_visit_teams(visit, &count);
-    const struct assay_bytes *names = present_visit_team_names(visit);
-
-    for (size_t i = 0; desk != NULL && names != NULL && i < count; i++) {
-        if (assay_id_equal(&teams[i], desk)) {
-            return name_or_words(html, names[i]);
-        }
-    }
-    return name_or_words(html, ASSAY_BYTES_NONE);
-}
-
-struct web_verdict_walk web_rater_lead(const struct present_visit *visit,
-                                       const struct store_chain *whole)
-{
-    struct web_verdict_walk lead = {.whole = whole};
-    struct web_verdict_walk walk = {.whole = whole};
-    const struct assay_id *team = visit->listed_team;
-
-    if (team == NULL || assay_id_equal(team, &whole->summary.desk)) {
-        lead.verdict = whole->summary.lead;
-        lead.chain = whole->summary.lead_claim;
-        return lead;
-    }
-    while (whole->state != STORE_STATE_WITHDRAWN &&
-           web_verdict_next_current(&walk)) {
-        if (!assay_id_equal(&walk.verdict->item.validity.authority->team,
-                            team)) {
-            continue;
-        }
-        if (web_verdict_is_unsettled(&walk) ||
-            (lead.verdict != NULL &&
-             lead.verdict->item.rating != walk.verdict->item.rating)) {
-            return (struct web_verdict_walk){.whole = whole};
-        }
-        lead = lead.verdict != NULL ? lead : walk;
-    }
-    return lead;
-}
-
-bool web_rater_has_other_speaker(const struct web_verdict_walk *at)
-{
-    return at->verdict != NULL &&
-           store_state_rated_speaker(at->whole, at->chain).len > 0;
+    return name_or_words(
+        html, web_rater_label(visit, desk, store_team_name(visit->view, desk)));
 }
 
 void web_rater_write_speaker(struct web_html *html,
@@ -136,16 +97,16 @@ void web_rater_write_speaker(struct web_html *html,
 }
 
 void web_rater_write_correction(struct web_html *html,
-                                const struct store_chain *claim)
+                                const struct store_statement *statement)
 {
-    const struct store_corrected *speaker = &claim->speaker;
+    const struct store_corrected *speaker = &statement->speaker;
 
     /* Readers can verify only the name in the check's current wording. */
     if (speaker->is_corrected) {
         WEB_HTML(html, " {}",
                  speaker->text.len > 0 &&
                          assay_bytes_equal(speaker->text,
-                                           claim->current->claim.speaker)
+                                           statement->newest->claim->speaker)
                      ? WEB_SAY("claim.speaker-is", web_name(speaker->text))
                      : web_word("claim.speaker-corrected", NULL));
     }
@@ -157,45 +118,45 @@ static struct web_value separator_of(const struct web_html *html)
 }
 
 static void write_rated_speaker(struct web_html *html,
-                                const struct store_chain *claim)
+                                const struct store_statement *rated)
 {
-    WEB_HTML(
-        html, "{}",
-        WEB_SAY("claim.rated-speaker", web_name(claim->shown->claim.speaker)));
-    web_rater_write_correction(html, claim->shown);
+    WEB_HTML(html, "{}",
+             WEB_SAY("claim.rated-speaker", web_name(rated->claim->speaker)));
+    web_rater_write_correction(html, rated);
 }
 
 void web_rater_write_other_speaker(struct web_html *html,
-                                   const struct web_verdict_walk *at)
+                                   const struct store_verdict *verdict)
 {
-    if (web_rater_has_other_speaker(at)) {
+    if (verdict->other_speaker != NULL) {
         WEB_HTML(html, "{}", separator_of(html));
-        write_rated_speaker(html, at->chain);
+        write_rated_speaker(html, verdict->other_speaker);
     }
 }
 
 void web_rater_write_other_speakers(struct web_html *html,
                                     struct present_visit *visit,
-                                    const struct store_chain *whole)
+                                    const struct store_check *check)
 {
-    struct web_verdict_walk walk = {.whole = whole};
     size_t count = 0;
 
-    while (count < SPEAKERS_MAX && web_verdict_next_current(&walk)) {
-        if (web_rater_has_other_speaker(&walk)) {
+    for (size_t i = 0; count < SPEAKERS_MAX && i < check->current.count; i++) {
+        const struct store_verdict *verdict = check->current.list[i];
+
+        if (verdict->other_speaker != NULL) {
             WEB_HTML(html, "{}{}: ", separator_of(html),
-                     web_rater_name(html, visit, &walk.verdict->item));
-            write_rated_speaker(html, walk.chain);
+                     web_rater_name(html, visit, &verdict->item));
+            write_rated_speaker(html, verdict->other_speaker);
             count++;
         }
     }
 }
 
 void web_rater_write_related(struct web_html *html, struct present_visit *visit,
-                             const struct web_verdict_walk *at)
+                             const struct store_verdict *verdict)
 {
-    const struct store_item *item = &at->verdict->item;
-    const struct assay_claim *claim = &store_state_readable(at->chain)->claim;
+    const struct store_item *item = &verdict->item;
+    const struct assay_claim *claim = verdict->on->readable->claim;
 
     web_rating_badge(html, item->rating, item->word);
     WEB_HTML(html, " ({}) <bdi lang='{}'>{}</bdi> · ",
@@ -203,5 +164,32 @@ void web_rater_write_related(struct web_html *html, struct present_visit *visit,
              claim->text.len > 0 ? web_excerpt(claim->text, WORDS_LEN_MAX)
                                  : web_word("text.gone", NULL));
     web_rater_write_speaker(html, claim);
-    web_rater_write_correction(html, at->chain);
+    web_rater_write_correction(html, verdict->on);
+}
+
+void web_lender_write_statement(struct web_html *html,
+                                const struct store_lender *lender)
+{
+    if (lender->difference.of_text) {
+        WEB_HTML(html, " – {verdict.wording} {}",
+                 web_excerpt(lender->statement.text, WORDS_LEN_MAX));
+    }
+    if (lender->difference.of_speaker) {
+        WEB_HTML(html, " – ");
+        web_rater_write_speaker(html, &lender->statement);
+    }
+}
+
+void web_lender_write_notice(struct web_html *html, struct present_visit *visit,
+                             const struct store_lender *lender)
+{
+    const struct store_original *change = lender->change;
+
+    if (change->notice != STORE_EVENT_NONE) {
+        WEB_HTML(html, "<p dir='auto'><b>{}: {}, {}</b> {}</p>",
+                 web_rater_name(html, visit, &lender->verdict),
+                 web_word("change", store_event_name(change->notice)),
+                 web_day(change->notice_s),
+                 web_excerpt(change->note, NOTE_LEN_MAX));
+    }
 }

@@ -8,7 +8,6 @@
 
 #include "html.h"
 #include "present/readers/visit.h"
-#include "verdict_walk.h"
 
 /* A desk's name. If the room has another desk of that name, the beginning of
  * its id follows; only the room's own desk never needs that. It lasts as long
@@ -22,18 +21,10 @@ struct web_value web_rater_name(const struct web_html *html,
                                 struct present_visit *visit,
                                 const struct store_item *item);
 
-/* The same for the desk whose room this is. */
-struct web_value web_rater_own_name(const struct web_html *html,
-                                    struct present_visit *visit);
-
-/* The verdict that leads: that of the desk whose list this is, or else that of
- * the room's desk. Its verdict is NULL if none does. */
-struct web_verdict_walk web_rater_lead(const struct present_visit *visit,
-                                       const struct store_chain *whole);
-
-/* Whether a desk has extended its verdict from a claim with another speaker,
- * who must then be named. */
-bool web_rater_has_other_speaker(const struct web_verdict_walk *at);
+/* The same for a desk that the room shows. */
+struct web_value web_rater_name_of(const struct web_html *html,
+                                   struct present_visit *visit,
+                                   const struct assay_id *desk);
 
 /* Writes "Claimed by Ada Roe · 1 May 2022". */
 void web_rater_write_speaker(struct web_html *html,
@@ -42,20 +33,30 @@ void web_rater_write_speaker(struct web_html *html,
 /* Write this after a claim's speaker: " (since corrected to Pete Example)", if
  * the claim's desk has done so. */
 void web_rater_write_correction(struct web_html *html,
-                                const struct store_chain *claim);
+                                const struct store_statement *statement);
 
-/* Writes " · Rated as claimed by Ada Roe", if there is such a speaker. */
+/* Writes " · Rated as claimed by Ada Roe", if the verdict is extended from a
+ * claim with another speaker. */
 void web_rater_write_other_speaker(struct web_html *html,
-                                   const struct web_verdict_walk *at);
+                                   const struct store_verdict *verdict);
 
 /* The same for the first few verdicts that apply, each after its desk. */
 void web_rater_write_other_speakers(struct web_html *html,
                                     struct present_visit *visit,
-                                    const struct store_chain *whole);
+                                    const struct store_check *check);
 
 /* Writes a verdict with all that it belongs to: "False (Coast Check) The pier
  * is for sale. · Claimed by Ada Roe". */
 void web_rater_write_related(struct web_html *html, struct present_visit *visit,
-                             const struct web_verdict_walk *at);
+                             const struct store_verdict *verdict);
+
+/* Writes the words and the speaker that a lender has rated, where the check has
+ * others, as plain text: " – On this wording: The pier is sold." */
+void web_lender_write_statement(struct web_html *html,
+                                const struct store_lender *lender);
+
+/* Writes its notice as a paragraph, if it has one. */
+void web_lender_write_notice(struct web_html *html, struct present_visit *visit,
+                             const struct store_lender *lender);
 
 #endif

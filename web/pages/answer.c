@@ -10,13 +10,12 @@
 #include "lists.h"
 #include "parts.h"
 #include "paste.h"
-#include "present/readers/current_wording.h"
 #include "protocol/text.h"
 #include "report.h"
 #include "saved.h"
 #include "search.h"
 #include "site_files.h"
-#include "store/chain/markup.h"
+#include "store/presented/markup.h"
 #include "taken_down.h"
 #include "team.h"
 #include "thread.h"
@@ -113,51 +112,52 @@ static bool turns_to_day(struct web_page *page)
     return true;
 }
 
-static struct store_chain *
-find_chain(struct web_page *page, struct assay_bytes text, uint32_t page_max)
+static struct store_check *
+find_check(struct web_page *page, struct assay_bytes text, uint32_t page_max)
 {
     const char *cursor = web_pairs_get(page->request->query, "after");
     uint64_t after = cursor != NULL ? strtoull(cursor, NULL, 10) : 0;
-    const struct store_chain_options options = {
+    const struct store_check_options options = {
         .page_max = page_max,
         .after = &after,
         .after_count = 1,
         .finds_witnesses = true,
         .keeps_past = true,
+        .follows_wordings = true,
     };
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     struct assay_id id;
     if (web_id_read(text, ASSAY_ID_CLAIM, &id)) {
-        web_page_is_ok(page, present_current_wording_chain(page->visit, &id,
-                                                           &options, &chain));
+        web_page_is_ok(page,
+                       present_visit_check(page->visit, &id, &options, &check));
     }
-    return chain;
+    return check;
 }
 
 static bool answer_claim(struct web_page *page, const struct path *path)
 {
-    struct store_chain *chain =
-        find_chain(page, path->steps[1], web_entries_max(page));
+    struct store_check *check =
+        find_check(page, path->steps[1], web_entries_max(page));
     struct assay_id id;
     bool is_found = true;
-    if (chain != NULL) {
-        store_chain_find_markup(web_page_quotes(page), chain, NULL);
+    if (check != NULL) {
+        store_check_find_markup(web_page_quotes(page), check, NULL);
     }
     if (has_step(path, 0, "card")) {
-        web_card_page(page, chain);
-    } else if (chain == NULL && present_visit_lacks_checks(page->visit)) {
+        web_card_page(page, check);
+    } else if (check == NULL && present_visit_lacks_checks(page->visit)) {
         /* A static file must replace the check's earlier page. */
         page->has_told_damage = true;
         web_page_notice(page, page->room->is_static ? 200 : 500, "unsound");
-    } else if (chain == NULL) {
+    } else if (check == NULL) {
         is_found = web_id_read(path->steps[1], ASSAY_ID_CLAIM, &id) &&
                    web_taken_down_page(page, &id);
     } else if (path->count == 3) {
-        web_report_page(page, chain);
+        web_report_page(page, check);
     } else if (!turns_to_day(page)) {
-        web_claim_page(page, chain);
+        web_claim_page(page, check);
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return is_found;
 }
 
@@ -185,11 +185,11 @@ static bool answer_evidence(struct web_page *page)
     if (name == NULL || strcmp(page->request->method, "GET") != 0) {
         return false;
     }
-    struct store_chain *chain = find_chain(page, claim, WEB_ENTRIES_ALL);
-    if (chain == NULL || !web_evidence_answer(page, chain, name)) {
+    struct store_check *check = find_check(page, claim, WEB_ENTRIES_ALL);
+    if (check == NULL || !web_evidence_answer(page, check, name)) {
         web_page_notice(page, 404, "missing");
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return true;
 }
 

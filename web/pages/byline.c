@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "byline.h"
 
-#include "../html/verdict_walk.h"
+#include "../html/finding.h"
 #include "protocol/reading/ascii.h"
 
 static void write_approvals(struct web_page *page,
-                            const struct store_chain_verdict *verdict)
+                            const struct store_verdict *verdict)
 {
     size_t named_count = 0;
     if (verdict->signoffs_count == 0) {
@@ -37,11 +37,11 @@ static void write_drafter(struct web_page *page, const struct store_item *draft)
 }
 
 void web_byline_write(struct web_page *page,
-                      const struct store_chain_verdict *verdict)
+                      const struct store_verdict *verdict)
 {
     struct web_html *html = &page->html;
     const struct store_item *item = &verdict->item;
-    const struct store_chain_verdict *credit = store_chain_credit(verdict);
+    const struct store_verdict *credit = store_verdict_credit(verdict);
     const struct store_item *author = &credit->item;
     const char *rating = assay_rating_name(verdict->verdict.rating);
     if (item->word.len > 0 && !assay_ascii_is(item->word, rating)) {

@@ -9,6 +9,6 @@
 
 /* Writes the words of one line, without an element around them. */
 void web_byline_write(struct web_page *page,
-                      const struct store_chain_verdict *verdict);
+                      const struct store_verdict *verdict);
 
 #endif

@@ -3,10 +3,9 @@
 
 #include "../html/finding.h"
 #include "../html/look.h"
-#include "../html/verdict_walk.h"
 #include "parts.h"
 #include "protocol/utf8.h"
-#include "store/fact_check/notice.h"
+#include "store/presented/read.h"
 
 /* With these, a card stays below 10 KB with its style and script. */
 #define CLAIM_LEN_MAX 300
@@ -14,12 +13,11 @@
 #define NAME_LEN_MAX 60
 
 static void write_verdict(struct web_page *page,
-                          const struct web_verdict_walk *walk)
+                          const struct store_verdict *verdict)
 {
     struct web_html *html = &page->html;
-    const struct store_chain_verdict *verdict = walk->verdict;
     const struct store_item *item = &verdict->item;
-    const struct store_event event = store_history_of(verdict->entry);
+    const struct store_event event = verdict->event;
     WEB_HTML(html, "<li><bdi>{}</bdi> ",
              web_excerpt(web_item_desk(page, item).bytes, NAME_LEN_MAX));
     web_rating_badge(html, verdict->verdict.rating,
@@ -36,14 +34,14 @@ static void write_verdict(struct web_page *page,
     } else {
         WEB_HTML(html, "{}", web_event_day(&event));
     }
-    if (verdict->part == ASSAY_PART_REPEAT) {
+    if (store_verdict_is_repeat(verdict)) {
         WEB_HTML(
             html, " · {}",
             WEB_SAY("verdict.repeats",
                     web_name(assay_utf8_prefix(
                         web_item_basis_desk(page, item).bytes, NAME_LEN_MAX))));
     }
-    web_rater_write_other_speaker(html, walk);
+    web_rater_write_other_speaker(html, verdict);
     if (item->dating == ASSAY_DATING_LATE ||
         event.of->dating == ASSAY_DATING_LATE) {
         WEB_HTML(html, " · <b>{card.late}</b>");
@@ -52,55 +50,58 @@ static void write_verdict(struct web_page *page,
 }
 
 /* What the lines of the verdicts don't tell. */
-static void write_change(struct web_html *html, const struct store_chain *chain,
-                         const struct store_event *event)
+static void write_changes(struct web_html *html,
+                          const struct store_check *check)
 {
+    const struct store_event *event = &check->notice;
+
     if (event->kind == STORE_EVENT_REWORDED ||
         event->kind == STORE_EVENT_WITHDRAWN ||
         event->kind == STORE_EVENT_BLACKED_OUT ||
         event->kind == STORE_EVENT_RETRACTED) {
         WEB_HTML(html, "<li><small><b>");
-        web_event_words(html, chain, event);
+        web_event_words(html, check, event);
+        WEB_HTML(html, "</b></small></li>\n");
+    }
+    if (check->part_notice.kind != STORE_EVENT_NONE) {
+        WEB_HTML(html, "<li><small><b>");
+        web_part_event_words(html, &check->part_notice);
         WEB_HTML(html, "</b></small></li>\n");
     }
 }
 
-static void write_check(struct web_page *page, const struct store_chain *chain)
+static void write_check(struct web_page *page, const struct store_check *check)
 {
     struct web_html *html = &page->html;
-    const struct web_finding finding = web_finding_of(page->visit, chain);
-    const struct store_event last = store_notice_of(chain, NULL);
-    struct web_verdict_walk walk = {.whole = chain,
-                                    .first = chain->summary.lead};
+    const struct store_other *dissent = &check->finding.dissent;
     size_t count = 0;
     WEB_HTML(html, "<h1 dir='auto'>");
-    web_part_rated(html, &finding, chain, CLAIM_LEN_MAX);
+    web_part_rated(page, check, check->finding.is_named, CLAIM_LEN_MAX);
     WEB_HTML(html, "</h1>\n<ul>");
-    while (web_verdict_next_current(&walk)) {
-        if (!web_verdict_is_unsettled(&walk) && count++ < DESKS_MAX) {
-            write_verdict(page, &walk);
+    for (size_t i = 0; i < check->current.count; i++) {
+        if (!check->current.list[i]->is_unsettled && count++ < DESKS_MAX) {
+            write_verdict(page, check->current.list[i]);
         }
     }
     if (count > DESKS_MAX) {
         WEB_HTML(html, "<li>{}</li>",
                  WEB_SAY("more.left", web_count(count - DESKS_MAX)));
     }
-    if (web_verdicts_have_unsettled(chain)) {
+    if (check->has_unsettled) {
         WEB_HTML(html, "<li>{claim.unsettled}</li>");
     }
-    if (finding.dissent.verdict != NULL &&
-        finding.dissent.agreement == WEB_DIFFERS) {
+    if (dissent->verdict != NULL && dissent->agreement == STORE_DIFFERS) {
         WEB_HTML(html, "<li>");
-        web_finding_dissent(html, &finding);
+        web_finding_other(html, page->visit, dissent);
         WEB_HTML(html, "</li>");
     }
-    write_change(html, chain, &last);
+    write_changes(html, check);
     WEB_HTML(html,
              "</ul><a href='{~}claim/{}/' target='_blank'>{card.more}</a>",
-             web_item_address(&chain->item));
+             web_item_address(check->item));
 }
 
-void web_card_page(struct web_page *page, const struct store_chain *chain)
+void web_card_page(struct web_page *page, const struct store_check *check)
 {
     struct web_html *html = &page->html;
     page->response->exposure = WEB_CARD;
@@ -115,8 +116,8 @@ void web_card_page(struct web_page *page, const struct store_chain *chain)
              "<p><small><b>{card.title}</b> · {}</small></p>\n"
              "<div id='card'>",
              web_page_title(page));
-    if (chain != NULL) {
-        write_check(page, chain);
+    if (check != NULL) {
+        write_check(page, check);
     } else if (present_visit_lacks_checks(page->visit)) {
         page->response->status = page->room->is_static ? 200 : 500;
         WEB_HTML(html, "<h1>{unsound.title}</h1>");

@@ -8,6 +8,6 @@
 #include "../html/layout.h"
 
 /* Without a chain, the card says that the check is gone. */
-void web_card_page(struct web_page *page, const struct store_chain *chain);
+void web_card_page(struct web_page *page, const struct store_check *check);
 
 #endif

@@ -8,25 +8,17 @@
 
 #include "../html/layout.h"
 
-/* More corrections than a check gets. The history has the rest. */
-#define WEB_NOTICES_MAX 10
-
 /* Whether a desk has two versions, the check's notices, and that of its parts.
  */
 void web_changes_write_at_top(struct web_page *page,
-                              const struct store_chain *whole);
+                              const struct store_check *check);
 
 /* The notices of a part, for its line on the page of its whole. */
 void web_changes_write_in_part(struct web_page *page,
-                               const struct store_chain *part);
+                               const struct store_check *part);
 
 /* The change that led to a verdict, with all of its note. */
 void web_changes_write_in_verdict(struct web_page *page,
-                                  const struct store_chain_verdict *verdict);
-
-/* Whether a notice above the page's article has this note. */
-bool web_changes_have_note(struct web_page *page,
-                           const struct store_chain *whole,
-                           struct assay_bytes note);
+                                  const struct store_verdict *verdict);
 
 #endif

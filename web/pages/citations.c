@@ -3,10 +3,10 @@
 
 #include "parts.h"
 #include "places.h"
-#include "store/fact_check/sources.h"
+#include "store/presented/read.h"
 
 static void write_citation(struct web_page *page,
-                           const struct store_chain_source *source)
+                           const struct store_source *source)
 {
     struct web_value id = web_item_address(&source->item);
     if (!store_item_is_live(&source->item)) {
@@ -25,17 +25,21 @@ static void write_citation(struct web_page *page,
     WEB_HTML(&page->html, "</a></li>\n");
 }
 
-void web_citations_write(struct web_page *page, const struct store_chain *whole,
+void web_citations_write(struct web_page *page, const struct store_check *check,
                          const struct store_item *citing)
 {
     const struct assay_record *record = &citing->row->record;
-    struct store_source_walk walk = {.whole = whole, .citing = record};
+
     if (assay_record_about(record, ASSAY_REL_CITES) == NULL) {
         return;
     }
     WEB_HTML(&page->html, "<ul class='sources' aria-label='{claim.sources}'>");
-    while (store_source_next(&walk)) {
-        write_citation(page, walk.source);
+    for (size_t i = 0; i < check->sources.count; i++) {
+        const struct store_source *source = check->sources.list[i];
+
+        if (assay_record_names(record, ASSAY_REL_CITES, &source->item.id)) {
+            write_citation(page, source);
+        }
     }
     WEB_HTML(&page->html, "</ul>\n");
 }

@@ -8,7 +8,7 @@
 
 #include "../html/layout.h"
 
-void web_citations_write(struct web_page *page, const struct store_chain *whole,
+void web_citations_write(struct web_page *page, const struct store_check *check,
                          const struct store_item *citing);
 
 #endif

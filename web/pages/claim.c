@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * An article (article.h) has its parts in this order:
+ * An article has its parts in this order:
  *
  * - the headline, the claim with its rating, the date and the byline;
  * - the notice of a correction, and the ratings of a few other desks;
@@ -14,9 +14,7 @@
 #include "claim.h"
 
 #include "../html/finding.h"
-#include "../html/verdict_walk.h"
 #include "../room/domain.h"
-#include "article.h"
 #include "basis.h"
 #include "claim_header.h"
 #include "claim_notices.h"
@@ -29,7 +27,7 @@
 #include "review.h"
 #include "sources.h"
 #include "store/chain/original.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
 #include "thread.h"
 #include "tools.h"
 #include "verdicts.h"
@@ -37,41 +35,39 @@
 #include "wordings.h"
 
 #define DESCRIPTION_LEN_MAX 280
-#define CONFIRMED_MAX 100
 
-static void begin(struct web_page *page, const struct store_chain *chain)
+static void begin(struct web_page *page, const struct store_check *check)
 {
     struct assay_buffer title = {0};
     struct assay_buffer summary = {0};
     struct web_html plain = {
         .out = &title, .language = page->html.language, .is_unescaped = true};
-    const struct store_chain_verdict *verdict =
-        web_finding_verdict(page->visit, chain);
-    web_finding_title(&plain, page->visit, chain);
+    const struct store_verdict *verdict = check->voice;
+    web_finding_title(&plain, page->visit, check);
     struct web_head head = {
         .title = web_text(assay_buffer_bytes(&title)),
-        .description = web_finding_unrated(chain),
-        .claim = &chain->item.id,
-        .chain = chain,
+        .description = web_finding_unrated(check),
+        .claim = &check->item->id,
+        .check = check,
         .has_card =
-            chain->as_of_s == STORE_NOW && chain->item.body == STORE_BODY_HELD,
-        .is_unlisted = chain->as_of_s != STORE_NOW || chain->item.is_retracted,
+            check->as_of_s == STORE_NOW && check->item->body == STORE_BODY_HELD,
+        .is_unlisted = check->as_of_s != STORE_NOW || check->item->is_retracted,
     };
     if (verdict != NULL) {
         fmt_reasons_summary(store_words_of(verdict), &summary);
     }
     if (summary.len == 0) {
-        web_basis_describe(page, chain, &summary);
+        web_basis_describe(page, check, &summary);
     }
     if (summary.len > 0) {
         head.description =
             web_excerpt(assay_buffer_bytes(&summary), DESCRIPTION_LEN_MAX);
-    } else if (verdict != NULL || chain->state == STORE_STATE_BASIS_CHANGED) {
+    } else if (verdict != NULL || check->state == STORE_STATE_BASIS_CHANGED) {
         head.description = web_word("verdict.stale", NULL);
-    } else if (web_finding_is_disputed(chain)) {
-        head.description = web_finding_dispute(chain);
+    } else if (check->is_disputed) {
+        head.description = web_finding_dispute(check);
     }
-    json_t *review = head.is_unlisted ? NULL : web_review_of(page, chain);
+    json_t *review = head.is_unlisted ? NULL : web_review_of(page, check);
     head.review = review;
     web_page_begin(page, &head);
     json_decref(review);
@@ -80,36 +76,28 @@ static void begin(struct web_page *page, const struct store_chain *chain)
 }
 
 /* Three verdicts fit across the page, two beside its rail. */
-static bool needs_full_width(struct web_page *page,
-                             const struct store_chain *chain)
+static bool needs_full_width(const struct store_check *check)
 {
-    struct web_verdict_walk walk = {.whole = chain};
-    size_t count = 0;
-    while (web_verdict_next_current(&walk)) {
-        count++;
-    }
-    return web_article_verdict(page, chain) == NULL &&
-           (count == 3 || count > 4);
+    return check->article == NULL &&
+           (check->current.count == 3 || check->current.count > 4);
 }
 
 static void write_finding(struct web_page *page,
-                          const struct store_chain *chain)
+                          const struct store_check *check)
 {
-    web_claim_header_write(page, chain);
-    web_places_write_picture(page, chain);
-    web_verdicts_write(page, chain);
+    web_claim_header_write(page, check);
+    web_places_write_picture(page, check);
+    web_verdicts_write(page, check);
 }
 
 static void write_objections(struct web_page *page,
-                             const struct store_chain *chain)
+                             const struct store_check *check)
 {
     struct web_section section =
         web_section_begin(page, "claim.objections", NULL);
-    for (size_t i = 0; i <= chain->joined_count; i++) {
-        const struct store_chain *wording = store_chain_at(chain, i);
-
-        if (store_wordings_have(chain, wording)) {
-            web_objections_write(page, chain, &wording->challenges);
+    for (size_t i = 0; i < check->statement_count; i++) {
+        if (check->statements[i].is_wording) {
+            web_objections_write(page, check, &check->statements[i].objections);
         }
     }
     web_section_end(page, &section);
@@ -117,37 +105,35 @@ static void write_objections(struct web_page *page,
 
 /* The verifier leaves out the sections "related" and "history". */
 static void write_background(struct web_page *page,
-                             const struct store_chain *chain)
+                             const struct store_check *check)
 {
-    web_related_write_parts(page, chain);
-    web_sources_write(page, chain);
-    web_places_write(page, chain);
-    web_verdicts_write_others(page, chain);
-    write_objections(page, chain);
-    web_verdicts_write_past(page, chain);
+    web_related_write_parts(page, check);
+    web_sources_write(page, check);
+    web_places_write(page, check);
+    web_verdicts_write_others(page, check);
+    write_objections(page, check);
+    web_verdicts_write_past(page, check);
     WEB_HTML(&page->html, "<section id='related'>");
-    web_thread_links(page, chain);
-    web_related_write(page, chain);
+    web_thread_links(page, check);
+    web_related_write(page, check);
     WEB_HTML(&page->html, "</section>\n"
                           "<section id='history'><h2>{history.title}</h2>\n");
-    web_history_write(page, chain);
-    web_wordings_write(page, chain);
+    web_history_write(page, check);
+    web_wordings_write(page, check);
     WEB_HTML(&page->html, "</section>\n");
-    web_verdicts_write_earlier(page, chain);
+    web_verdicts_write_earlier(page, check);
     if (!page->is_file) {
-        web_tools_write_check(page, chain);
+        web_tools_write_check(page, check);
     }
 }
 
 /* No proof has this, so it stands outside the part that readers can check. */
 static void write_confirmed(struct web_page *page,
-                            const struct store_chain *chain)
+                            const struct store_check *check)
 {
-    const struct store_chain_verdict *verdicts[CONFIRMED_MAX];
-    size_t count = web_verdict_teams(chain, CONFIRMED_MAX, verdicts);
     struct web_section section = web_section_begin(page, "team.about", "rows");
-    for (size_t i = 0; i < count; i++) {
-        const struct store_item *item = &verdicts[i]->item;
+    for (size_t i = 0; i < check->desks.count; i++) {
+        const struct store_item *item = &check->desks.list[i]->item;
         struct web_domain domain =
             web_domain_of(page->visit->view, &item->validity.authority->team);
         if (domain.confirmed_s != 0) {
@@ -159,38 +145,38 @@ static void write_confirmed(struct web_page *page,
     web_section_end(page, &section);
 }
 
-void web_claim_page(struct web_page *page, const struct store_chain *chain)
+void web_claim_page(struct web_page *page, const struct store_check *check)
 {
     const char *asked = page->path;
     char id[ASSAY_ID_TEXT_MAX];
     char path[sizeof("claim//") + ASSAY_ID_TEXT_MAX];
 
     /* At an earlier wording's address, the page still names its own. */
-    assay_id_format(ASSAY_ID_CLAIM, chain->item.id.hash, id);
+    assay_id_format(ASSAY_ID_CLAIM, check->item->id.hash, id);
     (void)snprintf(path, sizeof(path), "claim/%s/", id);
     page->path = path;
     web_witnesses_allow_rooms(page);
-    begin(page, chain);
-    web_claim_write(page, chain);
+    begin(page, check);
+    web_claim_write(page, check);
     web_page_end(page);
     page->path = asked;
 }
 
-void web_claim_write(struct web_page *page, const struct store_chain *chain)
+void web_claim_write(struct web_page *page, const struct store_check *check)
 {
-    web_claim_notices_write_state(page, chain);
-    if (needs_full_width(page, chain)) {
-        write_finding(page, chain);
+    web_claim_notices_write_state(page, check);
+    if (needs_full_width(check)) {
+        write_finding(page, check);
         WEB_HTML(&page->html, "<div class='columns'><div>\n");
     } else {
         WEB_HTML(&page->html, "<div class='columns'><div>\n");
-        write_finding(page, chain);
+        write_finding(page, check);
     }
-    write_background(page, chain);
+    write_background(page, check);
     WEB_HTML(&page->html, "</div>\n<aside>");
-    write_confirmed(page, chain);
+    write_confirmed(page, check);
     if (!page->is_file) {
-        web_tools_write(page, chain);
+        web_tools_write(page, check);
     }
     WEB_HTML(&page->html, "</aside></div>\n");
 }

@@ -8,9 +8,9 @@
 #include "../html/layout.h"
 
 /* The chain is one of the page's visit. */
-void web_claim_page(struct web_page *page, const struct store_chain *chain);
+void web_claim_page(struct web_page *page, const struct store_check *check);
 
 /* Only the content of its <main>. */
-void web_claim_write(struct web_page *page, const struct store_chain *chain);
+void web_claim_write(struct web_page *page, const struct store_check *check);
 
 #endif

@@ -1,15 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Another desk "disagrees" if its rating differs in more than degree, and
- * "agrees" if it has reached the same rating by itself. The verdict is "based
- * on" its check if it repeats that. In all other cases, that desk only "rates
- * it". Those that disagree come first, and then those that have rated a related
- * statement differently.
- */
 #include "claim_header.h"
 
-#include "../html/verdict_walk.h"
-#include "article.h"
 #include "basis.h"
 #include "byline.h"
 #include "changes.h"
@@ -17,13 +8,12 @@
 #include "parts.h"
 #include "store/chain/original.h"
 #include "verdict.h"
-#include "versions.h"
 
 /* A longer claim is set in smaller type. */
 #define LARGE_LEN_MAX 130
 
 /* The attributes tell the verifier whose site this claims to be. */
-static void begin(struct web_page *page, const struct store_chain_verdict *lead)
+static void begin(struct web_page *page, const struct store_verdict *lead)
 {
     const struct assay_id *desk = present_visit_desk(page->visit);
 
@@ -75,16 +65,14 @@ static void write_headline(struct web_html *html,
 
 /* Under a desk's name, readers would take any finding for that desk's. own is
  * the article or the leading verdict, if there is one. */
-static void write_rater(struct web_page *page, const struct store_chain *chain,
-                        const struct store_chain_verdict *own)
+static void write_rater(struct web_page *page, const struct store_check *check,
+                        const struct store_verdict *own)
 {
-    const size_t outside_count = web_lead_count_outside(page->visit, chain);
-    const struct store_chain_verdict *first = NULL;
-
-    if (outside_count == 1 && web_verdict_teams(chain, 1, &first) == 1) {
+    if (check->is_outside && check->desks.count == 1) {
         WEB_HTML(&page->html, "<p class='said'><b>{}</b></p>\n",
-                 WEB_SAY("desk.another", web_item_desk(page, &first->item)));
-    } else if (outside_count > 1) {
+                 WEB_SAY("desk.another",
+                         web_item_desk(page, &check->desks.list[0]->item)));
+    } else if (check->is_outside) {
         WEB_HTML(&page->html, "<p class='said'><b>{desk.others}</b></p>\n");
     } else if (own != NULL) {
         WEB_HTML(&page->html, "<p class='said'>{}</p>\n",
@@ -92,21 +80,21 @@ static void write_rater(struct web_page *page, const struct store_chain *chain,
     }
 }
 
-static void write_claim(struct web_page *page, const struct store_chain *chain)
+static void write_claim(struct web_page *page, const struct store_check *check)
 {
-    const struct assay_claim *claim = &chain->claim;
-    struct web_finding finding = web_finding_of(page->visit, chain);
+    const struct assay_claim *claim = check->claim;
     struct web_html *html = &page->html;
 
-    WEB_HTML(html, "<h1 dir='auto' class='{}' data-standing='{}'>",
-             web_string(claim->text.len > LARGE_LEN_MAX ? "long" : ""),
-             web_string(assay_standing_name(chain->standing.standing)));
-    finding.is_named = false; /* The line above or the list below does that. */
-    web_part_rated(html, &finding, chain, SIZE_MAX);
+    WEB_HTML(
+        html, "<h1 dir='auto' class='{}' data-standing='{}'>",
+        web_string(claim->text.len > LARGE_LEN_MAX ? "long" : ""),
+        web_string(assay_standing_name(check->statements->standing.standing)));
+    /* The line above or the list below names the desks. */
+    web_part_rated(page, check, false, SIZE_MAX);
     WEB_HTML(html, "</h1>\n<p class='said facts'>");
     if (claim->speaker.len > 0) {
         WEB_HTML(html, "<span>{claim.said-by} {}", web_name(claim->speaker));
-        web_rater_write_correction(html, chain);
+        web_rater_write_correction(html, check->statements);
         WEB_HTML(html, "</span> ");
     }
     if (claim->said.len > 0) {
@@ -115,12 +103,14 @@ static void write_claim(struct web_page *page, const struct store_chain *chain)
     if (claim->place_count > 0) {
         WEB_HTML(html, "<span><a href='#said'>{claim.where}</a></span>");
     }
-    web_rater_write_other_speaker(html, &finding.lead);
+    if (check->lead != NULL) {
+        web_rater_write_other_speaker(html, check->lead);
+    }
     WEB_HTML(html, "</p>");
 }
 
-static void write_byline(struct web_page *page, const struct store_chain *chain,
-                         const struct store_chain_verdict *article)
+static void write_byline(struct web_page *page, const struct store_check *check,
+                         const struct store_verdict *article)
 {
     struct web_html *html = &page->html;
 
@@ -136,70 +126,70 @@ static void write_byline(struct web_page *page, const struct store_chain *chain,
                      web_id(ASSAY_ID_TEAM, team));
         }
     }
-    if (chain->as_of_s == STORE_NOW) {
+    if (check->as_of_s == STORE_NOW) {
         WEB_HTML(html, "<span class='tools'>"
                        "<a href='#check'>{check.short}</a></span>");
     }
     WEB_HTML(html, "</p>\n");
 }
 
-static void write_others(struct web_page *page, const struct store_chain *chain,
-                         const struct store_chain_verdict *lead)
+/* Where no verdict is the page's own, nothing else at the top says what is
+ * true. Without the label, the rating would seem to be about the headline. */
+static void write_other(struct web_page *page, const struct store_other *other,
+                        bool has_own)
 {
-    const struct web_others others = web_lead_others(chain, lead);
+    const struct store_verdict *verdict = other->verdict;
     struct web_html *html = &page->html;
 
-    if (others.count == 0 || chain->state != STORE_STATE_RATED) {
-        return;
-    }
-    WEB_HTML(html, "<ul class='desks' id='ratings'>");
-    for (size_t i = 0; i < others.count; i++) {
-        const struct store_chain_verdict *other = others.list[i].verdict;
-
-        WEB_HTML(html, "<li><a href='#{}'>{}</a> ",
-                 web_item_address(&other->item),
-                 WEB_SAY(web_lead_key(chain, &others.list[i]),
-                         web_item_desk(page, &other->item)));
-        web_rating_badge(html, other->verdict.rating, other->item.word);
-        if (others.list[i].agreement != WEB_DIFFERS) {
-            web_rater_write_other_speaker(
-                html, &(struct web_verdict_walk){.whole = chain,
-                                                 .chain = others.list[i].claim,
-                                                 .verdict = other});
-        }
-        /* Nothing else at the top says what is true. Without the label, the
-         * rating would seem to be about the headline. */
-        if (others.list[i].agreement == WEB_DIFFERS) {
-            web_verdict_write_statement(
-                page, store_state_readable(others.list[i].claim),
-                (struct web_difference){true, true});
-        } else if (lead == NULL && store_words_of(other)->headline.len > 0) {
+    WEB_HTML(html, "<li><a href='#{}'>", web_item_address(&verdict->item));
+    web_finding_other(html, page->visit, other);
+    WEB_HTML(html, "</a> ");
+    web_rating_badge(html, verdict->verdict.rating, verdict->item.word);
+    if (other->agreement == STORE_DIFFERS) {
+        web_verdict_write_statement(page, verdict->on->readable,
+                                    (struct store_difference){true, true});
+    } else {
+        web_rater_write_other_speaker(html, verdict);
+        if (!has_own && store_words_of(verdict)->headline.len > 0) {
             WEB_HTML(html,
                      "<p><small>{desk.why}</small> <bdi lang='{}'>{}</bdi></p>",
-                     web_text(other->verdict.lang),
-                     web_text(other->verdict.headline));
+                     web_text(verdict->verdict.lang),
+                     web_text(verdict->verdict.headline));
         }
-        WEB_HTML(html, "</li>");
     }
-    if (others.left_out > 0) {
-        WEB_HTML(html, "<li>{desk.more}</li>");
+    WEB_HTML(html, "</li>");
+}
+
+static void write_others(struct web_page *page, const struct store_check *check,
+                         bool has_own)
+{
+    const struct store_others *others = &check->others;
+
+    if (others->count == 0 || check->state != STORE_STATE_RATED) {
+        return;
     }
-    WEB_HTML(html, "</ul>\n");
+    WEB_HTML(&page->html, "<ul class='desks' id='ratings'>");
+    for (size_t i = 0; i < others->count; i++) {
+        write_other(page, &others->list[i], has_own);
+    }
+    if (others->left_out > 0) {
+        WEB_HTML(&page->html, "<li>{desk.more}</li>");
+    }
+    WEB_HTML(&page->html, "</ul>\n");
 }
 
 /* The rating stands in a frame with the claim: beside the headline, it would
  * deny that. */
 void web_claim_header_write(struct web_page *page,
-                            const struct store_chain *chain)
+                            const struct store_check *check)
 {
-    const struct store_chain_verdict *lead = chain->summary.lead;
-    const struct store_chain_verdict *article =
-        web_article_verdict(page, chain);
-    const struct store_chain_verdict *own = article != NULL ? article : lead;
+    const struct store_verdict *lead = check->lead;
+    const struct store_verdict *article = check->article;
+    const struct store_verdict *own = article != NULL ? article : lead;
     struct web_html *html = &page->html;
 
     begin(page, lead);
-    write_topics(page, &chain->claim.topics);
+    write_topics(page, &check->claim->topics);
     if (own != NULL) {
         write_review(page, &own->item.review);
         write_headline(html, store_words_of(own));
@@ -207,13 +197,13 @@ void web_claim_header_write(struct web_page *page,
     } else {
         WEB_HTML(html, "<div>");
     }
-    write_rater(page, chain, own);
-    write_claim(page, chain);
+    write_rater(page, check, own);
+    write_claim(page, check);
     WEB_HTML(html, "</div>\n");
-    write_byline(page, chain, article);
-    web_changes_write_at_top(page, chain);
-    web_claim_notices_write_edits(page, chain);
-    write_others(page, chain, own);
-    web_basis_write_in_header(page, chain);
+    write_byline(page, check, article);
+    web_changes_write_at_top(page, check);
+    web_claim_notices_write_edits(page, check);
+    write_others(page, check, own != NULL);
+    web_basis_write_in_header(page, check);
     WEB_HTML(html, "</header>\n");
 }

@@ -9,6 +9,6 @@
 #include "../html/layout.h"
 
 void web_claim_header_write(struct web_page *page,
-                            const struct store_chain *chain);
+                            const struct store_check *check);
 
 #endif

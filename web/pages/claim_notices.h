@@ -10,11 +10,11 @@
 /* What readers must know before the headline: that the page shows the past, or
  * a claim that was withdrawn, replaced or taken down. */
 void web_claim_notices_write_state(struct web_page *page,
-                                   const struct store_chain *chain);
+                                   const struct store_check *check);
 
 /* That the claim was corrected to these words, or that words were blacked out.
  */
 void web_claim_notices_write_edits(struct web_page *page,
-                                   const struct store_chain *chain);
+                                   const struct store_check *check);
 
 #endif

@@ -6,7 +6,6 @@
 #include "evidence.h"
 
 #include "../html/finding.h"
-#include "../html/verdict_walk.h"
 #include "../problem.h"
 #include "../room/drawing.h"
 #include "formats/input/sniff.h"
@@ -14,7 +13,7 @@
 #include "parts.h"
 #include "protocol/hash.h"
 #include "store/captures/file.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
 #include "store/inputs.h"
 #include "store/teams/mirrored.h"
 #include "system/library.h"
@@ -37,19 +36,21 @@ struct stamp {
 
 /* The desks, and the claim: a picture may state several things. The isolates
  * give the quote its own direction. */
-static void write_by(struct web_html *html, const struct store_chain *whole,
-                     const struct web_finding *finding)
+static void write_by(struct web_html *html, struct present_visit *visit,
+                     const struct store_check *check)
 {
-    const struct assay_claim *claim = &whole->shown->claim;
+    const struct store_finding *finding = &check->finding;
+    const struct store_statement *shown = check->statements->shown;
+    const struct assay_claim *claim = shown->claim;
     const struct web_value text = web_excerpt(claim->text, QUOTE_LEN_MAX);
     const bool has_desk = finding->is_named || finding->desk_count > 0;
     struct web_html bare = *html;
 
     bare.is_text_only = true;
-    web_finding_desks(&bare, finding);
+    web_finding_desks(&bare, visit, check);
     WEB_HTML(html, "{} · ",
-             web_text(has_desk ? ASSAY_BYTES_NONE : whole->item.team_name));
-    if (web_claim_needs_quotes(whole->shown)) {
+             web_text(has_desk ? ASSAY_BYTES_NONE : check->item->team_name));
+    if (web_claim_needs_quotes(shown)) {
         WEB_HTML(html, "“\u2068{}\u2069”", text);
     } else {
         WEB_HTML(html, "{}\u2068{}\u2069",
@@ -58,18 +59,17 @@ static void write_by(struct web_html *html, const struct store_chain *whole,
 }
 
 static struct stamp stamp_of(const struct web_page *page,
-                             const struct store_chain *whole)
+                             const struct store_check *check)
 {
-    const struct web_finding finding = web_finding_of(page->visit, whole);
-    struct stamp stamp = {.sign = web_finding_sign(&finding)};
+    struct stamp stamp = {.sign = web_finding_sign(&check->finding)};
     struct web_html plain = {.out = &stamp.words,
                              .language = page->html.language,
                              .is_unescaped = true,
                              .is_text_only = true};
 
-    web_finding_words(&plain, &finding);
+    web_finding_words(&plain, &check->finding);
     plain.out = &stamp.by;
-    write_by(&plain, whole, &finding);
+    write_by(&plain, page->visit, check);
     return stamp;
 }
 
@@ -82,9 +82,9 @@ static void stamp_clear(struct stamp *stamp, struct assay_buffer *result)
 /* The query changes with the finding, so that no cache keeps an old one under
  * a new page. The desk app draws the picture of a draft from data-by. */
 static void write_stamped(struct web_page *page,
-                          const struct store_chain *whole)
+                          const struct store_check *check)
 {
-    struct stamp stamp = stamp_of(page, whole);
+    struct stamp stamp = stamp_of(page, check);
     struct assay_hasher hasher;
     uint8_t hash[ASSAY_HASH_SIZE];
     char version[2 * VERSION_LEN + 1];
@@ -96,34 +96,32 @@ static void write_stamped(struct web_page *page,
     assay_hasher_end(&hasher, hash);
     sodium_bin2hex(version, sizeof(version), hash, VERSION_LEN);
     WEB_HTML(&page->html, "?v={}' data-by='", web_string(version));
-    const struct web_finding finding = web_finding_of(page->visit, whole);
-
-    write_by(&page->html, whole, &finding);
+    write_by(&page->html, page->visit, check);
     stamp_clear(&stamp, page->html.out);
 }
 
 /* Only the finding has a language. */
-static void write_file(struct web_page *page, const struct store_chain *whole,
+static void write_file(struct web_page *page, const struct store_check *check,
                        const struct present_shown *shown, bool has_language)
 {
     WEB_HTML(&page->html, "{/}{}claim/{}/" WEB_EVIDENCE_FOLDER "/{}",
              web_string(has_language ? page->html.language.folder : ""),
-             web_item_address(&whole->item),
+             web_item_address(check->item),
              web_item_address(shown->place->capture));
 }
 
 static void write_address(struct web_page *page,
-                          const struct store_chain *whole,
+                          const struct store_check *check,
                           const struct present_shown *shown)
 {
-    write_file(page, whole, shown, shown->is_checked);
+    write_file(page, check, shown, shown->is_checked);
     if (shown->signed_ending != NULL) {
         WEB_HTML(&page->html, ".{}", web_string(shown->signed_ending));
         return;
     }
     WEB_HTML(&page->html, "-{}.jpg", web_digits(present_shown_moment_s(shown)));
     if (shown->is_checked) {
-        write_stamped(page, whole);
+        write_stamped(page, check);
     }
 }
 
@@ -147,7 +145,7 @@ static bool can_draw(const struct present_shown *shown)
 }
 
 bool web_evidence_write_picture(struct web_page *page,
-                                const struct store_chain *whole,
+                                const struct store_check *check,
                                 const struct present_shown *shown,
                                 struct web_value description)
 {
@@ -156,7 +154,7 @@ bool web_evidence_write_picture(struct web_page *page,
     }
     WEB_HTML(&page->html, "<img class='shown' loading='lazy' alt='{}' src='",
              description);
-    write_address(page, whole, shown);
+    write_address(page, check, shown);
     WEB_HTML(&page->html, "'>");
     return true;
 }
@@ -173,10 +171,9 @@ static struct web_value description_of(const struct present_shown *shown)
 }
 
 /* A video can't carry the finding, so its frame does. */
-static void write_player(struct web_page *page, const struct store_chain *whole,
+static void write_player(struct web_page *page, const struct store_check *check,
                          const struct present_shown *shown)
 {
-    const struct web_finding finding = web_finding_of(page->visit, whole);
     const struct web_value tag =
         web_string(shown->player->is_video ? "video" : "audio");
     struct web_html *html = &page->html;
@@ -184,29 +181,30 @@ static void write_player(struct web_page *page, const struct store_chain *whole,
     WEB_HTML(html, "<div class='picture'>");
     if (shown->is_checked) {
         WEB_HTML(html, "<p>");
-        web_finding_badge(html, &finding);
+        web_finding_badge(html, &check->finding);
         WEB_HTML(html, "</p>");
     }
     WEB_HTML(html, "<{} controls preload='none' src='", tag);
-    write_file(page, whole, shown, false);
+    write_file(page, check, shown, false);
     WEB_HTML(html, ".{}#t={}", web_string(shown->player->extension),
              web_digits(shown->place->place.moment_s));
     if (can_draw(shown)) {
         WEB_HTML(html, "' poster='");
-        write_address(page, whole, shown);
+        write_address(page, check, shown);
     }
     WEB_HTML(html, "'></{}></div>\n", tag);
 }
 
 const struct store_place *web_evidence_first(struct web_page *page,
-                                             const struct store_chain *whole)
+                                             const struct store_check *check)
 {
     struct present_shown shown;
 
-    for (size_t i = 0; !page->is_file && i < whole->place_count; i++) {
-        const struct store_place *place = &whole->places[i];
+    for (size_t i = 0; !page->is_file && i < check->statements->place_count;
+         i++) {
+        const struct store_place *place = &check->statements->places[i];
 
-        if (present_shown_of(page->visit, whole, &whole->item, place, &shown) &&
+        if (present_shown_of(page->visit, check, check->item, place, &shown) &&
             is_here(page, &shown) &&
             (shown.player != NULL || can_draw(&shown))) {
             return place;
@@ -215,36 +213,36 @@ const struct store_place *web_evidence_first(struct web_page *page,
     return NULL;
 }
 
-bool web_evidence_write(struct web_page *page, const struct store_chain *whole,
+bool web_evidence_write(struct web_page *page, const struct store_check *check,
                         const struct store_item *item,
                         const struct store_place *place)
 {
     struct present_shown shown;
 
     if (page->is_file ||
-        !present_shown_of(page->visit, whole, item, place, &shown)) {
+        !present_shown_of(page->visit, check, item, place, &shown)) {
         return false;
     }
     if (!is_here(page, &shown)) {
         WEB_HTML(&page->html, "<p class='small'>{shown.absent}</p>\n");
     } else if (shown.player != NULL) {
-        write_player(page, whole, &shown);
+        write_player(page, check, &shown);
     } else if (!can_draw(&shown)) {
         WEB_HTML(&page->html, "<p class='small'>{}</p>\n",
                  WEB_SAY("shown.missing", web_string(FMT_MEDIA_PACKAGE)));
     } else {
         WEB_HTML(&page->html, "<p>");
-        web_evidence_write_picture(page, whole, &shown, description_of(&shown));
+        web_evidence_write_picture(page, check, &shown, description_of(&shown));
         WEB_HTML(&page->html, "</p>\n");
     }
     return true;
 }
 
 static enum assay_err send_drawn(struct web_page *page,
-                                 const struct store_chain *whole,
+                                 const struct store_check *check,
                                  const struct present_shown *shown)
 {
-    struct stamp stamp = stamp_of(page, whole);
+    struct stamp stamp = stamp_of(page, check);
     struct web_drawing drawing = {.file = &shown->place->about,
                                   .moment_s = present_shown_moment_s(shown),
                                   .now_s = page->request->now_s};
@@ -330,7 +328,7 @@ static enum assay_err may_be_late(const struct web_page *page,
 }
 
 static enum assay_err send_file(struct web_page *page,
-                                const struct store_chain *whole,
+                                const struct store_check *check,
                                 const struct assay_id *capture,
                                 const char *rest)
 {
@@ -339,16 +337,16 @@ static enum assay_err send_file(struct web_page *page,
 
     if (*rest == '-') {
         return read_moment(rest, &moment_s) &&
-                       present_shown_find_picture(page->visit, whole, capture,
+                       present_shown_find_picture(page->visit, check, capture,
                                                   moment_s, &shown)
-                   ? may_be_late(page, send_drawn(page, whole, &shown))
+                   ? may_be_late(page, send_drawn(page, check, &shown))
                    : ASSAY_E_NOT_FOUND;
     }
-    if (present_shown_find_player(page->visit, whole, capture, &shown) &&
+    if (present_shown_find_player(page->visit, check, capture, &shown) &&
         strcmp(rest + 1, shown.player->extension) == 0) {
         return may_be_late(page, send_recording(page, &shown));
     }
-    if (present_shown_find_picture(page->visit, whole, capture, 0, &shown) &&
+    if (present_shown_find_picture(page->visit, check, capture, 0, &shown) &&
         shown.signed_ending != NULL &&
         strcmp(rest + 1, shown.signed_ending) == 0) {
         return may_be_late(page, send_signed_picture(page, &shown));
@@ -356,7 +354,7 @@ static enum assay_err send_file(struct web_page *page,
     return ASSAY_E_NOT_FOUND;
 }
 
-bool web_evidence_answer(struct web_page *page, const struct store_chain *whole,
+bool web_evidence_answer(struct web_page *page, const struct store_check *check,
                          const char *name)
 {
     const struct assay_bytes id = {(const uint8_t *)name, strcspn(name, "-.")};
@@ -365,7 +363,7 @@ bool web_evidence_answer(struct web_page *page, const struct store_chain *whole,
     if (name[id.len] == '\0' || !web_id_read(id, ASSAY_ID_CAPTURE, &capture)) {
         return false;
     }
-    const enum assay_err err = send_file(page, whole, &capture, name + id.len);
+    const enum assay_err err = send_file(page, check, &capture, name + id.len);
 
     if (err == ASSAY_OK || err == ASSAY_E_NOMEM) {
         return web_page_is_ok(page, err);

@@ -17,23 +17,23 @@
 /* The first place of the claim whose picture or player the page can have, or
  * NULL. */
 const struct store_place *web_evidence_first(struct web_page *page,
-                                             const struct store_chain *whole);
+                                             const struct store_check *check);
 
 /* Writes what readers get of a place of the claim or of a source, if anything.
  * Returns whether the author or the room has chosen to show it. */
-bool web_evidence_write(struct web_page *page, const struct store_chain *whole,
+bool web_evidence_write(struct web_page *page, const struct store_check *check,
                         const struct store_item *item,
                         const struct store_place *place);
 
 /* Writes the img of a picture or a still. False, and nothing is written, if
  * this page can't have it. */
 bool web_evidence_write_picture(struct web_page *page,
-                                const struct store_chain *whole,
+                                const struct store_check *check,
                                 const struct present_shown *shown,
                                 struct web_value description);
 
 /* Answers with the file of that name. False if the page has none. */
-bool web_evidence_answer(struct web_page *page, const struct store_chain *whole,
+bool web_evidence_answer(struct web_page *page, const struct store_check *check,
                          const char *name);
 
 #endif

@@ -59,7 +59,7 @@ static void write_allowance(struct web_html *html, const char *directive,
     WEB_HTML(html, "&#39;");
 }
 
-static void write_head(struct web_page *page, const struct store_chain *chain,
+static void write_head(struct web_page *page, const struct store_check *check,
                        const struct parts *parts)
 {
     struct web_html *html = &page->html;
@@ -80,17 +80,17 @@ static void write_head(struct web_page *page, const struct store_chain *chain,
         WEB_HTML(html, "; connect-src http: https:");
     }
     WEB_HTML(html, "'>\n<title>");
-    web_finding_title(html, page->visit, chain);
+    web_finding_title(html, page->visit, check);
     WEB_HTML(html, "</title>\n<style>");
     assay_buffer_add(html->out, assay_buffer_bytes(&parts->style));
     WEB_HTML(html, "</style>\n</head>\n");
 }
 
-static void write_main(struct web_page *page, const struct store_chain *chain,
+static void write_main(struct web_page *page, const struct store_check *check,
                        const struct parts *parts)
 {
     struct web_html *html = &page->html;
-    struct web_value id = web_id(ASSAY_ID_CLAIM, &chain->item.id);
+    struct web_value id = web_id(ASSAY_ID_CLAIM, &check->item->id);
     char time[FMT_TIME_MAX];
 
     fmt_time_words(parts->now_s, time);
@@ -103,7 +103,7 @@ static void write_main(struct web_page *page, const struct store_chain *chain,
         WEB_HTML(html, "<a href='{~}claim/{}/'>{claim.today}</a> · ", id);
     }
     WEB_HTML(html, "<a href='#check'>{check}</a></p></div>\n");
-    web_claim_write(page, chain);
+    web_claim_write(page, check);
     WEB_HTML(html,
              "<section id='check' data-claim='{}' data-root='{}'>"
              "<h2>{check.title}</h2><p class='acts'><a id='proof' "
@@ -156,13 +156,13 @@ static enum assay_err write_file(struct web_page *page,
                                  const struct assay_id *claim,
                                  struct parts *parts)
 {
-    const struct store_chain_options options = {.page_max = ENTRIES_MAX,
+    const struct store_check_options options = {.page_max = ENTRIES_MAX,
                                                 .finds_witnesses = true};
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     enum assay_err err = web_proof_make(page->visit, claim, &parts->proof);
 
     if (err == ASSAY_OK) {
-        err = present_visit_chain(page->visit, claim, &options, &chain);
+        err = present_visit_check(page->visit, claim, &options, &check);
     }
     if (err != ASSAY_OK) {
         return err;
@@ -173,13 +173,13 @@ static enum assay_err write_file(struct web_page *page,
         web_look_style(web_page_site(page)->colour, &parts->style);
     }
     add_asset(&parts->script, "verify/view/file.js");
-    write_head(page, chain, parts);
+    write_head(page, check, parts);
     WEB_HTML(&page->html, "<body class='file'>\n");
-    write_main(page, chain, parts);
+    write_main(page, check, parts);
     drop_dead_links(page->html.out);
     write_scripts(&page->html, parts);
     WEB_HTML(&page->html, "</body>\n</html>\n");
-    store_chain_free(chain);
+    store_check_free(check);
     return page->err != ASSAY_OK ? page->err : present_visit_err(page->visit);
 }
 

@@ -73,7 +73,7 @@ void web_front_page(struct web_page *page)
                                   .description = web_word("front.about", NULL)};
 
     /* A check may be in several of the lists. */
-    page->visit->keeps_chains = true;
+    page->visit->keeps_checks = true;
     web_page_begin(page, &head);
     WEB_HTML(&page->html, "<div class='columns'><div>"
                           "<h1 class='section'>{front.title}</h1>\n");

@@ -1,11 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "history.h"
 
-#include "../html/verdict_walk.h"
-#include "objections.h"
 #include "parts.h"
-#include "store/chain/answer.h"
-#include "store/fact_check/wordings.h"
 
 /* The newest events that fit beside a page. */
 #define EVENTS_MAX 24
@@ -64,9 +60,8 @@ static const char *variant_of(const struct store_event *event)
     return store_event_name(event->kind);
 }
 
-static void add_event(void *context, const struct store_event *event)
+static void add_event(struct history *history, const struct store_event *event)
 {
-    struct history *history = context;
     struct web_page *page = history->page;
     struct store_row row;
     if (web_page_is_ok(
@@ -81,21 +76,37 @@ static void add_event(void *context, const struct store_event *event)
 }
 
 static void add_objections(struct history *history, const struct store_item *to,
-                           const struct store_replies *challenges)
+                           const struct store_objections *objections)
 {
-    struct web_page *page = history->page;
-    for (size_t i = 0; i < challenges->count; i++) {
-        const struct store_item *item = &challenges->list[i].item;
-        struct store_row answer;
-        struct assay_bytes text;
-        if (!web_objection_is_shown(&challenges->list[i])) {
-            continue;
+    for (size_t i = 0; i < objections->count; i++) {
+        const struct store_reply *reply = objections->list[i];
+
+        add(history, reply->item.row,
+            (struct event){.kind = "objected", .by = &reply->item});
+        if (reply->answer != NULL) {
+            add(history, reply->answer,
+                (struct event){.kind = "answered", .by = to});
         }
-        add(history, item->row, (struct event){.kind = "objected", .by = item});
-        if (web_page_is_ok(page, store_answer_find(page->visit->view,
-                                                   &item->row->record, &answer,
-                                                   &text))) {
-            add(history, &answer, (struct event){.kind = "answered", .by = to});
+    }
+}
+
+static void add_all(struct history *history, const struct store_check *check)
+{
+    for (size_t i = 0; i < check->history.count; i++) {
+        add_event(history, &check->history.list[i]);
+    }
+    for (size_t i = 0; i < check->statement_count; i++) {
+        const struct store_statement *wording = &check->statements[i];
+
+        if (wording->is_wording) {
+            add_objections(history, wording->item, &wording->objections);
+        }
+    }
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
+
+        if (verdict->section != STORE_SECTION_NONE) {
+            add_objections(history, &verdict->item, &verdict->objections);
         }
     }
 }
@@ -134,25 +145,13 @@ static void write_days(const struct history *history, uint64_t first_s)
     }
 }
 
-void web_history_write(struct web_page *page, const struct store_chain *whole)
+void web_history_write(struct web_page *page, const struct store_check *check)
 {
     struct web_html *html = &page->html;
-    const struct store_item *claim = &whole->item;
+    const struct store_item *claim = check->item;
     struct history history = {.page = page};
-    struct web_verdict_walk walk = {.whole = whole};
-    store_history_each(whole, add_event, &history);
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *wording = store_chain_at(whole, i);
 
-        if (store_wordings_have(whole, wording)) {
-            add_objections(&history, &wording->item, &wording->challenges);
-        }
-    }
-    while (web_verdict_next(&walk)) {
-        add_objections(&history, &walk.verdict->item,
-                       &walk.verdict->challenges);
-    }
-
+    add_all(&history, check);
     WEB_HTML(html, "<details><summary>{history}</summary>"
                    "<ol class='way' reversed>\n");
     write_days(&history, claim->row->received_s);
@@ -161,9 +160,9 @@ void web_history_write(struct web_page *page, const struct store_chain *whole)
             html, "<li><small>{}</small></li>",
             WEB_SAY("more.left", web_count(history.total - history.count)));
     }
-    if (whole->claim.said.len > 0) {
+    if (check->claim->said.len > 0) {
         WEB_HTML(html, "<li><small>{}</small> <span>{event.said}</span></li>",
-                 web_date(whole->claim.said));
+                 web_date(check->claim->said));
     }
     WEB_HTML(html, "</ol>\n");
     if (!page->room->is_static) {

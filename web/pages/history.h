@@ -8,6 +8,6 @@
 
 #include "../html/layout.h"
 
-void web_history_write(struct web_page *page, const struct store_chain *whole);
+void web_history_write(struct web_page *page, const struct store_check *check);
 
 #endif

@@ -6,7 +6,6 @@
 #include "hits.h"
 
 #include "../html/finding.h"
-#include "../html/verdict_walk.h"
 #include "../room/search.h"
 #include "basis.h"
 #include "evidence.h"
@@ -14,11 +13,11 @@
 #include "parts.h"
 #include "places.h"
 #include "quote.h"
-#include "store/chain/markup.h"
 #include "store/chain/original.h"
+#include "store/chain/wordings.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/notice.h"
-#include "store/fact_check/wordings.h"
+#include "store/presented/markup.h"
+#include "store/presented/read.h"
 
 #define BRIEF_COUNT 3
 #define BRIEF_LEN_MAX 160
@@ -49,30 +48,26 @@ static void write_marked(struct web_html *html,
              web_string(snippet->is_cut_after ? " …" : ""));
 }
 
-/* Returns whether the link says what is true. */
-static bool write_link(struct web_page *page, const struct search_hit *hit,
+static void write_link(struct web_page *page, const struct search_hit *hit,
                        enum web_hit_form form)
 {
     struct web_html *html = &page->html;
-    const struct store_chain *chain = hit->chain;
+    const struct store_check *check = hit->check;
     WEB_HTML(html, "<a href='{~}claim/{}/' dir='auto'>",
-             web_item_address(&chain->item));
-    const bool has_headline = web_part_what_is_true(page, chain);
-
+             web_item_address(check->item));
+    web_part_what_is_true(page, check);
     if (hit->snippet.field == SEARCH_FIELD_CLAIM &&
         hit->snippet.mark_count > 0) {
-        struct web_finding finding = web_finding_of(page->visit, chain);
-        web_part_rating(html, &finding);
-        web_part_claim_begin(html, chain);
+        web_part_rating(page, check, check->finding.is_named);
+        web_part_claim_begin(html, check);
         write_marked(html, &hit->snippet);
-        web_part_claim_end(html, chain);
-        web_part_dissent(html, &finding);
+        web_part_claim_end(html, check);
+        web_part_dissent(page, check);
     } else {
-        web_part_headline(page, chain,
+        web_part_headline(page, check,
                           form == WEB_HIT_BRIEF ? BRIEF_LEN_MAX : FULL_LEN_MAX);
     }
     WEB_HTML(html, "</a>");
-    return has_headline;
 }
 
 static void write_match(struct web_html *html, const struct search_hit *hit)
@@ -84,7 +79,7 @@ static void write_match(struct web_html *html, const struct search_hit *hit)
         WEB_HTML(html, "</bdi></p>");
     }
     const struct store_place *place =
-        store_chain_differing_place(hit->chain, &hit->record);
+        store_check_differing_place(hit->check, &hit->record);
 
     if (place != NULL) {
         web_quote_difference(html, place->page_words);
@@ -113,42 +108,41 @@ static void write_difference(struct web_html *html,
 }
 
 static void write_original(struct web_page *page,
-                           const struct store_chain *original)
+                           const struct store_check *original)
 {
     if (original != NULL) {
         WEB_HTML(&page->html,
                  "<p class='small'>{search.original} <a href='{~}claim/{}/' "
                  "dir='auto'>",
-                 web_item_address(&original->item));
+                 web_item_address(original->item));
         web_part_headline(page, original, BRIEF_LEN_MAX);
         WEB_HTML(&page->html, "</a></p>");
     }
 }
 
 /* The claim's page has the rest. */
-static void write_parts(struct web_page *page, const struct store_chain *whole)
+static void write_parts(struct web_page *page, const struct store_check *check)
 {
     WEB_HTML(&page->html, "<ul class='parts'>");
-    for (size_t i = 0; i < whole->part_count && i < PARTS_MAX; i++) {
+    for (size_t i = 0; i < check->part_count && i < PARTS_MAX; i++) {
         WEB_HTML(&page->html, "<li><a href='{~}claim/{}/' dir='auto'>",
-                 web_item_address(&whole->parts[i]->item));
-        web_part_headline(page, whole->parts[i], BRIEF_LEN_MAX);
+                 web_item_address(check->parts[i]->item));
+        web_part_headline(page, check->parts[i], BRIEF_LEN_MAX);
         WEB_HTML(&page->html, "</a></li>");
     }
-    if (whole->part_count > PARTS_MAX) {
+    if (check->part_count > PARTS_MAX) {
         WEB_HTML(
             &page->html, "<li><a href='{~}claim/{}/'>{}</a></li>",
-            web_item_address(&whole->item),
-            WEB_SAY("more.show", web_count(whole->part_count - PARTS_MAX)));
+            web_item_address(check->item),
+            WEB_SAY("more.show", web_count(check->part_count - PARTS_MAX)));
     }
     WEB_HTML(&page->html, "</ul>");
 }
 
-static void write_teaser(struct web_page *page, const struct store_chain *chain)
+static void write_teaser(struct web_page *page, const struct store_check *check)
 {
     struct web_html *html = &page->html;
-    const struct store_chain_verdict *of =
-        web_finding_verdict(page->visit, chain);
+    const struct store_verdict *of = check->voice;
     struct assay_buffer words = {0};
 
     if (of != NULL) {
@@ -156,22 +150,22 @@ static void write_teaser(struct web_page *page, const struct store_chain *chain)
         WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",
                  web_text(of->verdict.lang),
                  web_excerpt(assay_buffer_bytes(&words), TEASER_LEN_MAX));
-    } else if (web_finding_is_disputed(chain)) {
-        WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
+    } else if (check->is_disputed) {
+        WEB_HTML(html, "<p>{}</p>", web_finding_dispute(check));
     }
     assay_buffer_clear_for(&words, html->out);
 }
 
 /* The first picture in which the claim was made. It has the finding's band. */
 static void write_picture(struct web_page *page,
-                          const struct store_chain *chain)
+                          const struct store_check *check)
 {
     struct present_shown shown;
 
-    for (size_t i = 0; i < chain->place_count; i++) {
-        if (present_shown_of(page->visit, chain, &chain->item,
-                             &chain->places[i], &shown) &&
-            web_evidence_write_picture(page, chain, &shown,
+    for (size_t i = 0; i < check->statements->place_count; i++) {
+        if (present_shown_of(page->visit, check, check->item,
+                             &check->statements->places[i], &shown) &&
+            web_evidence_write_picture(page, check, &shown,
                                        web_word("shown.checked", NULL))) {
             return;
         }
@@ -179,82 +173,77 @@ static void write_picture(struct web_page *page,
 }
 
 static void write_other_check(struct web_html *html,
-                              const struct store_chain *chain)
+                              const struct store_check *check)
 {
-    for (size_t i = 0; i < chain->source_count; i++) {
-        const struct assay_desk_check *check = &chain->sources[i].source.check;
-        if (chain->sources[i].is_check) {
-            WEB_HTML(html, "<b dir='{language.direction}'>{}</b> · ",
-                     WEB_SAY("source.check", web_name(check->desk),
-                             web_text(check->word)));
-            return;
-        }
+    if (check->reported.count > 0) {
+        const struct assay_desk_check *other =
+            &check->reported.list[0]->source.check;
+
+        WEB_HTML(html, "<b dir='{language.direction}'>{}</b> · ",
+                 WEB_SAY("source.check", web_name(other->desk),
+                         web_text(other->word)));
     }
 }
 
 static void write_facts(struct web_page *page, const struct search_hit *hit)
 {
     struct web_html *html = &page->html;
-    const struct store_chain_verdict *verdicts[DESKS_MAX + 1];
-    size_t count = web_verdict_teams(hit->chain, DESKS_MAX + 1, verdicts);
-    const bool has_ratings = (count > 1 || store_state_is_lost(hit->chain)) &&
-                             !web_verdicts_have_unsettled(hit->chain);
+    const struct store_check *check = hit->check;
+    const size_t count = check->desks.count;
+    const bool has_ratings =
+        (count > 1 || check->is_lost) && !check->has_unsettled;
 
     WEB_HTML(html, "<small>");
-    for (size_t i = 0; i < count; i++) {
-        const struct store_item *item = &verdicts[i]->item;
+    for (size_t i = 0; i < count && i < DESKS_MAX; i++) {
+        const struct store_item *item = &check->desks.list[i]->item;
 
-        WEB_HTML(html, "{}",
-                 i < DESKS_MAX ? web_item_desk(page, item) : web_string("…"));
-        if (has_ratings && i < DESKS_MAX) {
-            WEB_HTML(html, ": {}",
-                     item->word.len > 0
-                         ? web_name(item->word)
-                         : web_word("rating", assay_rating_name(item->rating)));
+        WEB_HTML(html, "{}", web_item_desk(page, item));
+        if (has_ratings) {
+            WEB_HTML(html, ": {}", web_rating_word(item));
         }
         WEB_HTML(html, "{}", web_string(i + 1 < count ? ", " : " · "));
     }
-    write_other_check(html, hit->chain);
-    WEB_HTML(html, "{}",
-             web_day(store_date_in_list(hit->chain, hit->published_s)));
-    web_finding_notices(html, hit->chain);
-    if (hit->chain->claim.speaker.len > 0) {
+    WEB_HTML(html, "{}", web_string(count > DESKS_MAX ? "… · " : ""));
+    write_other_check(html, check);
+    WEB_HTML(html, "{}", web_day(store_check_date(check, hit->published_s)));
+    web_finding_notices(html, check);
+    if (check->claim->speaker.len > 0) {
         WEB_HTML(html, " · {claim.said-by} {}",
-                 web_name(hit->chain->claim.speaker));
+                 web_name(check->claim->speaker));
     }
-    web_rater_write_correction(html, hit->chain);
-    web_rater_write_other_speakers(html, page->visit, hit->chain);
+    web_rater_write_correction(html, check->statements);
+    web_rater_write_other_speakers(html, page->visit, check);
     WEB_HTML(html, "</small>");
 }
 
 /* The list has no entry for these, since their claims are joined to this one.
  */
 static void write_related(struct web_page *page,
-                          const struct store_chain *whole)
+                          const struct store_check *check)
 {
-    struct web_verdict_walk walk = {.whole = whole};
+    for (size_t i = 0; i < check->related.count && i < RELATED_MAX; i++) {
+        const struct store_verdict *verdict = check->related.list[i];
 
-    for (size_t i = 0; i < RELATED_MAX && web_verdict_next_related(&walk);
-         i++) {
         WEB_HTML(&page->html,
                  "<p class='small related'><a "
                  "href='{~}claim/{}/'>{claim.related-check}</a> ",
-                 web_item_address(&walk.chain->item));
-        web_rater_write_related(&page->html, page->visit, &walk);
+                 web_item_address(verdict->on->item));
+        web_rater_write_related(&page->html, page->visit, verdict);
         WEB_HTML(&page->html, "</p>");
     }
 }
 
 /* In static files, the search box reads the lists. */
 static void write_keywords(struct web_html *html,
-                           const struct store_chain *chain)
+                           const struct store_check *check)
 {
     WEB_HTML(html, "<span hidden>");
-    for (size_t i = 0; i < chain->place_count; i++) {
-        WEB_HTML(html, " {}", web_text(store_place_url(&chain->places[i])));
+    for (size_t i = 0; i < check->statements->place_count; i++) {
+        WEB_HTML(html, " {}",
+                 web_text(store_place_url(&check->statements->places[i])));
     }
-    for (size_t i = 0; i < chain->claim.topics.count; i++) {
-        WEB_HTML(html, " {}", web_text(chain->claim.topics.items[i]));
+    for (size_t i = 0; i < check->claim->topics.count; i++) {
+        WEB_HTML(html, " {}", web_text(check->claim->topics.items[i]));
     }
     WEB_HTML(html, "</span>");
 }
@@ -268,27 +257,28 @@ static void write_hit(struct web_page *page, const struct search_hit *hit,
         WEB_HTML(&page->html, "<li>");
     }
     if (form != WEB_HIT_BRIEF) {
-        write_picture(page, hit->chain);
+        write_picture(page, hit->check);
     }
-    if (!write_link(page, hit, form) && form == WEB_HIT_LEAD) {
-        write_teaser(page, hit->chain);
+    write_link(page, hit, form);
+    if (form == WEB_HIT_LEAD && hit->check->headline == NULL) {
+        write_teaser(page, hit->check);
     }
-    web_basis_write_in_list(page, hit->chain);
-    if (web_basis_is_corrected_elsewhere(page, hit->chain)) {
+    web_basis_write_in_list(page, hit->check);
+    if (hit->check->is_corrected_elsewhere) {
         WEB_HTML(&page->html, "<p><b>{claim.corrected-elsewhere}</b></p>");
     }
     if (form != WEB_HIT_BRIEF && hit->has_parts) {
-        write_parts(page, hit->chain);
+        write_parts(page, hit->check);
     }
     if (form != WEB_HIT_BRIEF) {
         write_match(&page->html, hit);
         write_difference(&page->html, hit);
         write_original(page, hit->original);
         write_facts(page, hit);
-        write_related(page, hit->chain);
+        write_related(page, hit->check);
     }
     if (form == WEB_HIT_FULL && page->room->is_static) {
-        write_keywords(&page->html, hit->chain);
+        write_keywords(&page->html, hit->check);
     }
     WEB_HTML(&page->html, "</li>\n");
 }
@@ -310,20 +300,18 @@ static void write_weak(struct web_page *page, const struct search_hits *hits)
 }
 
 static bool is_old_address(const struct web_page *page,
-                           const struct store_chain *chain)
+                           const struct store_check *check)
 {
     return page->room->is_static &&
-           (chain->state == STORE_STATE_REPLACED ||
-            store_wordings_is_left_behind(chain)) &&
-           !store_wordings_is_mended_for(chain, page->visit->listed_team);
+           (check->state == STORE_STATE_REPLACED || check->is_left_behind);
 }
 
 static void write_old_addresses(struct web_page *page,
                                 const struct search_hits *hits)
 {
     for (size_t i = 0; i < hits->count; i++) {
-        if (is_old_address(page, hits->list[i].chain)) {
-            web_part_hidden_link(page, &hits->list[i].chain->item);
+        if (is_old_address(page, hits->list[i].check)) {
+            web_part_hidden_link(page, hits->list[i].check->item);
         }
     }
 }
@@ -336,7 +324,7 @@ static size_t find_lead(const struct search_hits *hits)
 
     while (at < hits->count &&
            (hits->list[at].closeness == SEARCH_WEAK ||
-            hits->list[at].chain->state == STORE_STATE_BASIS_CHANGED)) {
+            hits->list[at].check->state == STORE_STATE_BASIS_CHANGED)) {
         at++;
     }
     return at;
@@ -349,7 +337,6 @@ struct search_hits *web_hits_find(struct web_page *page,
     if (!web_page_is_ok(page, web_visit_search(page->visit, query, &hits))) {
         return NULL;
     }
-    page->visit->listed_team = query->team;
     if (search_hits_are_partial(hits)) {
         page->response->exposure = WEB_PRIVATE;
     }
@@ -380,14 +367,13 @@ void web_hits_write(struct web_page *page, const struct search_hits *hits,
     }
     for (size_t i = 0; i < hits->count; i++) {
         if (i != lead && hits->list[i].closeness != SEARCH_WEAK &&
-            !is_old_address(page, hits->list[i].chain)) {
+            !is_old_address(page, hits->list[i].check)) {
             write_hit(page, &hits->list[i], others);
         }
     }
     WEB_HTML(&page->html, "</ul>\n");
     write_old_addresses(page, hits);
     write_weak(page, hits);
-    page->visit->listed_team = NULL;
 }
 
 bool web_hits_section(struct web_page *page, const char *heading_key,
@@ -401,7 +387,6 @@ bool web_hits_section(struct web_page *page, const char *heading_key,
         web_hits_write(page, hits, WEB_HIT_BRIEF);
         has_more = hits->next[0] != '\0';
     }
-    page->visit->listed_team = NULL;
     search_hits_free(hits);
     return has_more;
 }

@@ -45,6 +45,7 @@ static struct search_query query_of(const struct list *list,
         .team = team,
         .standings = list->standings,
         .is_corrected = list->is_corrected,
+        .is_by_corrector = list->is_corrected,
         .with_erased = list->is_corrected,
         /* In static files, a page is written only if a link leads to it. */
         .with_withdrawn = list->standings == 0,
@@ -66,8 +67,8 @@ static void cut_static(struct search_hits *hits)
         return;
     }
     for (size_t i = PAGE_COUNT; i < hits->count; i++) {
-        if (memcmp(hits->list[i].chain->item.id.hash,
-                   hits->list[last].chain->item.id.hash, ASSAY_ID_SIZE) < 0) {
+        if (memcmp(hits->list[i].check->item->id.hash,
+                   hits->list[last].check->item->id.hash, ASSAY_ID_SIZE) < 0) {
             last = i;
         }
     }

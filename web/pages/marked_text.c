@@ -2,13 +2,12 @@
 #include "marked_text.h"
 
 #include "../html/finding.h"
-#include "../html/verdict_walk.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "search/query/hits.h"
 #include "store/chain/original.h"
-#include "store/fact_check/notice.h"
+#include "store/presented/read.h"
 #include "system/array.h"
 
 #define CLAIM_LEN_MAX 240
@@ -67,30 +66,26 @@ static void write_source(struct web_html *html,
 
 void web_margin_check(struct web_page *page,
                       const struct search_claim_mark *mark,
-                      const struct store_chain *chain)
+                      const struct store_check *check)
 {
     struct web_html *html = &page->html;
-    const struct store_chain_verdict *verdicts[DESKS_MAX];
-    const size_t count = web_verdict_teams(chain, DESKS_MAX, verdicts);
-    const struct store_event notice = store_notice_of(chain, NULL);
-    const struct store_chain_verdict *leading =
-        web_finding_headline(page->visit, chain);
-    const bool has_unsettled = web_verdicts_have_unsettled(chain);
-    const enum store_state state = chain->state;
+    const struct store_verdict **verdicts = check->desks.list;
+    const size_t count = check->desks.count;
+    const enum store_state state = check->state;
     const char *name =
         state != STORE_STATE_NONE ? search_degree_name(mark->degree) : "listed";
 
     WEB_HTML(html, "<li class='{}'><small>{}", web_string(name),
              web_word("thread.degree", name));
-    if (store_state_is_part(chain)) {
+    if (check->is_part) {
         WEB_HTML(html, " · {thread.part}");
     }
     WEB_HTML(html, "</small>");
-    web_part_check(page, chain, CLAIM_LEN_MAX);
+    web_part_check(page, check, CLAIM_LEN_MAX);
     write_source(html, mark);
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count && i < DESKS_MAX; i++) {
         const struct store_item *item = &verdicts[i]->item;
-        const bool is_settled = !item->is_concurrent || !has_unsettled;
+        const bool is_settled = !item->is_concurrent || !check->has_unsettled;
 
         WEB_HTML(html, "<small>{} ", web_item_desk(page, item));
         if (count > 1 && is_settled) {
@@ -100,14 +95,14 @@ void web_margin_check(struct web_page *page,
             WEB_HTML(html, " <b>{thread.stale}</b>");
         }
         WEB_HTML(html, "</small>");
-        if (state == STORE_STATE_RATED && verdicts[i] != leading &&
+        if (state == STORE_STATE_RATED && verdicts[i] != check->headline &&
             is_settled) {
             write_why(html, store_words_of(verdicts[i]));
         }
     }
-    if (notice.kind != STORE_EVENT_NONE) {
+    if (check->notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, "<small><b>");
-        web_event_words(html, chain, &notice);
+        web_event_words(html, check, &check->notice);
         WEB_HTML(html, "</b></small>");
     }
     WEB_HTML(html, "</li>\n");
@@ -123,22 +118,22 @@ void web_summary_add(struct web_summary *summary, const struct assay_id *claim)
 
 void web_summary_write(struct web_page *page, const struct web_summary *summary)
 {
-    const struct store_chain_options options = {0};
+    const struct store_check_options options = {0};
     const struct web_section section =
         web_section_begin(page, "thread.summary", "claims minor narrow");
 
     for (size_t i = 0; i < summary->count; i++) {
-        struct store_chain *chain = NULL;
+        struct store_check *check = NULL;
 
         if (web_page_is_ok(page,
-                           present_visit_chain(page->visit, &summary->claims[i],
-                                               &options, &chain)) &&
-            !store_state_is_part(chain)) {
+                           present_visit_check(page->visit, &summary->claims[i],
+                                               &options, &check)) &&
+            !check->is_part) {
             WEB_HTML(&page->html, "<li>");
-            web_part_check(page, chain, CLAIM_LEN_MAX);
+            web_part_check(page, check, CLAIM_LEN_MAX);
             WEB_HTML(&page->html, "</li>\n");
         }
-        store_chain_free(chain);
+        store_check_free(check);
     }
     web_section_end(page, &section);
 }
@@ -182,7 +177,7 @@ static void write_mark(const struct row *row,
         return;
     }
     if (web_page_is_ok(row->page, search_marks_hit(row->marks, mark, &hit))) {
-        web_margin_check(row->page, mark, hit->chain);
+        web_margin_check(row->page, mark, hit->check);
     }
 }
 

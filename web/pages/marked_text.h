@@ -30,6 +30,6 @@ void web_post_byline(struct web_page *page, const struct fmt_post *post);
 /* An entry in the margin: a claim, its finding, and what each desk found. */
 void web_margin_check(struct web_page *page,
                       const struct search_claim_mark *mark,
-                      const struct store_chain *chain);
+                      const struct store_check *check);
 
 #endif

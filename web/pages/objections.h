@@ -7,11 +7,8 @@
 
 #include "../html/layout.h"
 
-/* Whether a challenge is shown as an objection. */
-bool web_objection_is_shown(const struct store_reply *reply);
-
 void web_objections_write(struct web_page *page,
-                          const struct store_chain *whole,
-                          const struct store_replies *challenges);
+                          const struct store_check *check,
+                          const struct store_objections *objections);
 
 #endif

@@ -52,7 +52,7 @@ static void look_at(struct web_page *page, const struct assay_id *id,
 }
 
 static void look_at_verdict(struct web_page *page,
-                            const struct store_chain_verdict *verdict,
+                            const struct store_verdict *verdict,
                             struct assay_buffer *notices)
 {
     look_at(page, &verdict->item.id, notices);
@@ -133,22 +133,18 @@ static void write_notice(struct web_page *page, const struct notice *notice)
 }
 
 void web_other_desks_notices(struct web_page *page,
-                             const struct store_chain *chain)
+                             const struct store_check *check)
 {
     struct assay_buffer notices = {0};
 
-    look_at(page, &chain->item.id, &notices);
-    if (chain->state != STORE_STATE_RATED ||
+    look_at(page, &check->item->id, &notices);
+    if (check->state != STORE_STATE_RATED ||
         page->visit->visibility->has_awaited) {
-        look_at_withheld(page, &chain->item.id, &notices);
+        look_at_withheld(page, &check->item->id, &notices);
     }
-    for (size_t i = 0; i <= chain->joined_count; i++) {
-        const struct store_chain *claim = store_chain_at(chain, i);
-
-        for (size_t at = 0; at < claim->verdict_count; at++) {
-            if (!claim->verdicts[at].is_superseded) {
-                look_at_verdict(page, &claim->verdicts[at], &notices);
-            }
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        if (!check->verdicts.list[i]->is_superseded) {
+            look_at_verdict(page, check->verdicts.list[i], &notices);
         }
     }
     const struct notice *list = system_array_items(&notices);

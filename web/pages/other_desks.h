@@ -12,7 +12,7 @@
 /* Writes a notice for each desk whose claim, verdict or source the page uses,
  * if its change is awaited or it can't be asked. */
 void web_other_desks_notices(struct web_page *page,
-                             const struct store_chain *chain);
+                             const struct store_check *check);
 
 /* Writes a space and a link to a claim at a team's site, if that is known. */
 void web_other_desks_link(struct web_page *page, const struct assay_id *team,

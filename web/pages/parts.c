@@ -83,89 +83,89 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 }
 
 void web_part_claim_begin(struct web_html *html,
-                          const struct store_chain *chain)
+                          const struct store_check *check)
 {
-    if (web_claim_needs_quotes(chain)) {
+    if (web_claim_needs_quotes(check->statements)) {
         WEB_HTML(html, "&nbsp;<q class='claim' lang='{}'>",
-                 web_text(chain->claim.lang));
+                 web_text(check->claim->lang));
     } else {
         WEB_HTML(html, "&nbsp;<span class='claim' lang='{}'>",
-                 web_text(chain->claim.lang));
+                 web_text(check->claim->lang));
     }
 }
 
-void web_part_claim_end(struct web_html *html, const struct store_chain *chain)
+void web_part_claim_end(struct web_html *html, const struct store_check *check)
 {
-    if (web_claim_needs_quotes(chain)) {
+    if (web_claim_needs_quotes(check->statements)) {
         WEB_HTML(html, "</q>");
     } else {
         WEB_HTML(html, "</span>");
     }
 }
 
-void web_part_dissent(struct web_html *html, const struct web_finding *finding)
+void web_part_dissent(struct web_page *page, const struct store_check *check)
 {
-    if (finding->dissent.verdict != NULL) {
-        WEB_HTML(html, " <small class='dissent' dir='{language.direction}'>");
-        web_finding_dissent(html, finding);
-        WEB_HTML(html, "</small>");
+    if (check->finding.dissent.verdict != NULL) {
+        WEB_HTML(&page->html,
+                 " <small class='dissent' dir='{language.direction}'>");
+        web_finding_other(&page->html, page->visit, &check->finding.dissent);
+        WEB_HTML(&page->html, "</small>");
     }
 }
 
-void web_part_rating(struct web_html *html, const struct web_finding *finding)
+void web_part_rating(struct web_page *page, const struct store_check *check,
+                     bool is_named)
 {
-    web_finding_badge(html, finding);
-    if (finding->is_named) {
-        WEB_HTML(html, "<small class='by'>");
-        web_finding_by(html, finding);
-        WEB_HTML(html, "</small>");
+    web_finding_badge(&page->html, &check->finding);
+    if (is_named) {
+        WEB_HTML(&page->html, "<small class='by'> (");
+        web_finding_desks(&page->html, page->visit, check);
+        WEB_HTML(&page->html, ")</small>");
     }
 }
 
-void web_part_rated(struct web_html *html, const struct web_finding *finding,
-                    const struct store_chain *chain, size_t len_max)
+void web_part_rated(struct web_page *page, const struct store_check *check,
+                    bool is_named, size_t len_max)
 {
-    web_part_rating(html, finding);
-    if (chain->claim.text.len == 0) {
+    struct web_html *html = &page->html;
+
+    web_part_rating(page, check, is_named);
+    if (check->claim->text.len == 0) {
         WEB_HTML(html, " <i>{text.gone}</i>");
         return;
     }
-    web_part_claim_begin(html, chain);
-    WEB_HTML(html, "{}", web_excerpt(chain->claim.text, len_max));
-    web_part_claim_end(html, chain);
+    web_part_claim_begin(html, check);
+    WEB_HTML(html, "{}", web_excerpt(check->claim->text, len_max));
+    web_part_claim_end(html, check);
 }
 
-void web_part_headline(struct web_page *page, const struct store_chain *chain,
+void web_part_headline(struct web_page *page, const struct store_check *check,
                        size_t len_max)
 {
-    const struct web_finding finding = web_finding_of(page->visit, chain);
-
-    web_part_rated(&page->html, &finding, chain, len_max);
-    web_part_dissent(&page->html, &finding);
+    web_part_rated(page, check, check->finding.is_named, len_max);
+    web_part_dissent(page, check);
 }
 
-bool web_part_what_is_true(struct web_page *page,
-                           const struct store_chain *chain)
+void web_part_what_is_true(struct web_page *page,
+                           const struct store_check *check)
 {
-    const struct store_chain_verdict *of =
-        web_finding_headline(page->visit, chain);
+    if (check->headline != NULL) {
+        const struct assay_verdict *verdict = &check->headline->verdict;
 
-    if (of == NULL) {
-        return false;
+        WEB_HTML(&page->html,
+                 "<b class='headline' dir='auto' lang='{}'>{}</b> ",
+                 web_text(verdict->lang),
+                 web_excerpt(verdict->headline, WEB_HEADLINE_LEN_MAX));
     }
-    WEB_HTML(&page->html, "<b class='headline' dir='auto' lang='{}'>{}</b> ",
-             web_text(of->verdict.lang),
-             web_excerpt(of->verdict.headline, WEB_HEADLINE_LEN_MAX));
-    return true;
 }
 
-void web_part_check(struct web_page *page, const struct store_chain *chain,
+void web_part_check(struct web_page *page, const struct store_check *check,
                     size_t len_max)
 {
     WEB_HTML(&page->html, "<a href='{~}claim/{}/' dir='auto'>",
-             web_item_address(&chain->item));
-    (void)web_part_what_is_true(page, chain);
-    web_part_headline(page, chain, len_max);
+             web_item_address(check->item));
+    web_part_what_is_true(page, check);
+    web_part_headline(page, check, len_max);
     WEB_HTML(&page->html, "</a>");
 }
 
@@ -202,8 +202,8 @@ void web_part_copy(struct web_page *page, const struct assay_record *capture,
     }
 }
 
-void web_part_more(struct web_page *page, const struct store_chain *chain,
-                   const struct store_chain_more *more)
+void web_part_more(struct web_page *page, const struct store_item *claim,
+                   const struct store_more *more)
 {
     if (more->count == 0) {
         return;
@@ -213,13 +213,22 @@ void web_part_more(struct web_page *page, const struct store_chain *chain,
                  WEB_SAY("more.left", web_count(more->count)));
         return;
     }
+    const uint64_t as_of_s = store_view_as_of(page->visit->view);
+
     WEB_HTML(&page->html, "<p class='acts'><a href='{~}claim/{}/?after={}",
-             web_item_address(&chain->item), web_digits(more->next_lsn));
-    if (chain->as_of_s != STORE_NOW) {
-        WEB_HTML(&page->html, "&amp;as_of={}", web_digits(chain->as_of_s));
+             web_item_address(claim), web_digits(more->next_lsn));
+    if (as_of_s != STORE_NOW) {
+        WEB_HTML(&page->html, "&amp;as_of={}", web_digits(as_of_s));
     }
     WEB_HTML(&page->html, "'>{}</a></p>",
              WEB_SAY("more.show", web_count(more->count)));
+}
+
+void web_part_speaker(struct web_page *page, const struct assay_claim *claim)
+{
+    WEB_HTML(&page->html, "<p class='small'>");
+    web_rater_write_speaker(&page->html, claim);
+    WEB_HTML(&page->html, "</p>");
 }
 
 void web_part_option(struct web_html *html, struct web_value value,

@@ -35,20 +35,19 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 
 /* The claim's sentence in quotation marks, cut at len_max. Its finding always
  * comes first. The element around both should have dir="auto". */
-void web_part_headline(struct web_page *page, const struct store_chain *chain,
+void web_part_headline(struct web_page *page, const struct store_check *check,
                        size_t len_max);
 
-/* The same without a desk that disagrees. */
-void web_part_rated(struct web_html *html, const struct web_finding *finding,
-                    const struct store_chain *chain, size_t len_max);
+/* The same without a desk that disagrees, and with the desks only if named. */
+void web_part_rated(struct web_page *page, const struct store_check *check,
+                    bool is_named, size_t len_max);
 
-/* The headline of the verdict that web_finding_headline gives; it goes before
- * the claim. Returns false if there is none. */
-bool web_part_what_is_true(struct web_page *page,
-                           const struct store_chain *chain);
+/* The headline that goes before the claim, if the check has one. */
+void web_part_what_is_true(struct web_page *page,
+                           const struct store_check *check);
 
 /* A link to a check: what is true, the finding and the claim. */
-void web_part_check(struct web_page *page, const struct store_chain *chain,
+void web_part_check(struct web_page *page, const struct store_check *check,
                     size_t len_max);
 
 /* A static site has only the pages that a link leads to. */
@@ -56,11 +55,12 @@ void web_part_hidden_link(struct web_page *page,
                           const struct store_item *claim);
 
 /* The pieces of a headline, for a claim with marked words. */
-void web_part_rating(struct web_html *html, const struct web_finding *finding);
+void web_part_rating(struct web_page *page, const struct store_check *check,
+                     bool is_named);
 void web_part_claim_begin(struct web_html *html,
-                          const struct store_chain *chain);
-void web_part_claim_end(struct web_html *html, const struct store_chain *chain);
-void web_part_dissent(struct web_html *html, const struct web_finding *finding);
+                          const struct store_check *check);
+void web_part_claim_end(struct web_html *html, const struct store_check *check);
+void web_part_dissent(struct web_page *page, const struct store_check *check);
 
 /* A paragraph with a record's text, if there is one. */
 void web_part_prose(struct web_page *page, struct assay_bytes text);
@@ -70,9 +70,12 @@ void web_part_prose(struct web_page *page, struct assay_bytes text);
 void web_part_copy(struct web_page *page, const struct assay_record *capture,
                    const struct assay_capture *about, struct assay_bytes words);
 
-/* A link to the rest of a list of the chain, if the list was cut. */
-void web_part_more(struct web_page *page, const struct store_chain *chain,
-                   const struct store_chain_more *more);
+/* A link to the rest of a claim's list, if the list was cut. */
+void web_part_more(struct web_page *page, const struct store_item *claim,
+                   const struct store_more *more);
+
+/* A paragraph with the speaker and date of a statement. */
+void web_part_speaker(struct web_page *page, const struct assay_claim *claim);
 
 void web_part_option(struct web_html *html, struct web_value value,
                      bool is_chosen, struct web_value label);

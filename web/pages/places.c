@@ -18,17 +18,16 @@
 /* The picture of a saved page. The finding is part of the frame, so that a
  * screenshot has it, too. */
 static void write_picture(struct web_page *page,
-                          const struct store_chain *chain,
+                          const struct store_check *check,
                           const struct store_place *place)
 {
-    struct web_finding finding = web_finding_of(page->visit, chain);
     struct assay_id shown;
     if (page->is_file || !web_quote_has_bytes(place) || !place->has_picture ||
         !web_page_picture_choose(page->visit, &place->picture, &shown)) {
         return;
     }
     WEB_HTML(&page->html, "<div class='picture'><p>");
-    web_finding_badge(&page->html, &finding);
+    web_finding_badge(&page->html, &check->finding);
     WEB_HTML(&page->html,
              "</p><img src='{/}api/v1/captures/{}/picture' "
              "alt='{saved.picture}' loading='lazy'></div>",
@@ -128,50 +127,49 @@ void web_place_link(struct web_page *page, const struct store_place *place)
 
 /* Ends the caption, and adds the quote. */
 static void write_caption(struct web_page *page,
-                          const struct store_chain *chain,
+                          const struct store_check *check,
                           const struct store_place *place)
 {
-    const struct web_finding finding = web_finding_of(page->visit, chain);
-
     /* The words may be false, so their rating stands with them. */
-    if (web_quote_is_open(place, chain->claim.text)) {
-        web_finding_badge(&page->html, &finding);
+    if (web_quote_is_open(place, check->claim->text)) {
+        web_finding_badge(&page->html, &check->finding);
         WEB_HTML(&page->html, " {claim.said-in} ");
     }
     web_place_link(page, place);
     WEB_HTML(&page->html, "</figcaption>\n");
-    web_quote_write(page, place, chain->claim.text);
+    web_quote_write(page, place, check->claim->text);
 }
 
 /* The attribute tells the verifier which place it is. */
 void web_places_write_picture(struct web_page *page,
-                              const struct store_chain *chain)
+                              const struct store_check *check)
 {
-    const struct store_place *first = web_evidence_first(page, chain);
+    const struct store_place *first = web_evidence_first(page, check);
 
-    if (first == NULL || chain->item.body != STORE_BODY_HELD) {
+    if (first == NULL || check->item->body != STORE_BODY_HELD) {
         return;
     }
     WEB_HTML(&page->html, "<figure id='picture' data-place='{}'>",
-             web_digits((uint64_t)(first - chain->places)));
-    web_evidence_write(page, chain, &chain->item, first);
-    if (chain->place_count == 1) {
+             web_digits((uint64_t)(first - check->statements->places)));
+    web_evidence_write(page, check, check->item, first);
+    if (check->statements->place_count == 1) {
         WEB_HTML(&page->html, "<figcaption id='said'>");
     } else {
         WEB_HTML(&page->html, "<figcaption>");
     }
-    write_caption(page, chain, first);
+    write_caption(page, check, first);
     WEB_HTML(&page->html, "</figure>\n");
 }
 
-void web_places_write(struct web_page *page, const struct store_chain *chain)
+void web_places_write(struct web_page *page, const struct store_check *check)
 {
-    const struct store_place *at_top = web_evidence_first(page, chain);
+    const struct store_place *at_top = web_evidence_first(page, check);
     size_t count = 0;
 
-    for (size_t i = 0;
-         chain->item.body == STORE_BODY_HELD && i < chain->place_count; i++) {
-        const struct store_place *place = &chain->places[i];
+    for (size_t i = 0; check->item->body == STORE_BODY_HELD &&
+                       i < check->statements->place_count;
+         i++) {
+        const struct store_place *place = &check->statements->places[i];
 
         if (place == at_top) {
             continue;
@@ -180,9 +178,9 @@ void web_places_write(struct web_page *page, const struct store_chain *chain)
             WEB_HTML(&page->html, "<h2 id='said'>{claim.where}</h2>\n");
         }
         WEB_HTML(&page->html, "<figure><figcaption>");
-        write_caption(page, chain, place);
-        if (!web_evidence_write(page, chain, &chain->item, place)) {
-            write_picture(page, chain, place);
+        write_caption(page, check, place);
+        if (!web_evidence_write(page, check, check->item, place)) {
+            write_picture(page, check, place);
         }
         WEB_HTML(&page->html, "</figure>\n");
     }

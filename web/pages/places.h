@@ -17,9 +17,9 @@ void web_place_link(struct web_page *page, const struct store_place *place);
 /* The first place with a picture or player, for the top of the page. The
  * section below leaves it out. */
 void web_places_write_picture(struct web_page *page,
-                              const struct store_chain *chain);
+                              const struct store_check *check);
 
 /* The section "Where it was said". */
-void web_places_write(struct web_page *page, const struct store_chain *chain);
+void web_places_write(struct web_page *page, const struct store_check *check);
 
 #endif

@@ -7,7 +7,7 @@
 
 struct writing {
     struct web_page *page;
-    const struct store_chain *whole; /* NULL for a text without pictures. */
+    const struct store_check *check; /* NULL for a text without pictures. */
     bool counts;
 };
 
@@ -28,11 +28,11 @@ static void write_picture(const struct writing *writing,
     struct web_page *page = writing->page;
     struct present_shown shown;
 
-    if (writing->whole == NULL ||
-        !present_shown_find_picture(page->visit, writing->whole,
+    if (writing->check == NULL ||
+        !present_shown_find_picture(page->visit, writing->check,
                                     &event->capture, event->moment_s, &shown) ||
         (shown.is_checked && !writing->counts) ||
-        !web_evidence_write_picture(page, writing->whole, &shown,
+        !web_evidence_write_picture(page, writing->check, &shown,
                                     web_text(event->text))) {
         WEB_HTML(&page->html, "<i>{}</i>", web_text(event->text));
     }
@@ -60,11 +60,11 @@ static void write_part(void *context, const struct fmt_reasons_event *event)
     }
 }
 
-void web_reasons_write(struct web_page *page, const struct store_chain *whole,
-                       const struct store_chain_verdict *of)
+void web_reasons_write(struct web_page *page, const struct store_check *check,
+                       const struct store_verdict *of)
 {
     const struct assay_verdict *verdict = &of->verdict;
-    struct writing writing = {page, whole, present_verdict_counts(of)};
+    struct writing writing = {page, check, of->counts};
 
     WEB_HTML(&page->html, "<div class='prose reasons' dir='auto' lang='{}'>",
              web_text(verdict->lang));

@@ -7,8 +7,8 @@
 
 #include "../html/layout.h"
 
-void web_reasons_write(struct web_page *page, const struct store_chain *whole,
-                       const struct store_chain_verdict *of);
+void web_reasons_write(struct web_page *page, const struct store_check *check,
+                       const struct store_verdict *of);
 
 /* Writes CommonMark in the same way. Its language is not known, and a picture
  * leaves its description. */

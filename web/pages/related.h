@@ -7,10 +7,10 @@
 
 #include "../html/layout.h"
 
-void web_related_write(struct web_page *page, const struct store_chain *whole);
+void web_related_write(struct web_page *page, const struct store_check *check);
 
 /* The parts of a claim, each with its finding. */
 void web_related_write_parts(struct web_page *page,
-                             const struct store_chain *whole);
+                             const struct store_check *check);
 
 #endif

@@ -2,7 +2,6 @@
 #include "report.h"
 
 #include "../html/rater.h"
-#include "../html/verdict_walk.h"
 #include "parts.h"
 #include "present/readers/reports.h"
 #include "protocol/reading/ascii.h"
@@ -36,15 +35,14 @@ static void add_desk(const struct web_page *page, struct desks *desks,
 }
 
 static struct desks desks_of(const struct web_page *page,
-                             const struct store_chain *chain)
+                             const struct store_check *check)
 {
-    const struct store_chain_verdict *verdicts[DESKS_MAX];
-    const size_t count = web_verdict_teams(chain, DESKS_MAX, verdicts);
     struct desks desks = {};
-    for (size_t i = 0; i < count; i++) {
-        add_desk(page, &desks, &verdicts[i]->item.validity.authority->team);
+
+    for (size_t i = 0; i < check->desks.count && i < DESKS_MAX; i++) {
+        add_desk(page, &desks, store_item_team(&check->desks.list[i]->item));
     }
-    add_desk(page, &desks, &chain->item.validity.authority->team);
+    add_desk(page, &desks, store_item_team(check->item));
     add_desk(page, &desks, present_visit_desk(page->visit));
     return desks;
 }
@@ -144,11 +142,11 @@ static bool may_be_address(struct assay_bytes text)
 }
 
 /* Returns the variant of "report.refused", or NULL if the report was kept. */
-static const char *take(struct web_page *page, const struct store_chain *chain,
+static const char *take(struct web_page *page, const struct store_check *check,
                         const struct desks *desks)
 {
     struct present_report report = {
-        .claim = chain->item.id,
+        .claim = check->item->id,
         .text = posted(page, "text"),
         .contact = assay_ascii_trim(posted(page, "contact")),
         .time_s = page->request->now_s,
@@ -176,28 +174,28 @@ static const char *take(struct web_page *page, const struct store_chain *chain,
     return "full";
 }
 
-void web_report_offer(struct web_page *page, const struct store_chain *chain)
+void web_report_offer(struct web_page *page, const struct store_check *check)
 {
     if (!page->room->is_static) {
         WEB_HTML(&page->html,
                  "<p class='acts'><a href='{~}claim/{}/report/' "
                  "rel='nofollow'>{report.title}</a></p>",
-                 web_item_address(&chain->item));
+                 web_item_address(check->item));
         return;
     }
-    struct desks desks = desks_of(page, chain);
+    struct desks desks = desks_of(page, check);
     WEB_HTML(&page->html,
              "<details><summary>{report.title}</summary><ul class='rows'>");
     write_contacts(page, &desks);
     WEB_HTML(&page->html, "</ul></details>");
 }
 
-void web_report_page(struct web_page *page, const struct store_chain *chain)
+void web_report_page(struct web_page *page, const struct store_check *check)
 {
     struct web_html *html = &page->html;
-    struct desks desks = desks_of(page, chain);
+    struct desks desks = desks_of(page, check);
     bool is_posted = strcmp(page->request->method, "POST") == 0;
-    const char *refusal = is_posted ? take(page, chain, &desks) : NULL;
+    const char *refusal = is_posted ? take(page, check, &desks) : NULL;
     bool is_sent = is_posted && refusal == NULL;
     struct web_head head = {.title =
                                 web_word("report", is_sent ? "sent" : "title"),
@@ -208,7 +206,7 @@ void web_report_page(struct web_page *page, const struct store_chain *chain)
              "<div class='narrow'><h1>{}</h1>\n"
              "<ul class='claims minor'><li><a href='../' dir='auto'>",
              head.title);
-    web_part_headline(page, chain, CLAIM_LEN_MAX);
+    web_part_headline(page, check, CLAIM_LEN_MAX);
     WEB_HTML(html, "</a></li></ul>\n");
     if (refusal != NULL) {
         WEB_HTML(html, "<p class='notice' role='alert'><b>{}</b></p>",

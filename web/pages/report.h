@@ -9,9 +9,9 @@
 #include "../html/layout.h"
 
 /* On the claim's page: a link to the form; in static files, the contacts. */
-void web_report_offer(struct web_page *page, const struct store_chain *chain);
+void web_report_offer(struct web_page *page, const struct store_check *check);
 
 /* Shows the form, or takes it if it was posted. */
-void web_report_page(struct web_page *page, const struct store_chain *chain);
+void web_report_page(struct web_page *page, const struct store_check *check);
 
 #endif

@@ -1,39 +1,36 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "review.h"
 
-#include "../html/verdict_walk.h"
 #include "formats/fields/fact_check.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
-#include "store/fact_check/wordings.h"
+#include "store/chain/wordings.h"
 #include "workflow/export/claimreview.h"
 
-static const struct store_chain_verdict *
-find_own(struct web_page *page, const struct store_chain *chain)
+/* A room of several desks at home has no lead, but each of them owns it. */
+static const struct store_verdict *find_own(struct web_page *page,
+                                            const struct store_check *check)
 {
-    const struct store_chain_verdict *own = NULL;
-    struct web_verdict_walk walk = {.whole = chain};
+    const struct store_verdict *own = NULL;
 
-    if (chain->shown != chain) {
+    if (check->statements->shown != check->statements) {
         return NULL;
     }
-    if (chain->summary.lead != NULL &&
-        store_wordings_have(chain, chain->summary.lead_claim)) {
-        return chain->summary.lead;
+    if (check->lead != NULL && check->lead->on->is_wording) {
+        return check->lead;
     }
-
-    while (web_verdict_next_current(&walk)) {
-        const struct store_chain_verdict *verdict = walk.verdict;
+    for (size_t i = 0; i < check->current.count; i++) {
+        const struct store_verdict *verdict = check->current.list[i];
 
         if (!present_visit_is_of(page->visit,
-                                 &verdict->item.validity.authority->team)) {
+                                 store_item_team(&verdict->item))) {
             continue;
         }
-        if (web_verdict_is_unsettled(&walk) ||
+        if (verdict->is_unsettled ||
             (own != NULL && own->verdict.rating != verdict->verdict.rating)) {
             return NULL;
         }
-        if (own == NULL && store_wordings_have(chain, walk.chain)) {
+        if (own == NULL && verdict->on->is_wording) {
             own = verdict;
         }
     }
@@ -73,9 +70,9 @@ static void translate_rating(struct web_page *page,
     assay_buffer_clear_for(&word, page->html.out);
 }
 
-json_t *web_review_of(struct web_page *page, const struct store_chain *chain)
+json_t *web_review_of(struct web_page *page, const struct store_check *check)
 {
-    const struct store_chain_verdict *own = find_own(page, chain);
+    const struct store_verdict *own = find_own(page, check);
     struct export_review_address address = {.room_url = page->room->url};
     char url[2 * ASSAY_URL_MAX];
     json_t *review = NULL;

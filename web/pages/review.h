@@ -10,6 +10,6 @@
 /* The markup of the room's own verdict on this wording, which the caller frees.
  * NULL if there is none, if its own verdicts differ, or if an article elsewhere
  * carries the markup. */
-json_t *web_review_of(struct web_page *page, const struct store_chain *chain);
+json_t *web_review_of(struct web_page *page, const struct store_check *check);
 
 #endif

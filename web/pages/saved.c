@@ -17,7 +17,7 @@
 
 static void write_claims(struct web_page *page, const struct assay_id *capture)
 {
-    const struct store_chain_options options = {0};
+    const struct store_check_options options = {0};
     struct web_section section =
         web_section_begin(page, "saved.claims", "claims minor");
     struct store_row row;
@@ -27,15 +27,15 @@ static void write_claims(struct web_page *page, const struct assay_id *capture)
          web_page_is_ok(page, store_refs_next(page->visit->view, capture,
                                               ASSAY_KIND_CLAIM, &after, &row));
          i++) {
-        struct store_chain *chain = NULL;
+        struct store_check *check = NULL;
         if (web_page_is_ok(page,
-                           present_visit_chain(page->visit, &row.record.id,
-                                               &options, &chain))) {
+                           present_visit_check(page->visit, &row.record.id,
+                                               &options, &check))) {
             WEB_HTML(&page->html, "<li>");
-            web_part_check(page, chain, CLAIM_LEN_MAX);
+            web_part_check(page, check, CLAIM_LEN_MAX);
             WEB_HTML(&page->html, "</li>\n");
         }
-        store_chain_free(chain);
+        store_check_free(check);
     }
     web_section_end(page, &section);
 }

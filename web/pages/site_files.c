@@ -11,12 +11,11 @@
 #include "formats/text/characters.h"
 #include "formats/url/split.h"
 #include "parts.h"
-#include "present/readers/current_wording.h"
 #include "protocol/reading/ascii.h"
+#include "store/chain/wordings.h"
 #include "store/damaged.h"
-#include "store/fact_check/state.h"
-#include "store/fact_check/wordings.h"
 #include "store/inputs.h"
+#include "store/presented/read.h"
 
 /* A sitemap has the claims among so many records, in the order of arrival. So
  * none costs more as the ledger grows, and a new claim changes only the last.
@@ -74,23 +73,23 @@ static bool answer_look(struct web_page *page, struct assay_bytes name)
 static bool answer_preview(struct web_page *page, struct assay_bytes path)
 {
     const struct assay_bytes text = fmt_url_cut(&path, "/");
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     struct assay_id id;
 
     if (is_named(path, WEB_PREVIEW_NAME, ".png") &&
         web_id_read(text, ASSAY_ID_CLAIM, &id)) {
-        const struct store_chain_options options = {.page_max =
-                                                        web_entries_max(page)};
+        const struct store_check_options options = {
+            .page_max = web_entries_max(page), .follows_wordings = true};
 
-        web_page_is_ok(page, present_current_wording_chain(page->visit, &id,
-                                                           &options, &chain));
+        web_page_is_ok(page,
+                       present_visit_check(page->visit, &id, &options, &check));
     }
-    const bool is_found = web_preview_is_of(chain);
+    const bool is_found = web_preview_is_of(check);
 
     if (is_found) {
-        web_preview_answer(page, chain);
+        web_preview_answer(page, check);
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return is_found;
 }
 
@@ -140,13 +139,13 @@ static void write_index(struct web_page *page)
 /* A wording that another desk has replaced may still be the desk's page. */
 static bool is_kept(struct web_page *page, const struct assay_id *claim)
 {
-    struct store_chain *chain = NULL;
-    const bool is_shown = present_visit_chain(page->visit, claim,
-                                              &(struct store_chain_options){0},
-                                              &chain) == ASSAY_OK &&
-                          store_state_is_shown(chain);
+    struct store_check *check = NULL;
+    const bool is_shown = present_visit_check(page->visit, claim,
+                                              &(struct store_check_options){0},
+                                              &check) == ASSAY_OK &&
+                          check->is_shown;
 
-    store_chain_free(chain);
+    store_check_free(check);
     return is_shown;
 }
 

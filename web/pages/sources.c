@@ -13,8 +13,6 @@
  */
 #include "sources.h"
 
-#include "../html/verdict_walk.h"
-#include "article.h"
 #include "evidence.h"
 #include "formats/url/split.h"
 #include "objections.h"
@@ -22,19 +20,12 @@
 #include "places.h"
 #include "present/json/chain.h"
 #include "quote.h"
-#include "store/fact_check/source_tree.h"
+#include "store/presented/read.h"
 
 /* About a phone's screen. Fewer further sources are not worth a fold. */
 #define UNFOLDED_MAX 6
 #define FOLDED_MIN 3
 #define CITING_MAX 3
-
-/* What the sources of one page have in common. */
-struct list {
-    struct web_page *page;
-    const struct store_chain *whole;
-    const struct store_chain_verdict *article; /* May be NULL. */
-};
 
 /* Whether a fold is open is known only at its end, so its tag has room for the
  * attribute. Returns where. */
@@ -85,8 +76,7 @@ struct citing {
 static bool names_desk(const struct citing *citing, const struct store_item *of)
 {
     for (size_t i = 0; i < citing->count; i++) {
-        if (assay_id_equal(&citing->verdicts[i]->validity.authority->team,
-                           &of->validity.authority->team)) {
+        if (store_items_share_team(citing->verdicts[i], of)) {
             return true;
         }
     }
@@ -107,21 +97,19 @@ static void add_citing(struct citing *citing, const struct store_item *verdict)
 
 /* Beside one verdict, only that a source is not cited is news. Returns whether
  * it has named the source's own desk. */
-static bool write_citing(const struct list *list,
-                         const struct store_chain_source *source)
+static bool write_citing(struct web_page *page, const struct store_check *check,
+                         const struct store_source *source)
 {
-    struct web_page *page = list->page;
-    struct web_verdict_walk walk = {.whole = list->whole,
-                                    .first = list->whole->summary.lead};
+    const struct store_verdicts *all = &check->verdicts;
     struct web_html *html = &page->html;
     struct citing citing = {.count = 0};
     size_t verdict_count = 0;
     bool cites_any = false;
 
-    while (web_verdict_next(&walk)) {
-        const struct store_item *verdict = &walk.verdict->item;
+    for (size_t i = 0; i < all->count; i++) {
+        const struct store_item *verdict = &all->list[i]->item;
 
-        if (!present_verdict_counts(walk.verdict)) {
+        if (!all->list[i]->counts) {
             continue;
         }
         verdict_count++;
@@ -146,20 +134,21 @@ static bool write_citing(const struct list *list,
 }
 
 /* The article's desk is named at the top. */
-static void write_adder(const struct list *list, const struct store_item *item)
+static void write_adder(struct web_page *page, const struct store_check *check,
+                        const struct store_item *item)
 {
-    if (list->article == NULL ||
-        !assay_id_equal(&item->validity.authority->team,
-                        &list->article->item.validity.authority->team)) {
-        WEB_HTML(&list->page->html, "<p class='small'>{}</p>",
-                 WEB_SAY("tree.by", web_item_desk(list->page, item)));
+    const struct store_verdict *article = check->article;
+
+    if (article == NULL || !store_items_share_team(item, &article->item)) {
+        WEB_HTML(&page->html, "<p class='small'>{}</p>",
+                 WEB_SAY("tree.by", web_item_desk(page, item)));
     }
 }
 
 /* Returns whether the source is in doubt, or rests on one that was withdrawn.
  */
 static bool write_traces(struct web_page *page,
-                         const struct store_chain_source *source)
+                         const struct store_source *source)
 {
     bool is_open = source->doubt != STORE_DOUBT_NONE;
 
@@ -195,11 +184,10 @@ static bool is_bare_link(const struct store_place *place)
 
 /* Leaves the list item open. Returns whether readers must not miss it. The note
  * and quote of a traced source are about another claim. */
-static bool begin_source(const struct list *list,
+static bool begin_source(struct web_page *page, const struct store_check *check,
                          const struct store_source_entry *entry)
 {
-    struct web_page *page = list->page;
-    const struct store_chain_source *source = entry->source;
+    const struct store_source *source = entry->source;
     const struct web_value id = web_item_address(&source->item);
     bool is_notable = false;
 
@@ -208,42 +196,34 @@ static bool begin_source(const struct list *list,
     if (!entry->is_traced) {
         web_part_prose(page, source->source.note);
         is_notable |= !web_quote_write(page, &source->place, ASSAY_BYTES_NONE);
-        is_notable |= web_evidence_write(page, list->whole, &source->item,
-                                         &source->place);
+        is_notable |=
+            web_evidence_write(page, check, &source->item, &source->place);
     }
     if (is_bare_link(&source->place)) {
         WEB_HTML(&page->html, "<p class='small'>{tree.no-copy}</p>");
     }
-    if (!write_citing(list, source)) {
-        write_adder(list, &source->item);
+    if (!write_citing(page, check, source)) {
+        write_adder(page, check, &source->item);
     }
     is_notable |= write_traces(page, source);
-    const size_t len = page->html.out->len;
-
-    /* A desk must not get rid of an objection by editing its source. */
-    for (const struct store_chain_source *old = source->replaced; old != NULL;
-         old = old->next_replaced) {
-        if (old->challenges.count > 0) {
-            web_objections_write(page, list->whole, &old->challenges);
-        }
-    }
-    web_objections_write(page, list->whole, &source->challenges);
-    return is_notable || page->html.out->len > len;
+    web_objections_write(page, check, &source->objections);
+    return is_notable ||
+           source->objections.count + source->objections.more.count > 0;
 }
 
 /* The entries are whole branches. Returns whether readers must not miss one. */
-static bool write_branches(const struct list *list,
+static bool write_branches(struct web_page *page,
+                           const struct store_check *check,
                            const struct store_source_entry *entries,
                            size_t count)
 {
-    struct web_page *page = list->page;
     bool is_notable = false;
 
     WEB_HTML(&page->html, "<ul class='tree'>");
     for (size_t i = 0; i < count; i++) {
         const struct store_source_entry *entry = &entries[i];
 
-        is_notable |= begin_source(list, entry);
+        is_notable |= begin_source(page, check, entry);
         if (entry->resting_count > 0) {
             WEB_HTML(&page->html, "<ul>");
             continue;
@@ -267,26 +247,25 @@ static size_t count_unfolded(const struct store_source_tree *tree)
     return count + FOLDED_MIN <= tree->live_count ? count : tree->live_count;
 }
 
-static void write_live(struct web_page *page, const struct store_chain *whole,
+static void write_live(struct web_page *page, const struct store_check *check,
                        const struct store_source_tree *tree)
 {
-    const struct list list = {page, whole, web_article_verdict(page, whole)};
     const size_t unfolded = count_unfolded(tree);
     const size_t rest = tree->live_count - unfolded;
 
-    write_branches(&list, tree->entries, unfolded);
+    write_branches(page, check, tree->entries, unfolded);
     if (rest > 0) {
         const size_t fold =
             begin_fold(page, WEB_SAY("tree.more", web_count(rest)));
 
         end_fold(page, fold,
-                 write_branches(&list, tree->entries + unfolded, rest));
+                 write_branches(page, check, tree->entries + unfolded, rest));
     }
 }
 
 /* Its title or address may be why it was withdrawn. */
 static void write_withdrawn(struct web_page *page,
-                            const struct store_chain_source *source)
+                            const struct store_source *source)
 {
     const struct store_item *item = &source->item;
     const struct web_value id = web_item_address(item);
@@ -306,16 +285,16 @@ static void write_withdrawn(struct web_page *page,
 
 /* One page of a longer list can't give the number. */
 static void write_heading(struct web_page *page,
-                          const struct store_chain *whole,
+                          const struct store_check *check,
                           const struct store_source_tree *tree)
 {
     bool is_counted = tree->live_count > 0;
 
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *chain = store_chain_at(whole, i);
+    for (size_t i = 0; i < check->statement_count; i++) {
+        const struct store_statement *on = &check->statements[i];
 
-        is_counted &= chain->source_more.count == 0 &&
-                      chain->source_total <= chain->source_count;
+        is_counted &=
+            on->source_more.count == 0 && on->source_total <= on->source_count;
     }
     if (!is_counted) {
         WEB_HTML(&page->html, "<h2>{claim.sources}</h2>\n");
@@ -328,14 +307,14 @@ static void write_heading(struct web_page *page,
     }
 }
 
-static void write_tree(struct web_page *page, const struct store_chain *whole,
+static void write_tree(struct web_page *page, const struct store_check *check,
                        const struct store_source_tree *tree)
 {
     if (tree->count > 0) {
-        write_heading(page, whole, tree);
+        write_heading(page, check, tree);
     }
     if (tree->live_count > 0) {
-        write_live(page, whole, tree);
+        write_live(page, check, tree);
     }
     if (tree->count > tree->live_count) {
         WEB_HTML(&page->html, "<ul class='tree'>");
@@ -346,18 +325,13 @@ static void write_tree(struct web_page *page, const struct store_chain *whole,
     }
 }
 
-void web_sources_write(struct web_page *page, const struct store_chain *whole)
+void web_sources_write(struct web_page *page, const struct store_check *check)
 {
-    struct store_source_tree tree;
+    write_tree(page, check, &check->tree);
+    for (size_t i = 0; i < check->statement_count; i++) {
+        const struct store_statement *on = &check->statements[i];
 
-    if (web_page_is_ok(page, store_source_tree_init(&tree, whole))) {
-        write_tree(page, whole, &tree);
-    }
-    store_source_tree_clear(&tree);
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *chain = store_chain_at(whole, i);
-
-        web_part_more(page, chain->item.is_waiting ? whole : chain,
-                      &chain->source_more);
+        web_part_more(page, on->item->is_waiting ? check->item : on->item,
+                      &on->source_more);
     }
 }

@@ -7,6 +7,6 @@
 
 #include "../html/layout.h"
 
-void web_sources_write(struct web_page *page, const struct store_chain *whole);
+void web_sources_write(struct web_page *page, const struct store_check *check);
 
 #endif

@@ -29,22 +29,22 @@ static bool is_within(const struct web_quoted *inner,
 
 static void write_check(struct web_page *page, const struct web_quoted *quoted)
 {
-    const struct store_chain_options options = {0};
-    struct store_chain *chain = NULL;
+    const struct store_check_options options = {0};
+    struct store_check *check = NULL;
 
-    if (web_page_is_ok(page, present_visit_chain(page->visit, &quoted->claim,
-                                                 &options, &chain))) {
+    if (web_page_is_ok(page, present_visit_check(page->visit, &quoted->claim,
+                                                 &options, &check))) {
         struct search_claim_mark mark = {.degree = SEARCH_DEGREE_HERE};
 
         /* Without a post's author, all passages would look like one person's.
          */
         if (quoted->capture.author.len == 0) {
-            mark.words.speaker = store_speaker_of(chain);
-            mark.words.said = chain->claim.said;
+            mark.words.speaker = store_speaker_of(check->statements);
+            mark.words.said = check->claim->said;
         }
-        web_margin_check(page, &mark, chain);
+        web_margin_check(page, &mark, check);
     }
-    store_chain_free(chain);
+    store_check_free(check);
 }
 
 /* False if the source is not known to show a quote differently. */
@@ -208,9 +208,9 @@ static void write_page(struct web_page *page, const struct assay_id *capture,
         WEB_HTML(&page->html, "<p class='said' dir='auto'><cite>{}</cite></p>",
                  web_text(list->capture.title));
     }
-    const struct assay_id *whole = whole_of(page, capture, list, count);
+    const struct assay_id *check = whole_of(page, capture, list, count);
 
-    if (whole == NULL || !write_whole(page, whole)) {
+    if (check == NULL || !write_whole(page, check)) {
         write_passages(page, list, count);
     }
     web_page_end(page);
@@ -231,17 +231,17 @@ bool web_thread_page(struct web_page *page, const struct assay_id *capture)
     return has_any;
 }
 
-void web_thread_links(struct web_page *page, const struct store_chain *chain)
+void web_thread_links(struct web_page *page, const struct store_check *check)
 {
     struct assay_id linked[ASSAY_LIST_MAX] = {0};
     size_t count = 0;
 
-    for (size_t i = 0; !page->is_file && i < chain->claim.place_count; i++) {
+    for (size_t i = 0; !page->is_file && i < check->claim->place_count; i++) {
         const struct assay_id *thread =
-            web_quoted_thread(page->visit, &chain->places[i]);
+            web_quoted_thread(page->visit, &check->statements->places[i]);
 
         if (thread != NULL && !system_array_has_id(linked, count, thread) &&
-            web_quoted_has_other(page->visit, thread, chain)) {
+            web_quoted_has_other(page->visit, thread, check)) {
             linked[count++] = *thread;
             WEB_HTML(&page->html,
                      "<p class='acts'><a "

@@ -13,6 +13,6 @@ bool web_thread_page(struct web_page *page, const struct assay_id *capture);
 
 /* Links to the pages of a claim's threads that have more than this check. No
  * proof shows that, so they belong with the related claims. */
-void web_thread_links(struct web_page *page, const struct store_chain *chain);
+void web_thread_links(struct web_page *page, const struct store_check *check);
 
 #endif

@@ -7,10 +7,10 @@
 
 #include "../html/layout.h"
 
-void web_tools_write(struct web_page *page, const struct store_chain *chain);
+void web_tools_write(struct web_page *page, const struct store_check *check);
 
 /* The section "Check it yourself". */
 void web_tools_write_check(struct web_page *page,
-                           const struct store_chain *chain);
+                           const struct store_check *check);
 
 #endif

@@ -9,12 +9,8 @@
 #include "formats/url/split.h"
 #include "objections.h"
 #include "parts.h"
-#include "present/json/chain.h"
 #include "reasons.h"
-#include "store/chain/original.h"
-#include "store/fact_check/state.h"
-#include "store/fact_check/wordings.h"
-#include "versions.h"
+#include "store/presented/read.h"
 #include "witnesses.h"
 
 #define WORDING_LEN_MAX 240
@@ -30,9 +26,9 @@ static void write_notice(struct web_page *page, struct web_value heading,
 
 /* Why a verdict does not count, or may soon change. */
 static void write_state(struct web_page *page,
-                        const struct store_chain_verdict *verdict,
-                        const struct store_chain_verdict *next)
+                        const struct store_verdict *verdict)
 {
+    const struct store_verdict *next = verdict->next;
     const struct store_item *item = &verdict->item;
     if (item->is_retracted) {
         write_notice(page,
@@ -65,50 +61,17 @@ static void write_basis(struct web_page *page, const struct store_item *item)
     }
 }
 
-bool web_verdict_is_of_joined(const struct web_verdict_walk *walk)
-{
-    return present_verdict_counts(walk->verdict) && !walk->verdict->applies &&
-           !store_wordings_have(walk->whole, walk->chain);
-}
-
-static struct web_difference difference_of(const struct web_verdict_walk *walk,
-                                           const struct web_verdict_walk *next)
-{
-    const struct assay_claim *claim = &walk->chain->claim;
-
-    if (next->verdict != NULL) {
-        return web_version_compare(claim, &next->chain->claim);
-    }
-    if (web_version_count_concurrent(walk) > 0) {
-        return web_version_compare_concurrent(walk);
-    }
-    if (web_verdict_is_of_joined(walk)) {
-        return (struct web_difference){true, true};
-    }
-    struct web_difference difference = web_version_compare(
-        &store_state_readable(walk->chain)->claim, &walk->whole->claim);
-    const struct assay_authority *author = walk->chain->item.validity.authority;
-
-    /* A desk has corrected the speaker for its own verdict, too. */
-    difference.of_speaker &=
-        !store_wordings_have(walk->whole, walk->chain) ||
-        walk->chain == walk->chain->current || author == NULL ||
-        !assay_id_equal(&author->team,
-                        &walk->verdict->item.validity.authority->team);
-    return difference;
-}
-
 void web_verdict_write_statement(struct web_page *page,
-                                 const struct store_chain *rated,
-                                 struct web_difference difference)
+                                 const struct store_statement *rated,
+                                 struct store_difference difference)
 {
-    const struct assay_claim *claim = &rated->claim;
+    const struct assay_claim *claim = rated->claim;
 
     if (difference.of_text && claim->text.len > 0) {
         WEB_HTML(&page->html,
                  "<p class='small'>{verdict.wording} <a href='{~}claim/{}/'>"
                  "<bdi lang='{}'>{}</bdi></a></p>",
-                 web_item_address(&rated->item), web_text(claim->lang),
+                 web_item_address(rated->item), web_text(claim->lang),
                  web_excerpt(claim->text, WORDING_LEN_MAX));
     }
     if (difference.of_speaker && claim->text.len > 0) {
@@ -121,9 +84,9 @@ void web_verdict_write_statement(struct web_page *page,
 
 /* The notes of approvals, and other desks that agree. */
 static void write_endorsements(struct web_page *page,
-                               const struct web_verdict_walk *walk)
+                               const struct store_verdict *verdict)
 {
-    const struct store_replies *replies = &walk->verdict->endorsements;
+    const struct store_replies *replies = &verdict->endorsements;
     for (size_t i = 0; i < replies->count; i++) {
         const struct store_reply *reply = &replies->list[i];
         if (store_item_is_live(&reply->item) &&
@@ -135,34 +98,31 @@ static void write_endorsements(struct web_page *page,
                      web_name(reply->text));
         }
     }
-    web_part_more(page, walk->chain, &replies->more);
+    web_part_more(page, verdict->on->item, &replies->more);
 }
 
 /* The next version, if its words are there to compare. */
-static const struct store_chain_verdict *
-comparable(const struct web_verdict_walk *after)
+static const struct store_verdict *
+comparable(const struct store_verdict *verdict)
 {
-    return after->verdict != NULL &&
-                   after->verdict->item.body == STORE_BODY_HELD
-               ? after->verdict
+    return verdict->next != NULL && verdict->next->item.body == STORE_BODY_HELD
+               ? verdict->next
                : NULL;
 }
 
 /* An earlier version is not current anyway, and keeps all its words. */
-static const struct assay_verdict *
-words_of(const struct web_verdict_walk *walk,
-         const struct web_verdict_walk *after)
+static const struct assay_verdict *words_of(const struct store_verdict *verdict)
 {
-    return after->verdict == NULL ? store_words_of(walk->verdict)
-                                  : &walk->verdict->verdict;
+    return verdict->next == NULL ? store_words_of(verdict) : &verdict->verdict;
 }
 
 /* The desk has signed these words, so they stay for those who ask. */
 static void write_outdated(struct web_page *page,
-                           const struct web_verdict_walk *walk)
+                           const struct store_check *check,
+                           const struct store_verdict *verdict)
 {
-    const struct store_original *original = walk->verdict->original;
-    const struct assay_verdict *verdict = &walk->verdict->verdict;
+    const struct store_original *original = verdict->original;
+    const struct assay_verdict *words = &verdict->verdict;
 
     if (!store_original_outdates(original)) {
         return;
@@ -172,10 +132,10 @@ static void write_outdated(struct web_page *page,
         WEB_HTML(
             &page->html,
             "<p class='small'>{versions.headline} <bdi lang='{}'>{}</bdi></p>",
-            web_text(verdict->lang), web_text(verdict->headline));
+            web_text(words->lang), web_text(words->headline));
     }
     if (original->is_rationale_outdated) {
-        web_reasons_write(page, walk->whole, walk->verdict);
+        web_reasons_write(page, check, verdict);
     }
     WEB_HTML(&page->html, "</details>\n");
 }
@@ -183,27 +143,26 @@ static void write_outdated(struct web_page *page,
 /* Only the headline of a verdict that counts looks like one. That of the
  * leading verdict is at the top of the page. */
 static void write_headline(struct web_page *page,
-                           const struct web_verdict_walk *walk,
-                           const struct web_verdict_walk *after)
+                           const struct store_check *check,
+                           const struct store_verdict *verdict)
 {
-    const struct assay_verdict *verdict = words_of(walk, after);
-    const struct store_chain_verdict *next = comparable(after);
+    const struct assay_verdict *words = words_of(verdict);
+    const struct store_verdict *next = comparable(verdict);
 
-    if (verdict->headline.len == 0 ||
-        walk->verdict == walk->whole->summary.lead ||
+    if (words->headline.len == 0 || verdict == check->lead ||
         (next != NULL &&
-         assay_bytes_equal(verdict->headline, next->verdict.headline))) {
+         assay_bytes_equal(words->headline, next->verdict.headline))) {
         return;
     }
-    if (present_verdict_counts(walk->verdict)) {
+    if (verdict->counts) {
         WEB_HTML(&page->html,
                  "<h4 class='headline' dir='auto' lang='{}'>{}</h4>\n",
-                 web_text(verdict->lang), web_text(verdict->headline));
+                 web_text(words->lang), web_text(words->headline));
     } else {
         WEB_HTML(&page->html,
                  "<p class='small'>{versions.headline} "
                  "<bdi lang='{}'>{}</bdi></p>\n",
-                 web_text(verdict->lang), web_text(verdict->headline));
+                 web_text(words->lang), web_text(words->headline));
     }
 }
 
@@ -224,8 +183,8 @@ static bool names_no_more(const struct assay_record *a,
 }
 
 /* True also without a next version. */
-static bool names_others(const struct store_chain_verdict *verdict,
-                         const struct store_chain_verdict *next,
+static bool names_others(const struct store_verdict *verdict,
+                         const struct store_verdict *next,
                          enum assay_relation relation)
 {
     const struct assay_record *own = &verdict->item.row->record;
@@ -237,108 +196,71 @@ static bool names_others(const struct store_chain_verdict *verdict,
 
 /* An earlier version leaves out what the next one has kept. */
 static void write_reasons(struct web_page *page,
-                          const struct web_verdict_walk *walk,
-                          const struct web_verdict_walk *after)
+                          const struct store_check *check,
+                          const struct store_verdict *verdict)
 {
-    const struct assay_verdict *verdict = words_of(walk, after);
-    const struct store_chain_verdict *next = comparable(after);
+    const struct assay_verdict *words = words_of(verdict);
+    const struct store_verdict *next = comparable(verdict);
 
-    if (verdict->rationale.data != NULL &&
+    if (words->rationale.data != NULL &&
         (next == NULL ||
-         !assay_bytes_equal(verdict->rationale, next->verdict.rationale))) {
-        web_reasons_write(page, walk->whole, walk->verdict);
+         !assay_bytes_equal(words->rationale, next->verdict.rationale))) {
+        web_reasons_write(page, check, verdict);
     }
-    if (after->verdict == NULL) {
-        write_outdated(page, walk);
+    if (verdict->next == NULL) {
+        write_outdated(page, check, verdict);
     }
-    if (verdict->review_url.len > 0 &&
+    if (words->review_url.len > 0 &&
         (next == NULL ||
-         !assay_bytes_equal(verdict->review_url, next->verdict.review_url))) {
+         !assay_bytes_equal(words->review_url, next->verdict.review_url))) {
         WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
-                 web_url(verdict->review_url),
+                 web_url(words->review_url),
                  WEB_SAY("verdict.article",
-                         web_text(fmt_url_site(verdict->review_url))));
+                         web_text(fmt_url_site(words->review_url))));
     }
-    if (names_others(walk->verdict, next, ASSAY_REL_RESTS_ON)) {
-        write_basis(page, &walk->verdict->item);
+    if (names_others(verdict, next, ASSAY_REL_RESTS_ON)) {
+        write_basis(page, &verdict->item);
     }
-    web_verdict_write_statement(page, store_state_readable(walk->chain),
-                                difference_of(walk, after));
-    write_endorsements(page, walk);
+    web_verdict_write_statement(page, verdict->on->readable,
+                                verdict->difference);
+    write_endorsements(page, verdict);
     /* The tree of sources says what the current verdicts cite. */
-    if (!present_verdict_counts(walk->verdict) &&
-        names_others(walk->verdict, next, ASSAY_REL_CITES)) {
-        web_citations_write(page, walk->whole, &walk->verdict->item);
+    if (!verdict->counts && names_others(verdict, next, ASSAY_REL_CITES)) {
+        web_citations_write(page, check, &verdict->item);
     }
-}
-
-/* A desk must not get rid of an objection by blacking out a word. */
-static void write_objections_to(struct web_page *page,
-                                const struct store_chain *whole,
-                                const struct store_chain_verdict *verdict)
-{
-    const struct assay_publication *own = &verdict->item.publication;
-
-    for (size_t i = 0; own->is_copy && i < whole->version_count; i++) {
-        const struct store_chain_verdict *other = whole->versions[i].verdict;
-
-        if (other->item.is_blacked_out &&
-            assay_id_equal(&other->item.publication.origin, &own->origin)) {
-            web_objections_write(page, whole, &other->challenges);
-        }
-    }
-    web_objections_write(page, whole, &verdict->challenges);
-}
-
-/* Nor by moving its article. */
-static void write_objections(struct web_page *page,
-                             const struct web_verdict_walk *walk)
-{
-    const struct store_version *version = walk->verdict->entry;
-    const struct store_version *later;
-
-    do {
-        write_objections_to(page, walk->whole, version->verdict);
-        later = version;
-        version = store_version_moved_from(later);
-    } while (version != NULL && version->moved_to == later);
 }
 
 /* The reasons and objections stand at the newest address. */
 static void write_moved(struct web_page *page,
-                        const struct web_verdict_walk *walk,
-                        const struct store_chain_verdict *later)
+                        const struct store_verdict *verdict)
 {
     WEB_HTML(&page->html,
              "<p class='small'><a href='#{}'>{verdict.moved}</a></p>"
              "<p class='small'>{}</p>",
-             web_item_address(&later->item),
-             WEB_SAY("verdict.address",
-                     web_name(walk->verdict->verdict.review_url)));
-    write_endorsements(page, walk);
+             web_item_address(&verdict->moved_to->item),
+             WEB_SAY("verdict.address", web_name(verdict->verdict.review_url)));
+    write_endorsements(page, verdict);
 }
 
 /* Readers can compare the two versions. Objections stand at the newer one. */
-static void write_mended(struct web_page *page,
-                         const struct web_verdict_walk *walk,
-                         const struct web_verdict_walk *next,
-                         const struct store_chain_verdict *later)
+static void write_mended(struct web_page *page, const struct store_check *check,
+                         const struct store_verdict *verdict)
 {
     WEB_HTML(&page->html,
              "<p class='small'><a href='#{}'>{verdict.mended}</a></p>",
-             web_item_address(&later->item));
-    if (walk->verdict->item.body == STORE_BODY_HELD) {
-        write_headline(page, walk, next);
-        write_reasons(page, walk, next);
+             web_item_address(&verdict->moved_to->item));
+    if (verdict->item.body == STORE_BODY_HELD) {
+        write_headline(page, check, verdict);
+        write_reasons(page, check, verdict);
     } else {
         WEB_HTML(&page->html, "<p><i>{text.gone}</i></p>");
     }
 }
 
 static void write_stale(struct web_page *page,
-                        const struct store_chain_verdict *verdict)
+                        const struct store_verdict *verdict)
 {
-    const struct store_chain_source *stale = verdict->stale_source;
+    const struct store_source *stale = verdict->stale_source;
 
     if (stale != NULL) {
         WEB_HTML(&page->html, "<p class='notice'><b>{}</b></p>\n",
@@ -347,50 +269,38 @@ static void write_stale(struct web_page *page,
 }
 
 static void write_contents(struct web_page *page,
-                           const struct web_verdict_walk *walk,
-                           const struct web_verdict_walk *next)
+                           const struct store_check *check,
+                           const struct store_verdict *verdict)
 {
-    write_state(page, walk->verdict, next->verdict);
-    write_stale(page, walk->verdict);
-    if (web_version_count_concurrent(walk) > 0) {
+    write_state(page, verdict);
+    write_stale(page, verdict);
+    if (verdict->concurrent_count > 0) {
         WEB_HTML(&page->html, "<p class='small'>{versions.concurrent}</p>");
-    } else if (next->verdict == NULL && walk->chain->is_outdated &&
-               walk->chain->state == STORE_STATE_REPLACED) {
+    } else if (verdict->next == NULL && verdict->on->is_outdated &&
+               verdict->on->state == STORE_STATE_REPLACED) {
         write_notice(page, web_word("verdict.earlier", NULL), ASSAY_BYTES_NONE);
     }
-    if (walk->verdict->item.body == STORE_BODY_HELD) {
-        web_changes_write_in_verdict(page, walk->verdict);
-        write_headline(page, walk, next);
-        write_reasons(page, walk, next);
+    if (verdict->item.body == STORE_BODY_HELD) {
+        web_changes_write_in_verdict(page, verdict);
+        write_headline(page, check, verdict);
+        write_reasons(page, check, verdict);
     } else {
         WEB_HTML(&page->html, "<p><i>{text.gone}</i></p>");
     }
-    write_objections(page, walk);
+    web_objections_write(page, check, &verdict->objections);
 }
 
-static bool is_struck(const struct web_verdict_walk *walk,
-                      const struct store_chain_verdict *next)
-{
-    const struct store_item *item = &walk->verdict->item;
-
-    return item->is_retracted || walk->verdict->entry->is_changed ||
-           (next != NULL && next->item.rating != 0 &&
-            next->item.rating != item->rating);
-}
-
-void web_verdict_write(struct web_page *page,
-                       const struct web_verdict_walk *walk)
+void web_verdict_write(struct web_page *page, const struct store_check *check,
+                       const struct store_verdict *verdict)
 {
     struct web_html *html = &page->html;
-    const struct store_chain_verdict *verdict = walk->verdict;
     struct web_value id = web_item_address(&verdict->item);
-    const struct store_version *later = verdict->entry->moved_to;
-    const struct web_verdict_walk next = web_version_next(walk);
+    const struct store_verdict *later = verdict->moved_to;
     bool has_words = verdict->item.body == STORE_BODY_HELD;
     WEB_HTML(html, "<article id='{}' data-record='{}'", id, id);
-    if (!present_verdict_counts(verdict)) {
+    if (!verdict->counts) {
         WEB_HTML(html, " class='past{}'",
-                 web_string(is_struck(walk, next.verdict) ? " struck" : ""));
+                 web_string(verdict->is_struck ? " struck" : ""));
     }
     WEB_HTML(html, "><h3>");
     web_part_desk(page, &verdict->item);
@@ -403,32 +313,31 @@ void web_verdict_write(struct web_page *page,
     WEB_HTML(html, "</p>\n");
     web_witnesses_write(page, &verdict->item);
     web_histories_write(page, verdict);
-    if (later != NULL && later->verdict->item.publication.is_minor_edit) {
-        write_mended(page, walk, &next, later->verdict);
+    if (later != NULL && later->item.publication.is_minor_edit) {
+        write_mended(page, check, verdict);
     } else if (later != NULL) {
-        write_moved(page, walk, later->verdict);
+        write_moved(page, verdict);
     } else {
-        write_contents(page, walk, &next);
+        write_contents(page, check, verdict);
     }
     WEB_HTML(html, "</article>\n");
 }
 
 void web_verdict_write_article(struct web_page *page,
-                               const struct web_verdict_walk *walk)
+                               const struct store_check *check)
 {
-    const struct store_chain_verdict *verdict = walk->verdict;
+    const struct store_verdict *verdict = check->article;
     const struct web_value id = web_item_address(&verdict->item);
-    const struct web_verdict_walk none = {.whole = walk->whole};
 
     WEB_HTML(&page->html, "<article id='{}' data-record='{}'>", id, id);
     web_witnesses_write(page, &verdict->item);
     web_histories_write(page, verdict);
     if (!verdict->item.review.is_open) {
-        write_state(page, verdict, NULL);
+        write_state(page, verdict);
     }
     write_stale(page, verdict);
-    web_basis_write_in_article(page, walk->whole);
-    write_reasons(page, walk, &none);
-    write_objections(page, walk);
+    web_basis_write_in_article(page, check);
+    write_reasons(page, check, verdict);
+    web_objections_write(page, check, &verdict->objections);
     WEB_HTML(&page->html, "</article>\n");
 }

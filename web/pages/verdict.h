@@ -6,23 +6,18 @@
 #define ASSAY_WEB_PAGES_VERDICT_H
 
 #include "../html/layout.h"
-#include "../html/verdict_walk.h"
-#include "versions.h"
 
 /* All of it, beside other verdicts or among the past ones. */
-void web_verdict_write(struct web_page *page,
-                       const struct web_verdict_walk *walk);
+void web_verdict_write(struct web_page *page, const struct store_check *check,
+                       const struct store_verdict *verdict);
 
-/* What the top of the page doesn't have of its article (article.h). */
+/* What the top of the page doesn't have of the check's article. */
 void web_verdict_write_article(struct web_page *page,
-                               const struct web_verdict_walk *walk);
-
-/* Whether a verdict counts, but belongs under "Related checks". */
-bool web_verdict_is_of_joined(const struct web_verdict_walk *walk);
+                               const struct store_check *check);
 
 /* For which words, or which speaker and date, a verdict was given. */
 void web_verdict_write_statement(struct web_page *page,
-                                 const struct store_chain *rated,
-                                 struct web_difference difference);
+                                 const struct store_statement *rated,
+                                 struct store_difference difference);
 
 #endif

@@ -1,15 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "verdicts.h"
 
-#include "../html/finding.h"
-#include "article.h"
 #include "parts.h"
-#include "present/json/chain.h"
 #include "verdict.h"
-#include "versions.h"
 
 static void write_reported_check(struct web_page *page,
-                                 const struct store_chain_source *source)
+                                 const struct store_source *source)
 {
     const struct assay_desk_check *check = &source->source.check;
     struct web_value id = web_item_address(&source->item);
@@ -27,96 +23,82 @@ static void write_reported_check(struct web_page *page,
 
 /* The checks by other desks that sources report. */
 static void write_reported_checks(struct web_page *page,
-                                  const struct store_chain *whole)
+                                  const struct store_check *check)
 {
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
-        for (size_t i = 0; i < chain->source_count; i++) {
-            if (chain->sources[i].is_check) {
-                write_reported_check(page, &chain->sources[i]);
-            }
+    for (size_t i = 0; i < check->reported.count; i++) {
+        write_reported_check(page, check->reported.list[i]);
+    }
+}
+
+/* How many verdicts a section has besides the article. */
+static size_t count_in(const struct store_check *check,
+                       enum store_section section)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        count += check->verdicts.list[i]->section == section &&
+                 check->verdicts.list[i] != check->article;
+    }
+    return count;
+}
+
+static void write_section(struct web_page *page,
+                          const struct store_check *check,
+                          enum store_section section)
+{
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
+
+        if (verdict->section == section && verdict != check->article) {
+            web_verdict_write(page, check, verdict);
         }
     }
 }
 
-/* The verdicts that count, but for the article, which may be NULL. */
 static void write_side_by_side(struct web_page *page,
-                               const struct store_chain *whole,
-                               const struct store_chain_verdict *article,
-                               bool are_joined)
+                               const struct store_check *check,
+                               enum store_section section)
 {
-    struct web_verdict_walk walk = {.whole = whole,
-                                    .first = whole->summary.lead};
-    size_t count = 0;
-
-    while (web_verdict_next(&walk)) {
-        if (present_verdict_counts(walk.verdict) && walk.verdict != article &&
-            web_verdict_is_of_joined(&walk) == are_joined) {
-            if (count++ == 0) {
-                WEB_HTML(&page->html, "<div class='verdicts'>");
-            }
-            web_verdict_write(page, &walk);
-        }
-    }
-    if (count > 0) {
+    if (count_in(check, section) > 0) {
+        WEB_HTML(&page->html, "<div class='verdicts'>");
+        write_section(page, check, section);
         WEB_HTML(&page->html, "</div>\n");
     }
 }
 
 /* The joint standing counts related checks, too. With those, it tells no more
  * than whether there is another verdict. */
-static struct assay_joint count_desks(const struct store_chain *whole)
+static struct assay_joint count_desks(const struct store_check *check)
 {
-    struct web_verdict_walk walk = {.whole = whole};
-    bool has_joined = false;
-    bool has_own = false;
-
-    while (web_verdict_next(&walk)) {
-        has_joined |= web_verdict_is_of_joined(&walk);
-        has_own |= present_verdict_counts(walk.verdict) &&
-                   !web_verdict_is_of_joined(&walk);
+    if (count_in(check, STORE_SECTION_JOINED) == 0) {
+        return check->joint;
     }
-    if (!has_joined) {
-        return whole->joint;
-    }
-    return (struct assay_joint){.standing = has_own ? ASSAY_STANDING_SINGLE
-                                                    : ASSAY_STANDING_NONE};
+    return (struct assay_joint){.standing =
+                                    count_in(check, STORE_SECTION_COUNTED) > 0
+                                        ? ASSAY_STANDING_SINGLE
+                                        : ASSAY_STANDING_NONE};
 }
 
-static void write_more(struct web_page *page, const struct store_chain *whole)
+static void write_more(struct web_page *page, const struct store_check *check)
 {
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *chain = store_chain_at(whole, i);
-
-        web_part_more(page, chain, &chain->verdict_more);
+    for (size_t i = 0; i < check->statement_count; i++) {
+        web_part_more(page, check->statements[i].item,
+                      &check->statements[i].verdict_more);
     }
 }
 
-static bool next_earlier(struct web_verdict_walk *walk)
+void web_verdicts_write(struct web_page *page, const struct store_check *check)
 {
-    while (web_verdict_next(walk)) {
-        if (!present_verdict_counts(walk->verdict) &&
-            web_version_is_earlier(walk)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
-{
-    struct web_verdict_walk walk = {.whole = whole,
-                                    .first = web_article_verdict(page, whole)};
-
-    if (walk.first != NULL && web_verdict_next(&walk)) {
-        web_verdict_write_article(page, &walk);
+    if (check->article != NULL) {
+        web_verdict_write_article(page, check);
         return;
     }
-    const struct assay_joint joint = count_desks(whole);
+    const struct assay_joint joint = count_desks(check);
 
     if (joint.standing == ASSAY_STANDING_NONE) {
         WEB_HTML(&page->html, "<h2>{claim.found-none}</h2><p>{}</p>\n",
-                 web_finding_unrated(whole));
+                 web_finding_unrated(check));
     } else if (joint.team_count == 0) {
         WEB_HTML(&page->html, "<h2>{claim.found-none}</h2>\n");
     } else {
@@ -126,69 +108,58 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
     if (joint.repeat_count > 0) {
         WEB_HTML(&page->html, "<p class='said'>{claim.repeats}</p>\n");
     }
-    write_side_by_side(page, whole, NULL, false);
-    write_reported_checks(page, whole);
-    write_more(page, whole);
+    write_side_by_side(page, check, STORE_SECTION_COUNTED);
+    write_reported_checks(page, check);
+    write_more(page, check);
 }
 
 void web_verdicts_write_others(struct web_page *page,
-                               const struct store_chain *whole)
+                               const struct store_check *check)
 {
-    const struct store_chain_verdict *article =
-        web_article_verdict(page, whole);
-
-    if (article != NULL) {
+    if (check->article != NULL) {
         const struct web_section section =
             web_section_begin(page, "claim.others", NULL);
 
-        write_side_by_side(page, whole, article, false);
-        write_reported_checks(page, whole);
+        write_side_by_side(page, check, STORE_SECTION_COUNTED);
+        write_reported_checks(page, check);
         web_section_end(page, &section);
-        write_more(page, whole);
+        write_more(page, check);
     }
     const struct web_section joined =
         web_section_begin(page, "claim.related-checks", NULL);
 
-    write_side_by_side(page, whole, NULL, true);
+    write_side_by_side(page, check, STORE_SECTION_JOINED);
     web_section_end(page, &joined);
 }
 
 void web_verdicts_write_past(struct web_page *page,
-                             const struct store_chain *whole)
+                             const struct store_check *check)
 {
-    struct web_verdict_walk walk = {.whole = whole};
-    struct web_section section = web_section_begin(page, "claim.past", NULL);
+    const struct web_section section =
+        web_section_begin(page, "claim.past", NULL);
 
-    while (web_verdict_next(&walk)) {
-        if (!present_verdict_counts(walk.verdict) &&
-            !web_version_is_earlier(&walk)) {
-            web_verdict_write(page, &walk);
-        }
-    }
+    write_section(page, check, STORE_SECTION_PAST);
     web_section_end(page, &section);
 }
 
 void web_verdicts_write_earlier(struct web_page *page,
-                                const struct store_chain *whole)
+                                const struct store_check *check)
 {
-    struct web_verdict_walk walk = {.whole = whole};
-    bool has_any = false;
     bool has_two_histories = false; /* No fold may hide that warning. */
 
-    while (next_earlier(&walk)) {
-        has_any = true;
-        has_two_histories |= walk.verdict->other_history != NULL;
-    }
-    if (!has_any) {
+    if (count_in(check, STORE_SECTION_EARLIER) == 0) {
         return;
+    }
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
+
+        has_two_histories |= verdict->section == STORE_SECTION_EARLIER &&
+                             verdict->other_history != NULL;
     }
     WEB_HTML(&page->html,
              "<details{}><summary>{versions.verdicts}</summary>"
              "<p class='small'>{versions.differences}</p>\n",
              web_string(has_two_histories ? " open" : ""));
-    walk = (struct web_verdict_walk){.whole = whole};
-    while (next_earlier(&walk)) {
-        web_verdict_write(page, &walk);
-    }
+    write_section(page, check, STORE_SECTION_EARLIER);
     WEB_HTML(&page->html, "</details>\n");
 }

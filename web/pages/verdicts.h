@@ -7,20 +7,20 @@
 
 #include "../html/layout.h"
 
-/* The reasons of the page's article (article.h). Without one, the section "What
+/* The reasons of the page's article. Without one, the section "What
  * desks found", with the verdicts that count side by side. */
-void web_verdicts_write(struct web_page *page, const struct store_chain *whole);
+void web_verdicts_write(struct web_page *page, const struct store_check *check);
 
 /* The section "What other desks found", beside an article. */
 void web_verdicts_write_others(struct web_page *page,
-                               const struct store_chain *whole);
+                               const struct store_check *check);
 
 /* The section of verdicts that were retracted or don't count. */
 void web_verdicts_write_past(struct web_page *page,
-                             const struct store_chain *whole);
+                             const struct store_check *check);
 
 /* The fold of the versions that have given way to later ones. */
 void web_verdicts_write_earlier(struct web_page *page,
-                                const struct store_chain *whole);
+                                const struct store_check *check);
 
 #endif

@@ -48,7 +48,7 @@ void web_witnesses_write(struct web_page *page, const struct store_item *item)
 }
 
 void web_histories_write(struct web_page *page,
-                         const struct store_chain_verdict *verdict)
+                         const struct store_verdict *verdict)
 {
     struct web_html *html = &page->html;
     char group[2 * GROUP_LEN + 1];

@@ -11,7 +11,7 @@
 /* Each writes nothing if there is nothing to say. */
 void web_witnesses_write(struct web_page *page, const struct store_item *item);
 void web_histories_write(struct web_page *page,
-                         const struct store_chain_verdict *verdict);
+                         const struct store_verdict *verdict);
 
 /* Lets the page fetch from the rooms that its proof names. Call it before
  * web_page_begin. */

@@ -15,7 +15,7 @@
 #include "protocol/reading/reading.h"
 #include "store/chain/withheld.h"
 #include "store/fact_check/quoting.h"
-#include "store/fact_check/state.h"
+#include "store/presented/read.h"
 #include "store/public/visibility.h"
 #include "system/array.h"
 
@@ -75,51 +75,51 @@ static bool is_passage(const struct store_place *place,
 
 /* The chain of the present claim; NULL unless it is today's wording of a shown
  * check that has a passage. */
-static struct store_chain *chain_of(struct present_visit *visit,
+static struct store_check *chain_of(struct present_visit *visit,
                                     const struct store_quoting *quoting)
 {
-    const struct store_chain_options options = {0};
-    struct store_chain *chain = NULL;
+    const struct store_check_options options = {0};
+    struct store_check *check = NULL;
 
     if (quoting->claim.record.body.data == NULL ||
-        present_visit_chain(visit, &quoting->claim.record.id, &options,
-                            &chain) != ASSAY_OK) {
+        present_visit_check(visit, &quoting->claim.record.id, &options,
+                            &check) != ASSAY_OK) {
         return NULL;
     }
-    for (size_t i = 0; i < chain->place_count; i++) {
-        if (store_item_is_live(&chain->item) && store_state_is_shown(chain) &&
-            is_passage(&chain->places[i], &quoting->capture)) {
-            return chain;
+    for (size_t i = 0; i < check->statements->place_count; i++) {
+        if (store_item_is_live(check->item) && check->is_shown &&
+            is_passage(&check->statements->places[i], &quoting->capture)) {
+            return check;
         }
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return NULL;
 }
 
 /* A copy has no date, so its claim's stands in. */
-static uint64_t time_of(const struct store_chain *chain,
+static uint64_t time_of(const struct store_check *check,
                         const struct store_place *place)
 {
     struct assay_bytes date = place->about.published;
 
     if (date.len == 0 && is_copy(place)) {
-        date = chain->claim.said;
+        date = check->claim->said;
     }
     return date.len > 0 ? assay_date_seconds(date) : 0;
 }
 
 static struct web_quoted passage_of(struct present_visit *visit,
-                                    const struct store_chain *chain,
+                                    const struct store_check *check,
                                     const struct store_place *place)
 {
-    struct web_quoted quoted = {.claim = chain->item.id,
-                                .is_rated = store_state_is_rated(chain),
+    struct web_quoted quoted = {.claim = check->item->id,
+                                .is_rated = check->is_rated,
                                 .place = place->place,
                                 .words = fmt_signed_words(&place->place).exact,
                                 .capture = place->about,
                                 .capture_id = place->place.capture,
                                 .is_copy = is_copy(place),
-                                .time_s = time_of(chain, place),
+                                .time_s = time_of(check, place),
                                 .text_lsn = place->capture->row->lsn};
     struct web_passage passage;
 
@@ -190,14 +190,16 @@ enum assay_err web_quoted_list(struct present_visit *visit,
         if (err != ASSAY_OK) {
             break;
         }
-        struct store_chain *chain = chain_of(visit, &quoting);
+        struct store_check *check = chain_of(visit, &quoting);
 
-        for (size_t i = 0; chain != NULL && i < chain->place_count; i++) {
-            if (is_passage(&chain->places[i], &quoting.capture)) {
-                add_passage(list, passage_of(visit, chain, &chain->places[i]));
+        for (size_t i = 0; check != NULL && i < check->statements->place_count;
+             i++) {
+            if (is_passage(&check->statements->places[i], &quoting.capture)) {
+                add_passage(list, passage_of(visit, check,
+                                             &check->statements->places[i]));
             }
         }
-        store_chain_free(chain);
+        store_check_free(check);
     }
     (void)system_array_unique(list, sizeof(struct web_quoted),
                               compare_passages);
@@ -206,20 +208,20 @@ enum assay_err web_quoted_list(struct present_visit *visit,
 
 bool web_quoted_has_other(struct present_visit *visit,
                           const struct assay_id *thread,
-                          const struct store_chain *check)
+                          const struct store_check *check)
 {
     struct store_quoting quoting = quoting_of(visit, thread);
-    struct store_chain *other = NULL;
+    struct store_check *other = NULL;
 
     for (size_t i = 0; other == NULL && i < CLAIMS_MAX &&
                        store_quoting_next(&quoting) == ASSAY_OK;
          i++) {
-        if (!store_chain_has(check, &quoting.claim.record.id)) {
+        if (!store_check_has(check, &quoting.claim.record.id)) {
             other = chain_of(visit, &quoting);
         }
     }
     const bool has_other = other != NULL;
 
-    store_chain_free(other);
+    store_check_free(other);
     return has_other;
 }

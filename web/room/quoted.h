@@ -40,6 +40,6 @@ enum assay_err web_quoted_list(struct present_visit *visit,
 /* Whether the thread has a passage of another check than this one. */
 bool web_quoted_has_other(struct present_visit *visit,
                           const struct assay_id *thread,
-                          const struct store_chain *check);
+                          const struct store_check *check);
 
 #endif

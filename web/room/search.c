@@ -8,18 +8,11 @@ static bool shows(void *visit, const struct store_row *row)
     return present_visit_shows(visit, row);
 }
 
-static enum assay_err chain(void *visit, const struct assay_id *claim,
-                            const struct store_chain_options *options,
-                            struct store_chain **chain_out)
-{
-    return present_visit_chain(visit, claim, options, chain_out);
-}
-
 struct search_asker web_visit_asker(struct present_visit *visit)
 {
     struct search_asker asker = {.context = visit,
                                  .shows = shows,
-                                 .chain = chain,
+                                 .readers = present_visit_readers(visit),
                                  .has_budget = !visit->room->is_static};
 
     asker.own_teams = present_visit_teams(visit, &asker.own_team_count);

@@ -14,7 +14,7 @@ struct search_asker web_visit_asker(struct present_visit *visit);
 
 /*
  * search_or_similar over what the room shows. Each hit has a chain, as
- * present_visit_chain gives it. Saved pages are never searched. Free the hits
+ * present_visit_check gives it. Saved pages are never searched. Free the hits
  * with search_hits_free before the visit ends. ASSAY_E_MALFORMED (the cursor)
  * and ASSAY_E_LIMIT are the client's mistakes.
  */

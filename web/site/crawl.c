@@ -124,7 +124,7 @@ static bool ask(const struct web_crawl *job, struct group *group,
     /* Without a visit, the request begins its own, and reports the failure. */
     if (group->visit.room == NULL &&
         present_visit_begin(&group->visit, job->room, STORE_NOW) == ASSAY_OK) {
-        group->visit.keeps_chains = true;
+        group->visit.keeps_checks = true;
     }
     web_answer(job->room, &request, &finding->response);
     (void)store_patience_use(NULL);

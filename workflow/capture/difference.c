@@ -319,5 +319,5 @@ struct assay_buffer capture_difference_runs(struct store_view *view,
 
 void capture_difference_attach(void)
 {
-    store_chain_set_comparison(capture_difference_find);
+    store_check_set_comparison(capture_difference_find);
 }

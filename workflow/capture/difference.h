@@ -15,7 +15,7 @@
 #ifndef ASSAY_WORKFLOW_CAPTURE_DIFFERENCE_H
 #define ASSAY_WORKFLOW_CAPTURE_DIFFERENCE_H
 
-#include "store/chain/markup.h"
+#include "store/presented/markup.h"
 
 /* An error means that the source can't be read now. */
 ASSAY_MUST_CHECK

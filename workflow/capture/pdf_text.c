@@ -400,14 +400,14 @@ void capture_pdf_clear(struct capture_pdf *pdf)
     pdf->folded.original = ASSAY_BYTES_NONE;
 }
 
-void capture_pdf_check_chain(struct store_ledger *ledger,
-                             struct store_chain *chain)
+void capture_pdf_check_quotes(struct store_ledger *ledger,
+                              struct store_check *check)
 {
     struct capture_pdf pdf = {0};
     time_t deadline_s = time(NULL) + TIME_MAX_S;
 
-    for (size_t at = 0; at <= chain->joined_count; at++) {
-        const struct store_chain *one = store_chain_at(chain, at);
+    for (size_t at = 0; at < check->statement_count; at++) {
+        const struct store_statement *one = &check->statements[at];
 
         for (size_t i = 0; i < one->place_count; i++) {
             check_place(&pdf, ledger, deadline_s, &one->places[i]);

@@ -7,7 +7,7 @@
 #define ASSAY_WORKFLOW_CAPTURE_PDF_TEXT_H
 
 #include "formats/quote/matches.h"
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 #include "system/failure.h"
 
 /* The one phrase for a PDF that was read to its end. */
@@ -66,8 +66,8 @@ struct assay_bytes capture_pdf_find_raised(const struct capture_pdf *pdf,
 void capture_pdf_clear(struct capture_pdf *pdf);
 
 /* Fills in pdf for each place of a chain that quotes one. */
-void capture_pdf_check_chain(struct store_ledger *ledger,
-                             struct store_chain *chain);
+void capture_pdf_check_quotes(struct store_ledger *ledger,
+                              struct store_check *check);
 
 /* The same for one place. */
 void capture_pdf_check_place(struct capture_pdf *pdf,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "selection.h"
 
+#include "system/array.h"
 #include <stdlib.h>
 
 static int compare(const void *a, const void *b)
@@ -10,15 +11,11 @@ static int compare(const void *a, const void *b)
 
 /* The words may be in the rationale of a verdict on an earlier wording. */
 static void add_wordings(struct export_selection *selection,
-                         const struct store_chain *whole)
+                         const struct store_check *whole)
 {
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
-
-        if (store_wordings_have(whole, chain)) {
-            assay_buffer_add(
-                &selection->claims,
-                (struct assay_bytes){chain->item.id.hash, ASSAY_ID_SIZE});
+    for (size_t i = 0; i < whole->statement_count; i++) {
+        if (whole->statements[i].is_wording) {
+            SYSTEM_ARRAY_ADD(&selection->claims, whole->statements[i].item->id);
         }
     }
 }
@@ -46,7 +43,7 @@ static enum assay_err find_claims(struct export_selection *selection,
             return err;
         }
         for (size_t i = 0; i < hits->count; i++) {
-            add_wordings(selection, hits->list[i].chain);
+            add_wordings(selection, hits->list[i].check);
         }
         memcpy(next, hits->next, sizeof(next));
         query.after = assay_bytes_of(next);

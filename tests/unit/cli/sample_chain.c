@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sample_chain.h"
 
+#include "store/chain/version_list.h"
+#include "store/presented/read.h"
+
 #include "testing.h"
 
 #include <stdlib.h>
@@ -116,6 +119,10 @@ static void make_claim(struct sample *sample)
     chain->claim.topics.count = 2;
     chain->current = chain;
     chain->shown = chain;
+    chain->restated = chain;
+    chain->mended = chain;
+    chain->is_own = true;
+    chain->shares_ratings = true;
 }
 
 static void make_places(struct sample *sample)
@@ -143,7 +150,7 @@ static void make_places(struct sample *sample)
 
 static void make_sources(struct sample *sample)
 {
-    struct store_chain_source *sources = sample->sources;
+    struct store_source *sources = sample->sources;
 
     for (size_t i = 0; i < 5; i++) {
         sources[i].item = item_by(sample, ASSAY_KIND_SOURCE, HARBOR_ANN);
@@ -184,7 +191,7 @@ static void make_sources(struct sample *sample)
 static void make_verdict(struct sample *sample, size_t index, int who,
                          enum assay_rating rating, const char *rationale)
 {
-    struct store_chain_verdict *verdict = &sample->verdicts[index];
+    struct store_verdict *verdict = &sample->verdicts[index];
 
     verdict->item = item_by(sample, ASSAY_KIND_VERDICT, who);
     verdict->verdict.rating = rating;
@@ -197,13 +204,13 @@ static void make_verdict(struct sample *sample, size_t index, int who,
 
 static void make_current(struct sample *sample)
 {
-    struct store_chain_verdict *verdicts = sample->verdicts;
+    struct store_verdict *verdicts = sample->verdicts;
 
     make_verdict(sample, 0, HARBOR_ANN, ASSAY_RATING_MISLEADING,
                  "The cited article reports on a study of generative-AI "
                  "pilots. The claim turns a share of pilots into a share of "
                  "all US companies, and of one kind of AI into AI as such.");
-    verdicts[0].is_current = true;
+    verdicts[0].is_latest = true;
     verdicts[0].verdict.label = text("Out of context");
     verdicts[0].verdict.review_url = text("https://harbor.example/checks/17");
     verdicts[0].signoffs_count = 1;
@@ -222,7 +229,7 @@ static void make_current(struct sample *sample)
     make_verdict(sample, 1, INLAND_ROOT, ASSAY_RATING_MOSTLY_FALSE,
                  "The figure exists, but for pilot projects in a study of "
                  "limited size;\nit says nothing of most US companies.");
-    verdicts[1].is_current = true;
+    verdicts[1].is_latest = true;
     sample->cites[1][0] = sample->sources[0].item.id;
     sample->cites[1][1] = sample->sources[1].item.id;
     verdicts[1].cites = sample->cites[1];
@@ -231,7 +238,7 @@ static void make_current(struct sample *sample)
 
 static void make_earlier(struct sample *sample)
 {
-    struct store_chain_verdict *verdicts = sample->verdicts;
+    struct store_verdict *verdicts = sample->verdicts;
 
     make_verdict(sample, 2, INLAND_ROOT, ASSAY_RATING_TRUE, "A third desk.");
     verdicts[2].is_accepted = false;
@@ -255,11 +262,10 @@ static void make_earlier(struct sample *sample)
     verdicts[7].item.signature = STORE_SIGNATURE_BAD;
     sample->chain.verdicts = verdicts;
     for (size_t i = 0; i < sample->chain.verdict_count; i++) {
-        struct store_chain_verdict *verdict = &sample->chain.verdicts[i];
+        struct store_verdict *verdict = &sample->chain.verdicts[i];
 
         verdict->item.word = verdict->verdict.label;
-        verdict->part =
-            verdict->is_current ? ASSAY_PART_CHECK : ASSAY_PART_NONE;
+        verdict->part = verdict->is_latest ? ASSAY_PART_CHECK : ASSAY_PART_NONE;
     }
     sample->chain.joint = (struct assay_joint){
         .standing = ASSAY_STANDING_CLOSE, .check_count = 2, .team_count = 2};
@@ -293,7 +299,7 @@ static void make_replies(struct sample *sample)
 
 static void make_links(struct sample *sample)
 {
-    struct store_chain_link *links = sample->links;
+    struct store_link *links = sample->links;
 
     links[0].item = item_by(sample, ASSAY_KIND_LINK, HARBOR_BEN);
     links[0].relation = ASSAY_REL_REPEATS;
@@ -339,16 +345,37 @@ struct sample *sample_new_claim(struct assay_bytes claim_text)
     return sample;
 }
 
+/* Each verdict is a first version. */
+static void present(struct store_chain *chain, struct system_arena *arena)
+{
+    struct store_version *versions = system_arena_alloc_array(
+        arena, chain->verdict_count, sizeof(*versions));
+    struct store_check *check = NULL;
+
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        versions[i] = (struct store_version){.verdict = &chain->verdicts[i],
+                                             .wording = chain,
+                                             .notice = STORE_EVENT_PUBLISHED,
+                                             .first = &versions[i]};
+        chain->verdicts[i].entry = &versions[i];
+    }
+    assert_int_equal(store_check_of_chain(chain, arena, &check), ASSAY_OK);
+}
+
 char *sample_text(enum assay_err (*write)(const struct store_chain *chain,
                                           FILE *out),
-                  const struct store_chain *chain)
+                  struct store_chain *chain)
 {
+    struct system_arena arena;
     char *bytes = NULL;
     size_t len = 0;
     FILE *out = open_memstream(&bytes, &len);
 
     assert_non_null(out);
+    system_arena_init(&arena, 4096);
+    present(chain, &arena);
     assert_int_equal(write(chain, out), ASSAY_OK);
+    system_arena_clear(&arena);
     assert_int_equal(fclose(out), 0);
     assert_int_equal(strlen(bytes), len);
     return bytes;

@@ -20,9 +20,9 @@ struct sample {
     struct assay_authority authorities[4];
     struct store_item captures[2];
     struct store_place places[2];
-    struct store_chain_verdict verdicts[8];
-    struct store_chain_source sources[6];
-    struct store_chain_link links[2];
+    struct store_verdict verdicts[8];
+    struct store_source sources[6];
+    struct store_link links[2];
     struct store_reply challenges[3];
     struct store_reply endorsements[2];
     struct store_item challenge_cites[1];
@@ -42,6 +42,6 @@ struct store_item sample_item(struct sample *sample, uint64_t kind);
 /* What write writes, as text that is ended by a zero; free it. */
 char *sample_text(enum assay_err (*write)(const struct store_chain *chain,
                                           FILE *out),
-                  const struct store_chain *chain);
+                  struct store_chain *chain);
 
 #endif

@@ -12,24 +12,32 @@ static enum assay_err write_json(const struct store_chain *chain, FILE *out)
 {
     struct fmt_doc doc = {false};
 
-    return fmt_doc_write(&doc, present_chain_json(&doc, chain), out);
+    return fmt_doc_write(&doc, present_chain_json(&doc, chain->check), out);
 }
 
-static void assert_text_equals_tree(const struct store_chain *chain,
-                                    json_t *tree)
+static enum assay_err write_text(const struct store_chain *chain, FILE *out)
 {
-    struct assay_buffer expected = {0};
     struct assay_buffer text = {0};
 
-    fmt_json_dump(tree, FMT_JSON_COMPACT, &expected);
-    present_chain_dump(chain, &text);
-    assert_int_equal(text.len, expected.len);
-    assert_memory_equal(text.data, expected.data, text.len);
-    assay_buffer_clear(&expected);
+    present_chain_dump(chain->check, &text);
+    assert_int_equal(fwrite(text.data, 1, text.len, out), text.len);
     assay_buffer_clear(&text);
+    return ASSAY_OK;
 }
 
-static json_t *parse(const struct store_chain *chain)
+static void assert_text_equals_tree(struct store_chain *chain, json_t *tree)
+{
+    struct assay_buffer expected = {0};
+    char *text = sample_text(write_text, chain);
+
+    fmt_json_dump(tree, FMT_JSON_COMPACT, &expected);
+    assert_int_equal(strlen(text), expected.len);
+    assert_memory_equal(text, expected.data, expected.len);
+    assay_buffer_clear(&expected);
+    free(text);
+}
+
+static json_t *parse(struct store_chain *chain)
 {
     char *text = sample_text(write_json, chain);
     json_t *document = json_loads(text, JSON_REJECT_DUPLICATES, NULL);

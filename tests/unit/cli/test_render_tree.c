@@ -444,11 +444,11 @@ static void pages_say_what_they_leave_out(void **state)
     char *text;
     (void)state;
 
-    sample->chain.source_more = (struct store_chain_more){100000, 51};
-    sample->chain.verdict_more = (struct store_chain_more){1200, 52};
-    sample->chain.challenges.more = (struct store_chain_more){7, 53};
-    sample->chain.link_more = (struct store_chain_more){8, 54};
-    sample->verdicts[0].endorsements.more = (struct store_chain_more){9, 0};
+    sample->chain.source_more = (struct store_more){100000, 51};
+    sample->chain.verdict_more = (struct store_more){1200, 52};
+    sample->chain.challenges.more = (struct store_more){7, 53};
+    sample->chain.link_more = (struct store_more){8, 54};
+    sample->verdicts[0].endorsements.more = (struct store_more){9, 0};
     text = sample_text(write_plain, &sample->chain);
     assert_contains(text, "For 100,000 more sources, add --after 51.\n");
     assert_contains(text, "For 1,200 more verdicts");

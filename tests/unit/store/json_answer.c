@@ -3,6 +3,8 @@
 
 #include "present/json/chain.h"
 #include "present/json/record.h"
+#include "store/chain/chain.h"
+#include "store/presented/read.h"
 #include "testing.h"
 
 static const char *id_at(const json_t *list, size_t index)
@@ -48,16 +50,20 @@ static void forget_receipt(json_t *document)
 
 static json_t *chain_of(struct store_view *view, const struct assay_id *id)
 {
-    const struct store_chain_options options = {.page_max = 4096};
+    const struct store_check_options options = {.page_max = 4096};
     struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     FILE *file = tmpfile();
 
     assert_non_null(file);
     assert_int_equal(store_chain_walk(view, NULL, id, &options, &chain),
                      ASSAY_OK);
+    assert_int_equal(
+        store_check_of_chain(chain, store_chain_arena(chain), &check),
+        ASSAY_OK);
     struct fmt_doc doc = {false};
 
-    assert_int_equal(fmt_doc_write(&doc, present_chain_json(&doc, chain), file),
+    assert_int_equal(fmt_doc_write(&doc, present_chain_json(&doc, check), file),
                      ASSAY_OK);
     rewind(file);
     json_t *document = json_loadf(file, 0, NULL);

@@ -96,7 +96,7 @@ static void fill(struct desk *desk, uint64_t now_s)
 static enum assay_err try_walk(struct desk *desk, const struct assay_id *claim,
                                uint32_t page_max)
 {
-    struct store_chain_options options = {
+    struct store_check_options options = {
         .page_max = page_max,
         .verify_signatures = true,
         .own_teams = id_of(desk, desk->root),
@@ -160,7 +160,7 @@ static void only_verdicts_of_accepted_teams_count(void **state)
     chain = walk(desk);
     assert_int_equal(chain->standing.standing, ASSAY_STANDING_SINGLE);
     assert_int_equal(chain->verdict_count, 2);
-    assert_true(chain->verdicts[0].is_current);
+    assert_true(chain->verdicts[0].is_latest);
     assert_false(chain->verdicts[1].is_accepted);
     assert_true(chain->verdicts[1].is_published);
     end_walk(desk);
@@ -414,7 +414,7 @@ static void all_verdicts_count_whatever_the_page(void **state)
     assert_int_equal(desk->chain->verdict_count, 7);
     assert_int_equal(desk->chain->verdict_more.count, 53);
     for (size_t i = 0; i < 7; i++) {
-        assert_true(desk->chain->verdicts[i].is_current);
+        assert_true(desk->chain->verdicts[i].is_latest);
         assert_int_equal(desk->chain->verdicts[i].verdict.rating,
                          ASSAY_RATING_FALSE);
     }
@@ -426,7 +426,7 @@ static void all_verdicts_count_whatever_the_page(void **state)
 struct paged {
     struct assay_id ids[PAGED];
     size_t count;
-    struct store_chain_more more;
+    struct store_more more;
 };
 
 static void add_paged(struct paged *paged, const struct store_item *item)
@@ -461,7 +461,7 @@ static void challenges_of(const struct store_chain *chain, struct paged *paged)
 
 static void replies_of(const struct store_chain *chain, struct paged *paged)
 {
-    const struct store_chain_verdict *last =
+    const struct store_verdict *last =
         &chain->verdicts[chain->verdict_count - 1];
 
     for (size_t i = 0; i < last->challenges.count; i++) {
@@ -473,7 +473,7 @@ static void replies_of(const struct store_chain *chain, struct paged *paged)
 static void endorsements_of(const struct store_chain *chain,
                             struct paged *paged)
 {
-    const struct store_chain_verdict *last =
+    const struct store_verdict *last =
         &chain->verdicts[chain->verdict_count - 1];
 
     for (size_t i = 0; i < last->endorsements.count; i++) {

@@ -31,7 +31,7 @@ static void fill(struct test_ledger *ledger, const struct history *history)
 static size_t count_all(struct store_view *view, const struct assay_id *claim)
 {
     uint64_t after = 0;
-    struct store_chain_options options = {
+    struct store_check_options options = {
         .page_max = 1000, .after = &after, .after_count = 1};
     uint64_t last_lsn = 0;
     size_t count = 0;

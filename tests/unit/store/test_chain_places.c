@@ -170,7 +170,7 @@ static int close_desk(void **state)
 static const struct store_place *look(struct desk *desk,
                                       const struct assay_id *claim, bool check)
 {
-    struct store_chain_options options = {.check_captures = check};
+    struct store_check_options options = {.check_captures = check};
 
     end_walk(desk);
     assert_int_equal(

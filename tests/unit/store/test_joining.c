@@ -48,7 +48,7 @@ static struct store_chain walk(size_t claim)
 {
     const struct assay_id own[] = {id_of(teams[0]), id_of(teams[1]),
                                    id_of(teams[2])};
-    const struct store_chain_options options = {.page_max = 1,
+    const struct store_check_options options = {.page_max = 1,
                                                 .own_teams = own,
                                                 .own_team_count = TEAMS,
                                                 .ignores_trust = true,

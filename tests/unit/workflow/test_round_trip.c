@@ -12,6 +12,8 @@
 #include "full_check.h"
 #include "present/json/chain.h"
 #include "present/json/record.h"
+#include "store/chain/chain.h"
+#include "store/presented/read.h"
 #include "workflow/export/claimreview.h"
 
 #include <sodium.h>
@@ -235,15 +237,19 @@ static void the_json_of_a_chain_has_every_field(void **state)
     struct desk *desk = *state;
     const struct full_check sent = sign_full_check(desk);
     const struct desk_id claim = desk_newest(desk, ASSAY_KIND_CLAIM);
-    const struct store_chain_options options = {.own_teams = &desk->team.id,
+    const struct store_check_options options = {.own_teams = &desk->team.id,
                                                 .own_team_count = 1};
     struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     struct fmt_doc doc = {false};
 
     assert_int_equal(
         store_chain_walk(desk_view(desk), NULL, &claim.id, &options, &chain),
         ASSAY_OK);
-    json_t *json = present_chain_json(&doc, chain);
+    assert_int_equal(
+        store_check_of_chain(chain, store_chain_arena(chain), &check),
+        ASSAY_OK);
+    json_t *json = present_chain_json(&doc, check);
     assert_members(at_path(json, "claim"), fmt_claim_fields, &sent.claim);
     assert_members(at_path(json, "claim.places"), fmt_place_fields,
                    sent.claim.places);

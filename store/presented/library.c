@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "check.h"
+/* The summary of a check for programs that use the library. */
+#include "../public/check.h"
 
-#include "../chain/original.h"
 #include "../damaged.h"
-#include "../fact_check/date.h"
-#include "../fact_check/notice.h"
-#include "../fact_check/state.h"
-#include "cover.h"
-#include "reader_view.h"
+#include "../public/cover.h"
+#include "../public/reader_view.h"
+#include "read.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -19,29 +17,6 @@ struct reading {
     struct store_public_check check;
     struct assay_bytes texts[TEXT_COUNT];
 };
-
-static enum assay_err current_chain(struct store_visibility *room,
-                                    struct store_view *view,
-                                    struct assay_id *claim,
-                                    struct store_chain **chain_out)
-{
-    const struct store_chain_options options = {.desk = room->team,
-                                                .keeps_past = true};
-    enum assay_err err =
-        store_reader_chain(room, view, claim, &options, chain_out);
-    struct assay_id next;
-
-    for (size_t step = 0;
-         err == ASSAY_OK && step < STORE_READER_WORDINGS_MAX &&
-         store_reader_next_wording(room, view, *chain_out, &next);
-         step++) {
-        store_chain_free(*chain_out);
-        *chain_out = NULL;
-        *claim = next;
-        err = store_reader_chain(room, view, claim, &options, chain_out);
-    }
-    return assay_allow_not_found(err);
-}
 
 /* A room may keep the page of a covered claim for another desk's verdict. */
 static enum store_withheld first_reason(struct store_visibility *room,
@@ -64,24 +39,23 @@ static enum store_withheld first_reason(struct store_visibility *room,
                                             : STORE_WITHHELD_LATE;
 }
 
-static void summarize(const struct store_chain *chain, struct reading *reading)
+static void summarize(const struct store_check *check, struct reading *reading)
 {
-    const struct store_chain_verdict *lead = chain->summary.lead;
-    const struct store_event notice = store_notice_of(chain, NULL);
-    struct store_public_check *check = &reading->check;
+    const struct store_verdict *lead = check->lead;
+    struct store_public_check *summary = &reading->check;
 
-    check->state = chain->state;
-    check->claim = chain->item.id;
-    check->notice = notice.kind;
-    check->notice_s = notice.time_s;
-    reading->texts[TEXT] = chain->claim.text;
-    reading->texts[SPEAKER] = store_speaker_of(chain);
-    reading->texts[NOTICE] = notice.text;
-    if (lead != NULL && chain->state == STORE_STATE_RATED) {
-        check->rating = lead->verdict.rating;
-        check->verdict = lead->item.id;
-        check->is_commonmark = lead->verdict.is_commonmark;
-        check->dated_s = store_date_of(&lead->item).time_s;
+    summary->state = check->state;
+    summary->claim = check->item->id;
+    summary->notice = check->notice.kind;
+    summary->notice_s = check->notice.time_s;
+    reading->texts[TEXT] = check->claim->text;
+    reading->texts[SPEAKER] = store_speaker_of(check->statements);
+    reading->texts[NOTICE] = check->notice.text;
+    if (lead != NULL) {
+        summary->rating = lead->verdict.rating;
+        summary->verdict = lead->item.id;
+        summary->is_commonmark = lead->verdict.is_commonmark;
+        summary->dated_s = store_date_of(&lead->item).time_s;
         reading->texts[WORD] = lead->item.word;
         reading->texts[HEADLINE] = store_words_of(lead)->headline;
         reading->texts[REASONS] = store_words_of(lead)->rationale;
@@ -137,30 +111,35 @@ static enum assay_err read_check(struct store_visibility *room,
                                  struct store_public_check **check_out)
 {
     struct reading reading = {.check.state = STORE_STATE_NONE};
-    struct store_chain *chain = NULL;
+    const struct store_viewer readers = {
+        .view = view, .room = room, .desk = room->team};
+    const struct store_check_options options = {.follows_wordings = true};
+    struct store_check *check = NULL;
     struct store_row row;
 
     move_to_claim(room, &claim);
-    enum assay_err err = current_chain(room, view, &claim, &chain);
+    enum assay_err err = assay_allow_not_found(
+        store_check_read(&readers, &claim, &options, &check));
 
-    if (err == ASSAY_OK && chain == NULL &&
+    if (err == ASSAY_OK && check == NULL &&
         store_damaged_costs_checks(store_damaged_met(view))) {
         err = ASSAY_E_CORRUPT;
     }
     if (err == ASSAY_OK) {
-        err = store_view_by_id(room->view, &claim, &row);
+        err = store_view_by_id(room->view,
+                               check != NULL ? &check->item->id : &claim, &row);
     }
     if (err == ASSAY_OK && row.record.payload.kind != ASSAY_KIND_CLAIM) {
         err = ASSAY_E_NOT_FOUND;
     }
     if (err == ASSAY_OK) {
-        reading.check.withheld = first_reason(room, &row.record, chain != NULL);
-        if (chain != NULL && reading.check.withheld == STORE_WITHHELD_NOT) {
-            summarize(chain, &reading);
+        reading.check.withheld = first_reason(room, &row.record, check != NULL);
+        if (check != NULL && reading.check.withheld == STORE_WITHHELD_NOT) {
+            summarize(check, &reading);
         }
         err = room->err == ASSAY_OK ? copy_out(&reading, check_out) : room->err;
     }
-    store_chain_free(chain);
+    store_check_free(check);
     return err;
 }
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * markup.h - marks the quotes of a chain that their source shows differently.
+ * markup.h - marks the quotes of a check that their source shows differently.
  * The store reads no threads and no PDFs, so each program gives it the
  * comparison of workflow/capture/difference.h. Not installed.
  */
-#ifndef ASSAY_STORE_CHAIN_MARKUP_H
-#define ASSAY_STORE_CHAIN_MARKUP_H
+#ifndef ASSAY_STORE_PRESENTED_MARKUP_H
+#define ASSAY_STORE_PRESENTED_MARKUP_H
 
-#include "chain.h"
+#include "check.h"
 
 #include <time.h>
 
@@ -31,27 +31,28 @@ typedef enum assay_err (*store_difference_fn)(
     struct store_quote_difference *difference);
 
 /* Call it once, before any thread begins. */
-void store_chain_set_comparison(store_difference_fn compare);
+void store_check_set_comparison(store_difference_fn compare);
 
 /* For lists: compares the places that may have the claim's very words, and
  * those of the claim or source that quoting names; it may be NULL. A source
- * that can't be read is passed over. Give a chain as the walk has returned it.
+ * that can't be read is passed over. Give a check from store_check_read.
  */
-void store_chain_find_markup(struct store_quote_search *search,
-                             struct store_chain *chain,
+void store_check_find_markup(struct store_quote_search *search,
+                             struct store_check *check,
                              const struct assay_id *quoting);
 
 /* The same for all places, also of joined claims. */
-void store_chain_find_all_markup(struct store_view *view,
-                                 struct store_chain *chain);
+void store_check_find_all_markup(struct store_view *view,
+                                 struct store_check *check);
 
 /* The place of a source, which may be NULL, if it is shown differently; else
  * the first such place of the claim; or NULL. */
 const struct store_place *
-store_chain_differing_place(const struct store_chain *chain,
+store_check_differing_place(const struct store_check *check,
                             const struct assay_id *source);
 
-/* Where such a chain lives. (chain.c) */
-struct system_arena *store_chain_arena(struct store_chain *chain);
+/* Whether a place quotes the claim's text from a saved page, where it stands as
+ * far as is known. */
+bool store_statement_is_verbatim(const struct store_statement *statement);
 
 #endif
