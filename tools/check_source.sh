@@ -352,7 +352,7 @@ BEGIN {
     fill(may_supersede, "cli/write/statement.c store/delivery/tracked.c", 1)
     fill(may_supersede, "store/fact_check/belonging.c store/peers/corrections.c", 1)
     fill(may_supersede, "store/public/late_rule.c store/public/unsettled.c", 1)
-    fill(may_supersede, "web/desk/inbox_inside.c", 1)
+    fill(may_supersede, "present/inbox/drafts.c", 1)
     # Records that are no verdicts.
     fill(may_supersede, "store/teams/moves.c store/teams/site.c", 1)
     fill(sleeps, "sleep usleep nanosleep clock_nanosleep", 1)

@@ -3,86 +3,82 @@
 #include "../absent.h"
 #include "../client.h"
 #include "../inbox/conditions.h"
+#include "../inbox/desks.h"
 #include "../inbox/dismiss.h"
-#include "../inbox/news.h"
-#include "../inbox/rows.h"
 #include "../inbox/text.h"
 #include "../render/json.h"
 #include "../report.h"
 #include "../write/input.h"
 #include "formats/input/ago.h"
+#include "present/inbox/news.h"
 #include "store/chain/chain.h"
 #include "store/delivery/cut_off.h"
+#include "web/app_messages.h"
 
 #define SINCE_DEFAULT "yesterday"
 #define LIMIT_DEFAULT 10
 
 struct listing {
     struct cli_context *context;
-    struct cli_news_query news;
+    struct present_news_query news;
     struct fmt_doc doc;
     json_t *desks;
 };
 
-static bool is_cut_off(const struct cli_news_query *query)
+static bool is_cut_off(const struct present_desk *desk)
 {
     const struct store_delivery_question question = {
-        .ledger = query->ledger, .view = query->view, .desk = query->team};
+        .ledger = desk->ledger, .view = desk->unmasked, .desk = &desk->team};
 
-    return query->team != NULL &&
-           store_contact_since(&question, UINT64_MAX) == STORE_CONTACT_NONE;
+    return store_contact_since(&question, UINT64_MAX) == STORE_CONTACT_NONE;
 }
 
-/* Adds a desk's object to the listing, and lends it. */
-static json_t *begin_desk(struct listing *listing, bool has_key)
+/* team is NULL in a ledger without a desk. */
+static enum cli_exit add_entry(struct listing *listing,
+                               const struct cli_inbox *inbox,
+                               const struct assay_id *team)
 {
-    const struct assay_id *team = listing->news.team;
     struct fmt_doc *doc = &listing->doc;
+    struct present_rows rows = {.desk = &inbox->desk,
+                                .doc = doc,
+                                .messages = web_app_messages(nullptr)};
     json_t *desk = fmt_doc_object(doc);
+    enum assay_err err = present_rows_begin(&rows);
 
+    rows.room.team = team;
     fmt_doc_put_id(doc, desk, "team", ASSAY_ID_TEAM,
                    team != NULL ? team->hash : NULL);
     fmt_doc_put_text(doc, desk, "team_name",
-                     team != NULL ? store_team_name(listing->news.view, team)
+                     team != NULL ? store_team_name(inbox->desk.unmasked, team)
                                   : ASSAY_BYTES_NONE);
-    fmt_doc_put_bool(doc, desk, "has_key", has_key);
-    fmt_doc_put_bool(doc, desk, "is_cut_off", is_cut_off(&listing->news));
+    fmt_doc_put_bool(doc, desk, "has_key", inbox->member_count > 0);
+    fmt_doc_put_bool(doc, desk, "is_cut_off",
+                     team != NULL && is_cut_off(&inbox->desk));
+    if (err == ASSAY_OK) {
+        cli_inbox_put_rows(inbox, &rows, listing->news.limit, desk);
+        err = present_news_put(&rows, &listing->news, desk);
+    }
     fmt_doc_add(doc, listing->desks, desk);
-    return doc->has_failed ? NULL : desk;
+    return cli_context_err(listing->context, present_rows_end(&rows, err));
 }
 
 static enum cli_exit add_desk(void *context, struct cli_inbox *inbox)
 {
-    struct listing *listing = context;
-
-    listing->news.view = inbox->call.unmasked;
-    listing->news.team = &inbox->call.me.team;
-    json_t *desk = begin_desk(listing, inbox->member_count > 0);
-    enum assay_err err = cli_inbox_put_rows(inbox, listing->news.limit, desk);
-
-    if (err == ASSAY_OK) {
-        err = cli_inbox_put_news(&listing->news, &listing->doc, desk);
-    }
-    return cli_context_err(listing->context, err);
+    return add_entry(context, inbox, &inbox->desk.team);
 }
 
 /* Somebody who only reads other desks' checks has news, too. */
 static enum cli_exit add_ledger(struct listing *listing)
 {
-    struct fmt_doc *doc = &listing->doc;
+    struct cli_inbox inbox = {.desk.ledger = listing->context->ledger};
     enum cli_exit code =
-        cli_context_view(listing->context, STORE_NOW, &listing->news.view);
+        cli_context_view(listing->context, STORE_NOW, &inbox.desk.view);
 
+    inbox.desk.unmasked = inbox.desk.view;
     if (code == CLI_DONE) {
-        json_t *desk = begin_desk(listing, false);
-
-        fmt_doc_put(doc, desk, "waiting", fmt_doc_list(doc));
-        fmt_doc_put_number(doc, desk, "waiting_count", 0);
-        fmt_doc_put_number(doc, desk, "colleagues_count", 0);
-        code = cli_context_err(listing->context,
-                               cli_inbox_put_news(&listing->news, doc, desk));
+        code = add_entry(listing, &inbox, nullptr);
     }
-    store_view_end(listing->news.view);
+    store_view_end(inbox.desk.view);
     return code;
 }
 
@@ -123,8 +119,7 @@ static enum cli_exit list(struct cli_context *context,
                           const struct cli_args *args, bool has_node)
 {
     const char *since = cli_args_value(args, "since");
-    struct listing listing = {.context = context,
-                              .news.ledger = context->ledger};
+    struct listing listing = {.context = context, .news.has_checks = true};
     uint64_t limit = LIMIT_DEFAULT;
 
     if (!cli_args_number(args, "limit", 1, UINT32_MAX, &limit)) {
@@ -193,13 +188,15 @@ const struct cli_command cli_cmd_inbox = {
     .arguments = "",
     .options = options,
     .details =
-        "The first part is the desk app's inbox: drafts to approve, "
-        "objections, requests and more. Each row has the commands that deal "
+        "The first part is the desk app's inbox: what you have to remove, "
+        "choose, approve, publish, answer, look at again or repair. Each row "
+        "has the commands that deal "
         "with it; replace their words in capitals. You get the rows of the "
         "members whose keys are here, or of the one that --as names. If a row "
         "needs nothing more, --dismiss closes it for the whole desk.\n\n"
         "The second part has the corrections and new checks of your desk and "
-        "of those that it shows, by when they arrived in this ledger, whatever "
+        "of those that it shows, the answers to your objections and your "
+        "desk's takedowns, by when they arrived in this ledger, whatever "
         "their dates. A day begins at midnight UTC.\n\n"
         "The command needs no node, but only a running node reports trouble on "
         "the server. The exit code is 1 if nothing waits and nothing is new.",

@@ -4,12 +4,12 @@
 #include "../report.h"
 #include "../team_option.h"
 #include "../terminal/term.h"
+#include "present/desk/notes.h"
 #include "present/readers/reports.h"
 #include "protocol/buffer.h"
 #include "store/chain/chain.h"
 #include "store/desk/reports.h"
 #include "store/lists.h"
-#include "web/desk/notes.h"
 
 /* The desks whose reports are meant. */
 struct desks {
@@ -153,7 +153,8 @@ static enum cli_exit find_editor(struct cli_context *context,
 
     if (code == CLI_DONE) {
         code = cli_context_err(
-            context, web_note_find_member(view, team, &key_out->key, &member));
+            context,
+            present_note_find_member(view, team, &key_out->key, &member));
     }
     if (code == CLI_DONE &&
         (member == NULL || member->role != ASSAY_ROLE_EDITOR)) {

@@ -18,7 +18,7 @@ static enum cli_exit count_fallen(void *context, struct cli_inbox *inbox)
     size_t *count = context;
 
     for (size_t i = 0; i < inbox->all.count; i++) {
-        *count += inbox->all.items[i].kind == WEB_INBOX_FALLEN &&
+        *count += inbox->all.items[i].kind == PRESENT_INBOX_FALLEN &&
                   cli_inbox_lists(inbox, &inbox->all.items[i]);
     }
     return CLI_DONE;

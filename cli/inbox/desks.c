@@ -2,6 +2,7 @@
 #include "desks.h"
 
 #include "../report.h"
+#include "store/teams/hosted.h"
 #include "store/teams/trust.h"
 #include "store/view_rules.h"
 #include "system/array.h"
@@ -112,12 +113,12 @@ static enum assay_err take_members(const struct cli_context *context,
         const struct cli_inbox_member *grant = &roll->grants[i];
         const struct assay_key *key = &grant->key.key;
 
-        if (!assay_id_equal(&grant->authority.team, &inbox->call.me.team)) {
+        if (!assay_id_equal(&grant->authority.team, &inbox->desk.team)) {
             continue;
         }
         first = first != NULL ? first : key;
         inbox->needs_key |= !assay_key_equal(first, key);
-        inbox->call.counts_root |= grant->authority.is_root;
+        inbox->desk.counts_root |= grant->authority.is_root;
         if (context->as_option == NULL || assay_key_equal(key, &roll->as.key)) {
             err = SYSTEM_ARRAY_PUSH(inbox->members, inbox->member_count, grant);
         }
@@ -125,35 +126,18 @@ static enum assay_err take_members(const struct cli_context *context,
     return err;
 }
 
-static enum assay_err read_items(struct cli_context *context,
-                                 struct cli_inbox *inbox)
+static enum assay_err read_items(struct cli_inbox *inbox)
 {
-    static const struct assay_key no_node;
-    struct web_desk_call *call = &inbox->call;
-    enum assay_err err = web_desk_new(context->ledger, &no_node, &call->desk);
+    struct present_desk *desk = &inbox->desk;
+    const enum assay_err err = present_desk_begin(desk);
 
-    inbox->room.ledger = context->ledger;
-    inbox->request.now_s = context->now_s;
-    call->room = &inbox->room;
-    call->request = &inbox->request;
-    if (err == ASSAY_OK) {
-        err = web_desk_begin_team_view(call);
+    if (err != ASSAY_OK) {
+        return err;
     }
-    if (err == ASSAY_OK) {
-        /* Only the app keeps the root key out of the daily work. */
-        call->counts_root |= !store_hosted_has(call->view, &call->me.team);
-        err = web_inbox_read(call, &inbox->all);
-    }
-    return err;
-}
-
-static void close_inbox(struct cli_inbox *inbox)
-{
-    free(inbox->all.items);
-    free(inbox->members);
-    store_teams_clear(&inbox->call.counted);
-    web_desk_end_view(&inbox->call);
-    web_desk_free(inbox->call.desk);
+    /* Only the app keeps the root key out of the daily work. */
+    desk->counts_root |= !store_hosted_has(desk->view, &desk->team);
+    inbox->all.desk = desk;
+    return present_inbox_read(&inbox->all, nullptr);
 }
 
 /* Who is visited, and how many were. */
@@ -167,20 +151,25 @@ static enum cli_exit visit_desk(struct cli_context *context,
                                 const struct roll *roll,
                                 const struct assay_id *team, struct tour *tour)
 {
-    struct cli_inbox inbox = {.call.me.team = *team,
-                              .ledger_option = context->ledger_option,
-                              .needs_team = roll->desks.count > 1 ||
-                                            context->team_option != NULL};
+    struct cli_inbox inbox = {
+        .desk = {.ledger = context->ledger,
+                 .team = *team,
+                 .now_s = context->now_s},
+        .taker = {.ledger = context->ledger_option,
+                  .names_team =
+                      roll->desks.count > 1 || context->team_option != NULL}};
     enum cli_exit code =
         cli_context_err(context, take_members(context, roll, &inbox));
 
     if (code == CLI_DONE &&
         (context->as_option == NULL || inbox.member_count > 0)) {
         tour->count++;
-        code = cli_context_err(context, read_items(context, &inbox));
+        code = cli_context_err(context, read_items(&inbox));
         code = code == CLI_DONE ? tour->visit(tour->context, &inbox) : code;
     }
-    close_inbox(&inbox);
+    free(inbox.all.items);
+    free(inbox.members);
+    present_desk_end(&inbox.desk);
     return code;
 }
 
@@ -222,14 +211,14 @@ enum cli_exit cli_inbox_each(struct cli_context *context, cli_inbox_fn visit,
 
 const struct cli_inbox_member *
 cli_inbox_member_of(const struct cli_inbox *inbox,
-                    const struct web_inbox_item *item)
+                    const struct present_inbox_item *item)
 {
     const struct cli_inbox_member *found = NULL;
 
     for (size_t i = 0; i < inbox->member_count; i++) {
         const struct cli_inbox_member *member = &inbox->members[i];
 
-        if (!web_inbox_is_for(inbox->call.view, item, &member->authority)) {
+        if (!present_inbox_is_for(inbox->desk.view, item, &member->authority)) {
             continue;
         }
         if (member->authority.role == ASSAY_ROLE_EDITOR) {
@@ -241,7 +230,49 @@ cli_inbox_member_of(const struct cli_inbox *inbox,
 }
 
 bool cli_inbox_lists(const struct cli_inbox *inbox,
-                     const struct web_inbox_item *item)
+                     const struct present_inbox_item *item)
 {
     return inbox->member_count == 0 || cli_inbox_member_of(inbox, item) != NULL;
+}
+
+static struct present_taker taker_of(const struct cli_inbox *inbox,
+                                     const struct present_inbox_item *item)
+{
+    const struct cli_inbox_member *member = cli_inbox_member_of(inbox, item);
+    struct present_taker taker = inbox->taker;
+
+    if (member != nullptr) {
+        taker.member = &member->authority;
+        taker.key_name = inbox->needs_key ? member->key.name : nullptr;
+    }
+    return taker;
+}
+
+void cli_inbox_put_rows(const struct cli_inbox *inbox,
+                        struct present_rows *rows, size_t limit, json_t *desk)
+{
+    json_t *list = fmt_doc_list(rows->doc);
+    size_t of_kind[PRESENT_INBOX_KIND_COUNT] = {};
+    size_t of_action[PRESENT_ACTION_COUNT] = {};
+    size_t total = 0;
+
+    for (size_t i = 0; i < inbox->all.count; i++) {
+        const struct present_inbox_item *item = &inbox->all.items[i];
+        const struct present_taker taker = taker_of(inbox, item);
+
+        if (!cli_inbox_lists(inbox, item)) {
+            continue;
+        }
+        total++;
+        of_action[present_inbox_action(item)]++;
+        if (of_kind[item->kind]++ < limit) {
+            fmt_doc_add(rows->doc, list, present_row(rows, item, &taker));
+        }
+    }
+    fmt_doc_put(rows->doc, desk, "actions",
+                present_rows_actions(rows, of_action));
+    fmt_doc_put(rows->doc, desk, "waiting", list);
+    fmt_doc_put_number(rows->doc, desk, "waiting_count", total);
+    fmt_doc_put_number(rows->doc, desk, "colleagues_count",
+                       inbox->all.count - total);
 }

@@ -7,7 +7,7 @@
 #define ASSAY_CLI_INBOX_DESKS_H
 
 #include "../context.h"
-#include "web/desk/inbox.h"
+#include "present/inbox/rows.h"
 
 struct cli_inbox_member {
     struct store_key_info key;
@@ -16,17 +16,14 @@ struct cli_inbox_member {
 
 /* One desk's inbox. It must not move while it is open. */
 struct cli_inbox {
-    struct present_room room;
-    struct web_request request;
-    struct web_desk_call call;
-    struct web_inbox all; /* Of every member. */
+    struct present_desk desk;
+    struct present_inbox all; /* Of every member. */
     /* One for each grant. There are none on a server whose members keep their
      * keys in browsers. */
     struct cli_inbox_member *members;
     size_t member_count;
-    const char *ledger_option; /* For suggested commands; may be NULL. */
-    bool needs_team;           /* A command has to name the desk with --team, */
-    bool needs_key;            /* and the member with --as. */
+    struct present_taker taker; /* Without the member. */
+    bool needs_key; /* A command has to name the member with --as. */
 };
 
 typedef enum cli_exit (*cli_inbox_fn)(void *context, struct cli_inbox *inbox);
@@ -39,10 +36,15 @@ enum cli_exit cli_inbox_each(struct cli_context *context, cli_inbox_fn visit,
 /* The member here for whom an item waits, an editor if possible; or NULL. */
 const struct cli_inbox_member *
 cli_inbox_member_of(const struct cli_inbox *inbox,
-                    const struct web_inbox_item *item);
+                    const struct present_inbox_item *item);
 
 /* Whether the item is listed: it waits for a member here, or no key is here. */
 bool cli_inbox_lists(const struct cli_inbox *inbox,
-                     const struct web_inbox_item *item);
+                     const struct present_inbox_item *item);
+
+/* Puts the rows, up to limit of each kind, and their counts into a desk's
+ * object. */
+void cli_inbox_put_rows(const struct cli_inbox *inbox,
+                        struct present_rows *rows, size_t limit, json_t *desk);
 
 #endif

@@ -4,8 +4,8 @@
 #include "../report.h"
 #include "../write/act.h"
 #include "desks.h"
+#include "present/desk/notes.h"
 #include "system/array.h"
-#include "web/desk/notes.h"
 
 struct dismissal {
     const char *row;
@@ -32,11 +32,11 @@ static bool is_named(const struct request *request, const char *row,
 }
 
 static enum cli_exit add_item(struct request *request, struct cli_inbox *inbox,
-                              const struct web_inbox_item *item,
+                              const struct present_inbox_item *item,
                               const char *row)
 {
     const struct cli_inbox_member *member = cli_inbox_member_of(inbox, item);
-    const struct assay_id *on = web_inbox_done_on(item);
+    const struct assay_id *on = present_inbox_done_on(item);
     struct cli_signer *signer = &request->signer;
 
     if (on == NULL) {
@@ -73,7 +73,7 @@ static enum cli_exit add_named(void *context, struct cli_inbox *inbox)
     enum cli_exit code = CLI_DONE;
 
     for (size_t i = 0; code == CLI_DONE && i < inbox->all.count; i++) {
-        const struct web_inbox_item *item = &inbox->all.items[i];
+        const struct present_inbox_item *item = &inbox->all.items[i];
         const char *row = NULL;
 
         if (is_named(request, item->key, &row)) {
@@ -116,7 +116,7 @@ static enum cli_exit sign(struct cli_context *context, struct request *request)
     }
     cli_act_begin(context, batch, &request->signer, &act);
     for (size_t i = 0; i < request->count; i++) {
-        web_note_put_done(&act, &request->list[i].on, request->list[i].row);
+        present_note_put_done(&act, &request->list[i].on, request->list[i].row);
     }
     /* These notes are no drafts that somebody should publish. */
     act.outcome.draft_count = 0;

@@ -4,26 +4,16 @@
 #include "../render/chain_words.h"
 #include "../render/claim_words.h"
 #include "../render/delivery.h"
+#include "../render/steps.h"
 #include "formats/input/date.h"
 #include "formats/text/display.h"
 #include "formats/text/json_writer.h"
 
-/* Columns of a claim or a note: about three lines. */
 /* Columns. A stranger's objection may have any length. */
 #define NOTE_WIDTH_MAX 800
 
 /* Desks, and checks, that the row about corrections names. */
 #define NAMED_MAX 5
-
-static const struct {
-    const char *event;
-    const char *title;
-} events[] = {
-    {"published", "New"},       {"error", "Corrected"},
-    {"new-facts", "Updated"},   {"changed", "Changed"},
-    {"reworded", "Reworded"},   {"review", "Under review"},
-    {"retracted", "Retracted"}, {"withdrawn", "Withdrawn"},
-};
 
 static size_t number_of(const json_t *object, const char *key)
 {
@@ -97,21 +87,6 @@ static void put_texts(struct cli_term *term, const json_t *row)
     }
 }
 
-/* A command is never wrapped, so that it can be copied. */
-static void put_step(struct cli_term *term, const char *purpose,
-                     struct assay_bytes command)
-{
-    cli_putf(term, CLI_DIM, "%s:", purpose);
-    if (cli_text_width(term, command) < cli_room_left(term)) {
-        cli_put(term, CLI_PLAIN, " ");
-    } else {
-        cli_end(term);
-    }
-    cli_unwrap(term);
-    cli_put_text(term, CLI_PLAIN, command, CLI_LINE);
-    cli_end(term);
-}
-
 static void put_lacking(struct cli_term *term, const json_t *desks)
 {
     size_t count = 0;
@@ -167,7 +142,6 @@ static void put_delivery(struct cli_term *term, const json_t *delivery)
 
 static void put_row(struct cli_term *term, const json_t *row)
 {
-    const json_t *steps = json_object_get(row, "steps");
     const json_t *delivery = json_object_get(row, "delivery");
     const char *detail = json_string_value(json_object_get(row, "detail"));
 
@@ -183,13 +157,26 @@ static void put_row(struct cli_term *term, const json_t *row)
     if (json_is_object(delivery)) {
         put_delivery(term, delivery);
     }
-    for (size_t i = 0; i < json_array_size(steps); i++) {
-        const json_t *step = json_array_get(steps, i);
-
-        put_step(term, json_string_value(json_object_get(step, "purpose")),
-                 fmt_doc_text(step, "command"));
-    }
+    cli_steps_put(term, json_object_get(row, "steps"));
     cli_node_end(term);
+}
+
+static void put_action(struct cli_term *term, const json_t *heading,
+                       const json_t *rows)
+{
+    cli_gap_line(term);
+    cli_putf(term, CLI_BOLD, "== %s (%zu)",
+             json_string_value(json_object_get(heading, "title")),
+             number_of(heading, "count"));
+    cli_end(term);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+
+        if (json_equal(json_object_get(row, "action"),
+                       json_object_get(heading, "action"))) {
+            put_row(term, row);
+        }
+    }
 }
 
 static void put_rest(struct cli_term *term, size_t listed, size_t count)
@@ -205,6 +192,7 @@ static void put_rest(struct cli_term *term, size_t listed, size_t count)
 
 static void put_waiting(struct cli_term *term, const json_t *desk)
 {
+    const json_t *actions = json_object_get(desk, "actions");
     const json_t *rows = json_object_get(desk, "waiting");
     const size_t count = number_of(desk, "waiting_count");
     const size_t others = number_of(desk, "colleagues_count");
@@ -232,8 +220,8 @@ static void put_waiting(struct cli_term *term, const json_t *desk)
         put_paragraph(term, "No member's key is here, so use the desk app for "
                             "whatever has to be signed.");
     }
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        put_row(term, json_array_get(rows, i));
+    for (size_t i = 0; i < json_array_size(actions); i++) {
+        put_action(term, json_array_get(actions, i), rows);
     }
     put_rest(term, json_array_size(rows), count);
 }
@@ -242,13 +230,9 @@ static void put_entry(struct cli_term *term, const json_t *entry)
 {
     struct assay_id claim = {{0}};
 
-    for (size_t i = 0; i < sizeof(events) / sizeof(events[0]); i++) {
-        if (assay_bytes_equal(fmt_doc_text(entry, "event"),
-                              assay_bytes_of(events[i].event))) {
-            cli_put(term, CLI_BOLD, events[i].title);
-        }
-    }
-    put_facts(term, entry, "team_name");
+    cli_put_text(term, CLI_BOLD, fmt_doc_text(entry, "title"), CLI_LINE);
+    put_facts(term, entry,
+              fmt_doc_text(entry, "author").len > 0 ? "author" : "team_name");
     cli_dot(term);
     cli_put_time(term, CLI_PLAIN, time_of(entry, "received"));
     cli_dot(term);

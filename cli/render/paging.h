@@ -13,9 +13,6 @@
 #define CLI_PAGE_DEFAULT 50
 #define CLI_PAGE_MAX 100000
 
-/* Room for the command that an entry of a list advises. */
-#define CLI_ADVICE_MAX 256
-
 /* A page that is being written, as text or as a JSON array. */
 struct cli_page {
     struct store_view *view;

@@ -5,8 +5,10 @@
 #include "origin_words.h"
 #include "present/item_id.h"
 #include "present/json/chain.h"
+#include "steps.h"
 #include "store/contents.h"
 #include "store/desk/stale.h"
+#include "store/public/changed_checks.h"
 #include "system/array.h"
 #include "system/files.h"
 #include "unsettled.h"
@@ -29,52 +31,9 @@ static void add_cause(struct cli_page *page, const struct store_source *source)
                 "stale_source", present_doubt_json(&page->doc, source));
 }
 
-#define CARRY_ON                                                               \
-    "To carry on, enter it in your own words, and run \"assay link NEW "       \
-    "replaces\" with its id, then \"assay verdict add NEW\". See what is left"
-
-/* Each is followed by a command with the id of the newest wording. */
-static const struct {
-    const char *what;
-    const char *command;
-} advice[] = {
-    [STORE_CHECK_COPY_WITHHELD] =
-        {"it may repeat words that another desk has removed, so readers don't "
-         "get it. Black them out with \"assay blackout\", or give your own "
-         "reasons",
-         "verdict add --rating RATING --rationale TEXT"},
-    [STORE_CHECK_WORDS_REMOVED] =
-        {"the claim's words were removed by its desk, or fell with a revoked "
-         "key. " CARRY_ON,
-         "chain"},
-    [STORE_CHECK_WITHDRAWN] = {"the claim's desk has withdrawn it. " CARRY_ON,
-                               "chain"},
-    [STORE_CHECK_REWORDED] =
-        {"the claim's desk has reworded it. Readers get your rating with the "
-         "old words. To rate the new ones alike",
-         "verdict add"},
-    [STORE_CHECK_BLACKED_OUT] =
-        {"the claim's desk has blacked out words in it. Readers still get your "
-         "verdict. If it has these words, use \"assay blackout\". Then, to "
-         "confirm it",
-         "verdict add"},
-    [STORE_CHECK_AWAITED] = {"another desk has changed its claim or check, but "
-                             "the new version has not arrived. "
-                             "Read it at that desk's site, to which your page "
-                             "links. To give a verdict of your own",
-                             "verdict add --rating RATING --rationale TEXT"},
-    [STORE_CHECK_UNRATED] = {"the claim was reworded, so readers get no "
-                             "rating. To rate the new words alike",
-                             "verdict add"},
-    [STORE_CHECK_HIDDEN] = {
-        "it is hidden with an earlier wording. To show the newest",
-        "hide --undo"}};
-
 static void add_change(struct cli_page *page,
                        const struct store_changed_check *check)
 {
-    char command[CLI_ADVICE_MAX];
-
     if (page->list != NULL) {
         json_t *entry = json_array_get(page->list, page->count - 1);
 
@@ -85,11 +44,12 @@ static void add_change(struct cli_page *page,
                            ? check->wording.hash
                            : NULL);
     } else if (check->change != STORE_CHECK_UNCHANGED) {
-        const char *what = cli_stale_advise(check, command);
+        const struct present_inbox_item item = {
+            .kind = PRESENT_INBOX_CHANGED,
+            .claim = check->wording,
+            .cause = store_check_change_name(check->change)};
 
-        cli_put(&page->term, CLI_WARN, "! changed: ");
-        cli_putf(&page->term, CLI_PLAIN, "%s: assay %s", what, command);
-        cli_end(&page->term);
+        cli_steps_advise(page, "changed", &item);
     }
 }
 
@@ -229,17 +189,6 @@ static int open_told(struct store_ledger *ledger)
     }
     system_files_close(folder);
     return fd;
-}
-
-const char *cli_stale_advise(const struct store_changed_check *check,
-                             char command_out[CLI_ADVICE_MAX])
-{
-    char id[ASSAY_ID_TEXT_MAX];
-
-    fmt_id_short(ASSAY_ID_CLAIM, check->wording.hash, 0, id);
-    (void)snprintf(command_out, CLI_ADVICE_MAX, "%s %s",
-                   advice[check->change].command, id);
-    return advice[check->change].what;
 }
 
 enum cli_exit cli_stale_list(struct cli_context *context,

@@ -6,12 +6,6 @@
 #define ASSAY_CLI_RENDER_STALE_H
 
 #include "paging.h"
-#include "store/public/changed_checks.h"
-
-/* Writes the command that deals with a changed check, without "assay". Returns
- * the words that lead up to it. */
-const char *cli_stale_advise(const struct store_changed_check *check,
-                             char command_out[CLI_ADVICE_MAX]);
 
 /* Lists the stale verdicts of --team, or of the ledger's own teams. */
 enum cli_exit cli_stale_list(struct cli_context *context,

@@ -1,32 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "unsettled.h"
 
-#include "formats/text/display.h"
+#include "present/inbox/sources.h"
 #include "present/json/record.h"
 #include "record_text.h"
+#include "steps.h"
 #include "store/chain/version.h"
 #include "system/array.h"
 
 #include <sodium.h>
-
-static const char *const explanations[] = {
-    [STORE_UNSETTLED_OVERTAKEN] =
-        "this edit missed a correction or a black-out, so readers don't get "
-        "it. "
-        "Discard it with assay retract, or lay its changes over the current "
-        "version",
-    [STORE_UNSETTLED_RETRACTED] =
-        "this edit missed a retraction, so readers don't get it. Discard it "
-        "with assay retract, or bring the verdict back with its changes",
-    [STORE_UNSETTLED_REMOVED] =
-        "the claim of this draft was withdrawn, so it can't be published. To "
-        "discard it",
-    [STORE_UNSETTLED_SET_ASIDE] =
-        "this wording missed another change, so readers don't get it. If you "
-        "still want it, edit the check",
-    [STORE_UNSETTLED_CONCURRENT] =
-        "two versions were written without each other, and readers get both. "
-        "Retract one, or replace both"};
 
 static enum assay_err put_record(struct cli_page *page,
                                  const struct assay_id *id)
@@ -52,18 +34,14 @@ static bool has_other(const struct store_unsettled *item)
 static enum assay_err put_text(struct cli_page *page,
                                const struct store_unsettled *item)
 {
-    char command[CLI_ADVICE_MAX];
-    const char *explanation = cli_unsettled_advise(item, command);
+    const struct present_inbox_item row = present_inbox_unsettled(item);
     enum assay_err err = put_record(page, &item->id);
 
     if (err == ASSAY_OK && item->cause == STORE_UNSETTLED_CONCURRENT &&
         has_other(item)) {
         err = put_record(page, &item->other);
     }
-    cli_putf(&page->term, CLI_WARN,
-             "! %s: ", store_unsettled_name(item->cause));
-    cli_putf(&page->term, CLI_PLAIN, "%s: assay %s", explanation, command);
-    cli_end(&page->term);
+    cli_steps_advise(page, row.cause, &row);
     return err;
 }
 
@@ -90,32 +68,6 @@ static enum assay_err put_json(struct cli_page *page,
                    has_other(found) ? found->other.hash : NULL);
     fmt_doc_add(doc, page->unsettled, entry);
     return doc->has_failed ? ASSAY_E_NOMEM : ASSAY_OK;
-}
-
-const char *cli_unsettled_advise(const struct store_unsettled *item,
-                                 char command_out[CLI_ADVICE_MAX])
-{
-    char claim[ASSAY_ID_TEXT_MAX];
-    char verdict[ASSAY_ID_TEXT_MAX];
-
-    fmt_id_short(ASSAY_ID_CLAIM, item->claim.hash, 0, claim);
-    fmt_id_short(assay_id_type_of_kind(item->kind), item->id.hash, 0, verdict);
-    if (item->cause == STORE_UNSETTLED_SET_ASIDE) {
-        (void)snprintf(command_out, CLI_ADVICE_MAX,
-                       "edit %s --text TEXT --correction TEXT", claim);
-    } else if (item->cause == STORE_UNSETTLED_REMOVED) {
-        (void)snprintf(command_out, CLI_ADVICE_MAX, "retract %s --reason TEXT",
-                       verdict);
-    } else if (item->cause == STORE_UNSETTLED_CONCURRENT) {
-        (void)snprintf(command_out, CLI_ADVICE_MAX,
-                       "edit %s --from %s --correction TEXT", claim, verdict);
-    } else {
-        (void)snprintf(
-            command_out, CLI_ADVICE_MAX, "edit %s --again%s", verdict,
-            item->cause == STORE_UNSETTLED_RETRACTED ? " --correction TEXT"
-                                                     : "");
-    }
-    return explanations[item->cause];
 }
 
 enum assay_err cli_unsettled_add(struct cli_page *page,

@@ -3,21 +3,21 @@
 #include "edit_request.h"
 
 #include "../report.h"
+#include "present/desk/reported.h"
 #include "protocol/rules/same_words.h"
 #include "store/acts/merge.h"
 #include "store/acts/publish.h"
-#include "web/desk/reported.h"
 #include "workflow/import/fields.h"
 #include "workflow/stored_check.h"
 
 #define NOTE "The desk that checked this claim has corrected its check."
 
 static enum assay_err keep_if_wanted(void *context,
-                                     const struct web_reported *reported)
+                                     const struct present_reported *reported)
 {
-    struct web_reported *wanted = context;
+    struct present_reported *wanted = context;
 
-    if (reported->cause == WEB_REPORTED_CORRECTED &&
+    if (reported->cause == PRESENT_REPORTED_CORRECTED &&
         assay_id_equal(&reported->report, &wanted->report)) {
         *wanted = *reported;
     }
@@ -104,11 +104,11 @@ static bool take_claim(struct cli_edit_request *request,
 enum cli_exit cli_edit_update_report(const struct cli_statement *statement,
                                      struct cli_edit_request *request)
 {
-    struct web_reported wanted = {.report = request->source.from};
+    struct present_reported wanted = {.report = request->source.from};
     struct workflow_check ours = {.row.lsn = 0};
     struct workflow_check theirs = {.row.lsn = 0};
     bool fits = true;
-    enum assay_err err = web_reported_each(
+    enum assay_err err = present_reported_each(
         statement->view, &statement->signer.team, keep_if_wanted, &wanted);
 
     if (err == ASSAY_OK) {

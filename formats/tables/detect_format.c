@@ -26,6 +26,15 @@ static const struct {
     const char *start;
     const char *refusal;
 } others[] = {
+    {"\x82\x6d"
+     "assay-records",
+     "is an Assay export file, whose records are signed already. Only the "
+     "command line reads it, with \"assay import\" and no other file. To sign "
+     "its checks anew, export them as CSV."},
+    {"\x83\x6a"
+     "assay-desk",
+     "is the file of a whole desk. Restore the desk from it, on a server that "
+     "doesn't have that desk."},
     {"\x1f\x8b", "is compressed. Unpack it with gunzip first."},
     {"%pdf-", "is a PDF. Give the checks as CSV or ClaimReview."},
     {"{\\rtf", "is rich text. Save it as plain text in UTF-8."},

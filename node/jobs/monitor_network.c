@@ -3,13 +3,13 @@
 
 #include "formats/text/shell.h"
 #include "formats/url/split.h"
+#include "present/desk/follows.h"
 #include "store/chain/chain.h"
 #include "store/teams/dialled.h"
 #include "store/teams/hosted.h"
 #include "store/teams/known_nodes.h"
 #include "store/teams/peer_state.h"
 #include "system/array.h"
-#include "web/desk/follow.h"
 #include "workflow/website/website.h"
 
 #include <stdio.h>
@@ -44,7 +44,7 @@ struct survey {
     struct assay_id desk;
     struct alliance alliance;
     struct workflow_conditions found[WORKFLOW_CONDITION_COUNT];
-    struct web_follow *follows;
+    struct present_follow *follows;
     size_t follow_count;
 };
 
@@ -276,13 +276,13 @@ static enum assay_err look_at_tie(void *context, const struct store_tie *tie)
 static enum assay_err look_at_desks(struct survey *survey)
 {
     struct store_teams desks = {NULL, 0};
-    struct web_follow follows[WEB_FOLLOWS_MAX];
+    struct present_follow follows[PRESENT_FOLLOWS_MAX];
     enum assay_err err = store_own_teams(survey->ledger, survey->view, &desks);
 
     for (size_t i = 0; err == ASSAY_OK && i < desks.count; i++) {
         const size_t count =
             store_hosted_has(survey->view, &desks.ids[i])
-                ? web_follows_find(survey->view, &desks.ids[i], follows)
+                ? present_follows_find(survey->view, &desks.ids[i], follows)
                 : 0;
 
         survey->desk = desks.ids[i];
@@ -298,7 +298,7 @@ static enum assay_err look_at_desks(struct survey *survey)
 }
 
 static void look_at_website(const struct survey *survey,
-                            const struct web_follow *follow,
+                            const struct present_follow *follow,
                             struct workflow_conditions *conditions)
 {
     const struct assay_bytes host = fmt_url_host(assay_bytes_of(follow->url));

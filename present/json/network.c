@@ -8,6 +8,7 @@
 #include "store/teams/large_alliances.h"
 #include "store/teams/partners.h"
 #include "store/teams/peer_state.h"
+#include "store/teams/separations.h"
 #include "system/array.h"
 #include "workflow/partners/request.h"
 
@@ -130,6 +131,42 @@ static bool needs_no_connection(const struct network *network,
                ASSAY_E_NOT_FOUND;
 }
 
+/* Whether the other desk wants a partnership that this one has entered. Only
+ * a desk on this node shows at once that it has declined. */
+static const char *agreement_of(const struct network *network,
+                                const struct store_tie *tie,
+                                const struct best_node *best)
+{
+    const struct present_network_question *question = network->question;
+    struct store_partner theirs = {
+        .desk = tie->team, .sort = STORE_PARTNER, .team = *question->desk};
+    struct store_partner request = {
+        .desk = tie->team, .sort = STORE_ASKS_PARTNER, .team = *question->desk};
+    const uint64_t lapse_s =
+        tie->since_s + STORE_REQUEST_DAYS * UINT64_C(86400);
+
+    if (store_separation_ends(question->view, &theirs)) {
+        return "ended";
+    }
+    if (best->is_here) {
+        if (store_partner_find(question->view, question->now_s, &theirs) ==
+            ASSAY_OK) {
+            return "agreed";
+        }
+        return store_partner_find(question->view, question->now_s, &request) ==
+                       ASSAY_OK
+                   ? "asked"
+                   : "declined";
+    }
+    if (best->state.reason != STORE_PEER_REFUSED) {
+        return "agreed";
+    }
+    if (best->state.heard_s > tie->since_s) {
+        return "ended";
+    }
+    return question->now_s < lapse_s ? "asked" : "declined";
+}
+
 static void put_connection(const struct network *network, json_t *object,
                            const struct store_tie *tie)
 {
@@ -141,6 +178,10 @@ static void put_connection(const struct network *network, json_t *object,
     const struct best_node best = find_best(network, &nodes);
     const bool has_text = !best.is_here && best.state.text[0] != '\0';
 
+    fmt_doc_put_word(doc, object, "agreement",
+                     tie->sort == STORE_TIE_PARTNER
+                         ? agreement_of(network, tie, &best)
+                         : NULL);
     fmt_doc_put_word(doc, object, "address", best.address);
     fmt_doc_put_word(doc, object, "state",
                      best.is_here ? "here"

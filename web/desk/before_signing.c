@@ -110,8 +110,8 @@ static enum assay_err put_rewordings(struct web_desk_call *call,
 {
     const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
     struct store_wordings wordings;
-    enum assay_err err =
-        web_entries_wordings(call, on != NULL ? on : &record->id, &wordings);
+    enum assay_err err = present_desk_wordings(
+        web_desk_of(call), on != NULL ? on : &record->id, &wordings);
 
     if (err == ASSAY_OK) {
         web_entries_put_rewordings(call, &wordings);

@@ -2,8 +2,6 @@
 #include "call.h"
 
 #include "store/damaged.h"
-#include "store/desk/gate.h"
-#include "store/teams/counted.h"
 #include "store/view_rules.h"
 
 #include <sodium.h>
@@ -61,13 +59,8 @@ static const struct assay_authority *authority_of(struct store_view *view,
 static bool may_read(void *context, const struct store_row *row)
 {
     const struct web_desk_call *call = context;
-    const struct store_audience audience = {
-        .is_inside = web_desk_is_ours(call, &row->record)};
-    bool shows = false;
 
-    return store_gate_shows(call->unmasked, &audience, &row->record, &shows) ==
-               ASSAY_OK &&
-           shows;
+    return present_desk_may_read(call->unmasked, &call->me.team, row);
 }
 
 void web_desk_put_problem(struct web_desk_call *call, enum web_refusal refusal,
@@ -114,16 +107,15 @@ void web_desk_end_view(struct web_desk_call *call)
     call->unmasked = NULL;
 }
 
-enum assay_err web_desk_begin_team_view(struct web_desk_call *call)
+const struct present_desk *web_desk_of(struct web_desk_call *call)
 {
-    const enum assay_err err = web_desk_begin_view(call);
-
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    web_desk_room_init(&call->own, call->room, call->unmasked, &call->me.team);
-    return store_counted_by_desk(call->unmasked, &call->me.team,
-                                 &call->counted);
+    call->lent = (struct present_desk){.ledger = call->desk->ledger,
+                                       .team = call->me.team,
+                                       .now_s = call->request->now_s,
+                                       .view = call->view,
+                                       .unmasked = call->unmasked,
+                                       .counted = call->counted};
+    return &call->lent;
 }
 
 enum assay_err web_desk_begin_batch(struct web_desk_call *call)

@@ -11,7 +11,7 @@
 #include "callers.h"
 #include "desk.h"
 #include "formats/text/json_writer.h"
-#include "store/teams/follows.h"
+#include "present/desk/desk.h"
 #include "store/write/batch.h"
 #include "transfers.h"
 
@@ -29,7 +29,7 @@ struct web_desk {
     atomic_uint_fast64_t media_max; /* For uploads above ASSAY_CAPTURE_MAX. */
     struct web_quotas *quotas;
     atomic_bool has_mail;
-    struct web_inbox_cache *inboxes;
+    struct present_inbox_cache *inboxes;
     struct web_match_cache *matches;
     struct web_callers callers;
     struct web_transfers transfers;
@@ -92,7 +92,7 @@ struct web_desk_call {
     /* In calls that read, it lacks the drafts and names of other teams. */
     struct store_view *view;
     struct store_view *unmasked;
-    bool counts_root; /* The inbox takes a root key for a member at work. */
+    struct present_desk lent; /* What web_desk_of returns. */
     int exit_code; /* Of `assay`, if that made the call fail (run_assay.h). */
 };
 
@@ -121,9 +121,8 @@ enum assay_err web_desk_refuse_closed(struct web_desk_call *call);
 enum assay_err web_desk_begin_view(struct web_desk_call *call);
 void web_desk_end_view(struct web_desk_call *call);
 
-/* Begins the view of a call that has no session, only me.team. It reads as a
- * member would. The caller also clears counted. */
-enum assay_err web_desk_begin_team_view(struct web_desk_call *call);
+/* The member's desk, in the call's present views. */
+const struct present_desk *web_desk_of(struct web_desk_call *call);
 
 /* Begins the call's batch, whose view becomes the call's. */
 enum assay_err web_desk_begin_batch(struct web_desk_call *call);

@@ -201,8 +201,9 @@ static enum assay_err find_wordings(struct web_desk_call *call,
     enum assay_err err =
         web_desk_id(json_object_get(call->in, "id"), claim.hash);
 
-    return err == ASSAY_OK ? web_entries_wordings(call, &claim, wordings_out)
-                           : err;
+    return err == ASSAY_OK
+               ? present_desk_wordings(web_desk_of(call), &claim, wordings_out)
+               : err;
 }
 
 enum assay_err web_desk_chain(struct web_desk_call *call)

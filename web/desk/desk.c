@@ -8,7 +8,6 @@
 #include "entries.h"
 #include "follow.h"
 #include "imports.h"
-#include "inbox_cache.h"
 #include "inbox_call.h"
 #include "invitations.h"
 #include "match_cache.h"
@@ -23,6 +22,7 @@
 #include "pictures.h"
 #include "plan.h"
 #include "prepared.h"
+#include "present/inbox/cache.h"
 #include "quota.h"
 #include "restore.h"
 #include "same_file.h"
@@ -281,7 +281,7 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
 {
     struct web_desk *desk = calloc(1, sizeof(*desk));
     uint8_t *secret = sodium_malloc(crypto_auth_KEYBYTES);
-    struct web_inbox_cache *inboxes = web_inbox_cache_new();
+    struct present_inbox_cache *inboxes = present_inbox_cache_new();
     struct web_match_cache *matches = web_match_cache_new();
     struct web_conversions *conversions = web_conversions_new();
     struct web_quotas *quotas = web_quotas_new(ledger);
@@ -290,7 +290,7 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
         conversions == NULL || quotas == NULL) {
         web_quotas_free(quotas);
         web_conversions_free(conversions);
-        web_inbox_cache_free(inboxes);
+        present_inbox_cache_free(inboxes);
         web_match_cache_free(matches);
         sodium_free(secret);
         free(desk);
@@ -340,7 +340,7 @@ void web_desk_free(struct web_desk *desk)
         web_quotas_free(desk->quotas);
         web_callers_clear(&desk->callers);
         web_transfers_clear(&desk->transfers);
-        web_inbox_cache_free(desk->inboxes);
+        present_inbox_cache_free(desk->inboxes);
         web_match_cache_free(desk->matches);
         sodium_free(desk->secret);
         free(desk);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "entries.h"
 
-#include "notes.h"
+#include "present/desk/notes.h"
 #include "present/json/chain.h"
 #include "present/json/waiting.h"
 #include "present/readers/reports.h"
@@ -16,9 +16,6 @@
 #include "workflow/takedown_reason.h"
 
 #include <sodium.h>
-
-/* From an answer to its objection, to the verdict, to the claim. */
-#define STEPS_TO_CLAIM 3
 
 /* Notes or drafts in one list; older ones are left out. */
 #define NOTES_MAX 200
@@ -46,24 +43,6 @@ static json_t *check(struct web_desk_call *call, struct store_row *row)
     json_t *entry = fmt_doc_object(&call->doc);
     present_record_put_whole(&call->doc, entry, call->view, &item);
     return entry;
-}
-
-/* Moves a row to the claim that it bears on, which may be itself. */
-static bool move_to_claim(struct store_view *view, struct store_row *row)
-{
-    for (int step = 0; row->record.payload.kind != ASSAY_KIND_CLAIM; step++) {
-        const struct assay_id *on =
-            assay_record_about(&row->record, ASSAY_REL_ON);
-
-        if (on == NULL || step == STEPS_TO_CLAIM) {
-            return false;
-        }
-        const struct assay_id id = *on;
-        if (store_view_by_id(view, &id, row) != ASSAY_OK) {
-            return false;
-        }
-    }
-    return true;
 }
 
 static void put_verdicts(struct web_desk_call *call, json_t *entry,
@@ -95,7 +74,7 @@ static bool next_on(struct web_desk_call *call, const struct assay_id *on,
         err = store_refs_next(call->view, on, kind, &cursor, row);
     } while (err == ASSAY_OK && !(assay_record_is_on(&row->record, on) &&
                                   web_desk_is_ours(call, &row->record) &&
-                                  web_entry_is_live(call, row)));
+                                  present_is_live(call->view, row)));
     call->doc.has_failed |= assay_allow_not_found(err) != ASSAY_OK;
     return err == ASSAY_OK;
 }
@@ -106,7 +85,7 @@ static void add_all_on(struct web_desk_call *call, const struct assay_id *on,
     struct store_row row = {.lsn = 0};
 
     while (next_on(call, on, kind, &row)) {
-        if (web_note_has_lapsed(call->view, &call->me.team, &row)) {
+        if (present_note_has_lapsed(call->view, &call->me.team, &row)) {
             continue;
         }
         if (json_array_size(list) >= NOTES_MAX) {
@@ -131,9 +110,9 @@ static void put_whole(struct web_desk_call *call, json_t *entry,
 static bool put_wording(struct web_desk_call *call, json_t *entry,
                         const struct store_row *row)
 {
-    struct web_wording wording;
+    struct present_wording wording;
 
-    if (!web_entry_find_wording(call, row, &wording)) {
+    if (!present_desk_find_wording(web_desk_of(call), row, &wording)) {
         return false;
     }
     if (wording.is_earlier) {
@@ -156,7 +135,7 @@ static void add_waiting(void *context, const struct present_waiting *waiting)
     if (json_array_size(to->list) == WAITING_MAX) {
         return;
     }
-    const bool has_claim = move_to_claim(call->view, &claim);
+    const bool has_claim = present_move_to_claim(call->view, &claim);
     if (to->wordings != NULL &&
         !(has_claim &&
           assay_joining_index(&to->wordings->all, &claim.record.id) <
@@ -172,10 +151,11 @@ static void add_waiting(void *context, const struct present_waiting *waiting)
                          !assay_validity_same_person(
                              &call->me, waiting->item.validity.authority) &&
                          !store_approvals_have(&waiting->approvals, &call->me));
-    fmt_doc_put(&call->doc, entry, "sent_back",
-                web_note_find_sent_back(call->view, waiting->item.row, &remark)
-                    ? check(call, &remark)
-                    : json_null());
+    fmt_doc_put(
+        &call->doc, entry, "sent_back",
+        present_note_find_sent_back(call->view, waiting->item.row, &remark)
+            ? check(call, &remark)
+            : json_null());
     fmt_doc_add(&call->doc, to->list, entry);
 }
 
@@ -236,8 +216,8 @@ json_t *web_entry(struct web_desk_call *call, struct store_row *row)
     json_t *entry = check(call, row);
 
     fmt_doc_put(&call->doc, entry, "claim",
-                move_to_claim(call->view, &claim) ? check(call, &claim)
-                                                  : json_null());
+                present_move_to_claim(call->view, &claim) ? check(call, &claim)
+                                                          : json_null());
     return entry;
 }
 
@@ -304,7 +284,7 @@ void web_entries_put_takedowns(struct web_desk_call *call,
                                    call->view, NULL, &takedown)) == ASSAY_OK) {
         if (assay_id_equal(&takedown.team, &call->me.team) &&
             store_view_by_id(call->view, &takedown.on, &row) == ASSAY_OK &&
-            move_to_claim(call->view, &row) &&
+            present_move_to_claim(call->view, &row) &&
             store_lineage_has(&lineage, &row.record.id)) {
             add_takedown(call, &takedown, list);
         }
@@ -372,15 +352,6 @@ json_t *web_entry_of_claim(struct web_desk_call *call,
     return entry;
 }
 
-bool web_entry_is_live(struct web_desk_call *call, struct store_row *row)
-{
-    struct store_item item;
-
-    return store_item_fill(call->view, row, false, &item) == ASSAY_OK &&
-           item.validity.state == ASSAY_STANDS && !item.is_retracted &&
-           item.body == STORE_BODY_HELD;
-}
-
 void web_entries_add_notes(struct web_desk_call *call,
                            const struct assay_id *on, json_t *list)
 {
@@ -414,50 +385,6 @@ void web_entries_add_drafts(struct web_desk_call *call,
                             const struct assay_id *on, json_t *list)
 {
     add_all_on(call, on, ASSAY_KIND_DRAFT, list);
-}
-
-enum assay_err web_entries_wordings(struct web_desk_call *call,
-                                    const struct assay_id *claim,
-                                    struct store_wordings *wordings_out)
-{
-    struct store_row row;
-    enum assay_err err = store_view_by_id(call->view, claim, &row);
-
-    return err == ASSAY_OK
-               ? store_wordings_find(call->view, claim,
-                                     web_desk_is_ours(call, &row.record)
-                                         ? STORE_FOR_DESK
-                                         : STORE_FOR_PUBLIC,
-                                     wordings_out)
-               : err;
-}
-
-bool web_entry_find_wording(struct web_desk_call *call,
-                            const struct store_row *row,
-                            struct web_wording *wording_out)
-{
-    const uint64_t kind = row->record.payload.kind;
-    struct store_row claim = *row;
-    struct store_wordings wordings;
-    struct store_stage stage;
-    struct assay_id published;
-
-    if (!move_to_claim(call->view, &claim) ||
-        web_entries_wordings(call, &claim.record.id, &wordings) != ASSAY_OK) {
-        return false;
-    }
-    wording_out->current = wordings.current;
-    wording_out->is_earlier =
-        !assay_id_equal(&wordings.current, &claim.record.id);
-    wording_out->is_stranded =
-        kind == ASSAY_KIND_VERDICT &&
-        store_stage_of(call->view, &claim, &stage) == ASSAY_OK &&
-        stage.is_replaced;
-    wording_out->is_rewording =
-        kind == ASSAY_KIND_CLAIM && wordings.all.count > 1 &&
-        store_wordings_public(call->view, &claim.record.id, &published) ==
-            ASSAY_OK;
-    return true;
 }
 
 struct assay_id web_entry_find_whole(struct web_desk_call *call,
@@ -505,7 +432,8 @@ void web_entries_put_rewordings(struct web_desk_call *call,
             if (old != NULL && assay_record_is_on(&row.record, claim) &&
                 assay_joining_index(&wordings->all, old) <
                     wordings->all.count &&
-                (web_entry_is_live(call, &row) || still_replaces(call, &row))) {
+                (present_is_live(call->view, &row) ||
+                 still_replaces(call, &row))) {
                 fmt_doc_add(&call->doc, list, check(call, &row));
             }
         }
@@ -538,8 +466,8 @@ void web_entries_put_waiting_parts(struct web_desk_call *call, json_t *object,
         json_t *part = json_array_get(json_object_get(object, "parts"), i);
         struct waiting_list to = {call, &wordings,
                                   web_desk_list(call, part, "waiting")};
-        enum assay_err err =
-            web_entries_wordings(call, &check->parts[i]->item->id, &wordings);
+        enum assay_err err = present_desk_wordings(
+            web_desk_of(call), &check->parts[i]->item->id, &wordings);
 
         if (err == ASSAY_OK) {
             err = present_waiting_on(call->view, &wordings, add_waiting, &to);

@@ -35,9 +35,6 @@ json_t *web_entry_of_claim(struct web_desk_call *call,
 void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
                           const struct assay_id *claim);
 
-/* Whether a record stands, was not withdrawn and can be read. */
-bool web_entry_is_live(struct web_desk_call *call, struct store_row *row);
-
 /* Add to a list the desk's notes on a record, and its newest draft. */
 void web_entries_add_notes(struct web_desk_call *call,
                            const struct assay_id *on, json_t *list);
@@ -47,24 +44,6 @@ void web_entries_add_draft(struct web_desk_call *call,
 /* Adds the desk's newest drafts on a record, oldest first. */
 void web_entries_add_drafts(struct web_desk_call *call,
                             const struct assay_id *on, json_t *list);
-
-/* Finds a claim's wordings. Only the member's own desk's drafts count. */
-enum assay_err web_entries_wordings(struct web_desk_call *call,
-                                    const struct assay_id *claim,
-                                    struct store_wordings *wordings_out);
-
-/* How a record stands to the wordings of its claim. */
-struct web_wording {
-    struct assay_id current;
-    bool is_earlier;   /* The record is on another wording. */
-    bool is_stranded;  /* A verdict whose draft claim was reworded. */
-    bool is_rewording; /* A new wording of a published claim. */
-};
-
-/* False if the record bears on no claim. */
-bool web_entry_find_wording(struct web_desk_call *call,
-                            const struct store_row *row,
-                            struct web_wording *wording_out);
 
 /* The claim that stands for a claim in the desk's lists, in its current
  * wording: the one that the desk has split, or else the claim itself. */

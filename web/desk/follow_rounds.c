@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "follow_rounds.h"
 
-#include "follow.h"
+#include "present/desk/follows.h"
 #include "quota.h"
 #include "store/teams/hosted.h"
 #include "system/array.h"
@@ -23,7 +23,7 @@
 #define PRUNE_S 60
 
 struct web_round {
-    struct web_follow follow;
+    struct present_follow follow;
     uint64_t look_s;  /* When its status is to be read. */
     uint64_t began_s; /* Our last visit for this note; or 0. */
 };
@@ -41,8 +41,8 @@ static enum assay_err add_desk(const struct web_rounds *old,
                                const struct assay_id *team,
                                struct web_rounds *list)
 {
-    struct web_follow follows[WEB_FOLLOWS_MAX];
-    const size_t count = web_follows_find(view, team, follows);
+    struct present_follow follows[PRESENT_FOLLOWS_MAX];
+    const size_t count = present_follows_find(view, team, follows);
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {

@@ -125,13 +125,6 @@ static enum assay_err take_request(struct web_desk_call *call,
                : err;
 }
 
-enum assay_err web_invitations_list_requests(struct web_desk_call *call,
-                                             json_t *list)
-{
-    return partners_join_list(call->view, call->request->now_s, &call->me.team,
-                              list);
-}
-
 enum assay_err web_invitations_close(struct web_desk_call *call,
                                      const struct assay_key *key)
 {

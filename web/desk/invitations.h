@@ -8,10 +8,6 @@
 
 #include "call.h"
 
-/* Adds to a list the open requests to the member's team. */
-enum assay_err web_invitations_list_requests(struct web_desk_call *call,
-                                             json_t *list);
-
 /* Removes a key's request to the member's team, if there is one. */
 enum assay_err web_invitations_close(struct web_desk_call *call,
                                      const struct assay_key *key);

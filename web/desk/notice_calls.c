@@ -2,7 +2,7 @@
 #include "notice_calls.h"
 
 #include "formats/url/split.h"
-#include "notes.h"
+#include "present/desk/notes.h"
 #include "protocol/text.h"
 #include "system/array.h"
 #include "system/smtp.h"
@@ -234,7 +234,8 @@ static enum assay_err hand_over(struct web_desk_call *call,
     enum assay_err err = read_key(call, "to", &key);
 
     if (err == ASSAY_OK) {
-        err = web_note_find_member(call->view, &call->me.team, &key, &member);
+        err =
+            present_note_find_member(call->view, &call->me.team, &key, &member);
     }
     if (err != ASSAY_OK || member == NULL) {
         return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;

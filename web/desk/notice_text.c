@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "notice_text.h"
 
-#include "../assets.h"
+#include "../app_messages.h"
+#include "present/inbox/rows.h"
+#include "store/teams/hosted.h"
 #include "store/teams/profile.h"
 
 struct writer {
@@ -10,26 +12,12 @@ struct writer {
     struct notice_text *text;
 };
 
-static json_t *load_messages(const char *lang)
-{
-    char path[64];
-
-    (void)snprintf(path, sizeof(path), "desk/messages/%s.json", lang);
-    const struct web_asset *asset = web_asset_find(path);
-
-    if (asset == NULL) {
-        asset = web_asset_find("desk/messages/en.json");
-    }
-    return json_loadb((const char *)asset->bytes.data, asset->bytes.len, 0,
-                      NULL);
-}
-
 static const char *message(const struct writer *writer, const char *key)
 {
     const char *text =
         json_string_value(json_object_get(writer->messages, key));
 
-    return text != NULL ? text : key;
+    return text != nullptr ? text : key;
 }
 
 static void set_title(const struct writer *writer, const char *key)
@@ -54,27 +42,50 @@ static void add_link(const struct writer *writer, const char *route)
 }
 
 static void add_kind(const struct writer *writer,
-                     const struct web_inbox_item *example, size_t count)
+                     const struct present_inbox_item *example, size_t count)
 {
-    char route[WEB_INBOX_ROUTE_SIZE] = "today";
-    char key[64];
+    char route[PRESENT_INBOX_ROUTE_SIZE] = "today";
     char line[256];
 
     if (count == 1) {
-        web_inbox_route(example, route);
+        present_inbox_route(example, route);
     }
-    (void)snprintf(key, sizeof(key), "inbox.%s",
-                   web_inbox_kind_name(example->kind));
-    (void)snprintf(line, sizeof(line), "%s: %zu", message(writer, key), count);
+    (void)snprintf(line, sizeof(line), "%s: %zu",
+                   present_message(writer->messages, "inbox.",
+                                   present_inbox_kind_name(example->kind)),
+                   count);
     add_line(writer, line);
     add_link(writer, route);
 }
 
-static void set_desk(const struct web_desk_call *call, struct notice_text *text)
+static void add_action(const struct writer *writer,
+                       const struct web_notice_summary *summary,
+                       enum present_action action)
+{
+    bool has_heading = false;
+
+    for (size_t i = 0; i < PRESENT_INBOX_KIND_COUNT; i++) {
+        if (summary->counts[action][i] == 0) {
+            continue;
+        }
+        if (!has_heading && writer->text->body.len > 0) {
+            add_line(writer, "");
+        }
+        if (!has_heading) {
+            add_line(writer, present_message(writer->messages, "inbox.action.",
+                                             present_action_name(action)));
+        }
+        has_heading = true;
+        add_kind(writer, summary->examples[action][i],
+                 summary->counts[action][i]);
+    }
+}
+
+static void set_desk(const struct present_desk *desk, struct notice_text *text)
 {
     struct assay_profile profile = {0};
 
-    if (store_team_profile(call->view, &call->me.team, &profile) != ASSAY_OK) {
+    if (store_team_profile(desk->view, &desk->team, &profile) != ASSAY_OK) {
         return;
     }
     for (size_t i = 0; i < profile.name.len && i < ASSAY_NAME_MAX; i++) {
@@ -95,10 +106,9 @@ static void write_notice(const struct writer *writer,
         return;
     }
     set_title(writer, "notice.title");
-    for (size_t i = 0; i < WEB_INBOX_KIND_COUNT; i++) {
-        if (summary->counts[i] > 0) {
-            add_kind(writer, summary->examples[i], summary->counts[i]);
-        }
+    for (enum present_action action = 0; action < PRESENT_ACTION_COUNT;
+         action++) {
+        add_action(writer, summary, action);
     }
     if (!notice_channel_is_webhook(channel)) {
         add_line(writer, "");
@@ -106,16 +116,16 @@ static void write_notice(const struct writer *writer,
     }
 }
 
-enum assay_err web_notice_write(const struct web_desk_call *call,
+enum assay_err web_notice_write(const struct present_desk *desk,
                                 const struct notice_channel *channel,
                                 const struct web_notice_summary *summary,
                                 struct notice_text *text)
 {
-    const struct assay_bytes room = store_hosted_address(call->view);
-    struct writer writer = {.messages = load_messages(channel->lang),
+    const struct assay_bytes room = store_hosted_address(desk->view);
+    struct writer writer = {.messages = web_app_messages(channel->lang),
                             .text = text};
 
-    if (writer.messages == NULL) {
+    if (writer.messages == nullptr) {
         return ASSAY_E_NOMEM;
     }
     if (room.len > 0) {
@@ -131,7 +141,7 @@ enum assay_err web_notice_write(const struct web_desk_call *call,
         add_line(&writer, message(&writer, "notice.code.text"));
         add_link(&writer, "settings");
     } else {
-        set_desk(call, text);
+        set_desk(desk, text);
         write_notice(&writer, channel, summary);
     }
     json_decref(writer.messages);

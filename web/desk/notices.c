@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "notices.h"
 
-#include "inbox_sources.h"
-#include "notes.h"
+#include "call.h"
 #include "notice_text.h"
+#include "present/desk/notes.h"
 
 #include <stdlib.h>
 
@@ -19,9 +19,10 @@
 
 struct round {
     const struct web_notice_query *query;
-    struct web_desk_call *call;
-    struct web_inbox inbox;
-    struct web_inbox remembered;
+    const struct present_desk *desk;
+    struct fmt_doc doc;
+    struct present_inbox inbox;
+    struct present_inbox remembered;
     struct web_notice *notice;
     bool has_notice;
     bool has_changed;
@@ -47,27 +48,29 @@ static uint64_t retry_pause_s(uint64_t attempt_count)
 
 /* Returns the keys of all items for a channel, and sums up the new ones. The
  * webhook has no member, and gets everybody's. */
-static json_t *summarise(const struct round *round,
+static json_t *summarise(struct round *round,
                          const struct notice_channel *channel,
                          const struct assay_authority *member,
                          struct web_notice_summary *summary)
 {
-    struct web_desk_call *call = round->call;
-    json_t *keys = fmt_doc_object(&call->doc);
+    json_t *keys = fmt_doc_object(&round->doc);
 
     for (size_t i = 0; channel->code[0] == '\0' && i < round->inbox.count;
          i++) {
-        const struct web_inbox_item *item = &round->inbox.items[i];
+        const struct present_inbox_item *item = &round->inbox.items[i];
 
         if (item->is_quiet ||
-            (member != NULL && !web_inbox_is_for(call->view, item, member))) {
+            (member != NULL &&
+             !present_inbox_is_for(round->desk->view, item, member))) {
             continue;
         }
-        fmt_doc_put_bool(&call->doc, keys, item->key, true);
+        fmt_doc_put_bool(&round->doc, keys, item->key, true);
         if (json_object_get(channel->delivered, item->key) == NULL) {
+            const enum present_action action = present_inbox_action(item);
+
             summary->total++;
-            summary->counts[item->kind]++;
-            summary->examples[item->kind] = item;
+            summary->counts[action][item->kind]++;
+            summary->examples[action][item->kind] = item;
         }
     }
     /* A condition from before a restart must not cause a second notice. */
@@ -75,7 +78,7 @@ static json_t *summarise(const struct round *round,
         const char *key = round->remembered.items[i].key;
 
         if (json_object_get(channel->delivered, key) != NULL) {
-            fmt_doc_put_bool(&call->doc, keys, key, true);
+            fmt_doc_put_bool(&round->doc, keys, key, true);
         }
     }
     return keys;
@@ -136,7 +139,7 @@ static enum assay_err update(struct round *round,
     round->notice->team = round->query->team;
     round->notice->channel = *channel;
     round->notice->channel.delivered = keys;
-    return web_notice_write(round->call, channel, &summary,
+    return web_notice_write(round->desk, channel, &summary,
                             &round->notice->text);
 }
 
@@ -148,8 +151,8 @@ static enum assay_err update_mail(struct round *round,
     const struct assay_authority *member = NULL;
     struct store_log log;
     uint64_t after = 0;
-    enum assay_err err = web_note_find_member(
-        round->call->view, &channels->team, &channel->member, &member);
+    enum assay_err err = present_note_find_member(
+        round->desk->view, &channels->team, &channel->member, &member);
 
     if (err != ASSAY_OK) {
         return err;
@@ -165,7 +168,7 @@ static enum assay_err update_mail(struct round *round,
         return ASSAY_OK;
     }
     /* A key without any log has joined since the view began. */
-    err = store_log_next_of(round->call->view, &query, &after, &log);
+    err = store_log_next_of(round->desk->view, &query, &after, &log);
     if (err == ASSAY_OK) {
         notice_channels_remove(channels, channel);
         round->has_changed = true;
@@ -176,7 +179,7 @@ static enum assay_err update_mail(struct round *round,
 static enum assay_err update_all(struct round *round)
 {
     struct notice_channels channels;
-    enum assay_err err = notice_channels_lock(round->call->desk->ledger,
+    enum assay_err err = notice_channels_lock(round->desk->ledger,
                                               &round->query->team, &channels);
 
     for (size_t i = channels.count; err == ASSAY_OK && i-- > 0;) {
@@ -188,7 +191,7 @@ static enum assay_err update_all(struct round *round)
                              : update_mail(round, &channels, channel);
         }
     }
-    if (err == ASSAY_OK && round->call->doc.has_failed) {
+    if (err == ASSAY_OK && round->doc.has_failed) {
         err = ASSAY_E_NOMEM;
     }
     if (err == ASSAY_OK && round->has_changed) {
@@ -234,32 +237,31 @@ enum assay_err web_notice_next(struct web_desk *desk,
                                const struct web_notice_query *query,
                                struct web_notice *notice)
 {
-    const struct present_room room = {.ledger = desk->ledger};
-    const struct web_request request = {.now_s = query->now_s};
-    struct web_desk_call call = {.desk = desk,
-                                 .room = &room,
-                                 .request = &request,
-                                 .me.team = query->team};
-    struct round round = {.query = query, .call = &call, .notice = notice};
+    struct present_desk own = {
+        .ledger = desk->ledger, .team = query->team, .now_s = query->now_s};
+    struct round round = {.query = query,
+                          .desk = &own,
+                          .inbox.desk = &own,
+                          .remembered.desk = &own,
+                          .notice = notice};
     enum assay_err err = find_work(desk->ledger, query);
 
     if (err == ASSAY_OK) {
-        err = web_desk_begin_team_view(&call);
+        err = present_desk_begin(&own);
     }
     /* First, so that a condition that returns meanwhile is in either list. */
     if (err == ASSAY_OK) {
-        err = web_inbox_add_remembered(&call, &round.remembered);
+        err = present_inbox_read_remembered(&round.remembered);
     }
     if (err == ASSAY_OK) {
-        err = web_inbox_read(&call, &round.inbox);
+        err = present_inbox_read(&round.inbox, desk->inboxes);
     }
     if (err == ASSAY_OK) {
         err = update_all(&round);
     }
     free(round.inbox.items);
     free(round.remembered.items);
-    store_teams_clear(&call.counted);
-    web_desk_end_view(&call);
+    present_desk_end(&own);
     if (err != ASSAY_OK) {
         web_notice_clear(notice);
         return err;

@@ -3,17 +3,16 @@
 
 #include "captures.h"
 #include "entries.h"
-#include "invitations.h"
 #include "move.h"
+#include "present/desk/objections.h"
 #include "present/json/team.h"
 #include "present/readers/reports.h"
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
 #include "store/acts/admit.h"
-#include "store/chain/answer.h"
 #include "store/damaged.h"
-#include "store/lists.h"
+#include "store/desk/imports.h"
 #include "store/public/cover.h"
 #include "store/refs.h"
 #include "store/teams/grants.h"
@@ -21,14 +20,15 @@
 #include "store/teams/partners.h"
 #include "store/teams/peer_state.h"
 #include "store/teams/profile.h"
+#include "workflow/partners/joining.h"
 
 /* Entries of a list. */
 #define LIST_MAX 50
 
-/* How far back the lists look: in each member's log, and among all objections.
- * The page asks again after every change. */
+/* How far back the list of claims looks, in each member's log and in each
+ * import. The page asks again after every change. */
 #define LOG_RECORDS_MAX 1000
-#define CHALLENGES_MAX 20000
+#define IMPORTED_MAX 20
 
 /* The claims that were last worked on, the latest first. */
 struct recent {
@@ -59,34 +59,82 @@ static void touch(struct recent *recent, const struct assay_id *claim,
     recent->list[at].claim = *claim;
 }
 
+static void touch_record(struct recent *recent, const struct store_row *row)
+{
+    const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
+    const uint64_t kind = row->record.payload.kind;
+
+    if (kind == ASSAY_KIND_CLAIM) {
+        touch(recent, &row->record.id, row->lsn);
+    } else if (on != NULL &&
+               (kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_VERDICT ||
+                kind == ASSAY_KIND_NOTE || kind == ASSAY_KIND_DRAFT)) {
+        touch(recent, on, row->lsn);
+    }
+}
+
+/* Only an import's last records count, or it would crowd out the checks in
+ * progress. Returns the seq of its first record. */
+static uint64_t touch_import(struct store_view *view,
+                             const struct store_row *import,
+                             struct recent *recent)
+{
+    const struct assay_id *first =
+        assay_record_about(&import->record, ASSAY_REL_ON);
+    struct store_row row = *import;
+
+    for (size_t i = 0;
+         i < IMPORTED_MAX &&
+         store_import_step(view, &import->record, &row) == ASSAY_OK;
+         i++) {
+        touch_record(recent, &row);
+    }
+    return first != NULL && store_view_by_id(view, first, &row) == ASSAY_OK &&
+                   row.log_lsn == import->log_lsn
+               ? row.record.payload.seq
+               : import->record.payload.seq;
+}
+
+/* Looks at a log's records of one seq, and returns the seq to look at next. */
+static uint64_t touch_seq(struct store_view *view, uint64_t log_lsn,
+                          uint64_t seq, struct recent *recent)
+{
+    struct store_log_cursor cursor = {seq, 0};
+    uint64_t lowest = seq;
+    struct store_row row;
+
+    while (store_log_step(view, log_lsn, &cursor) == ASSAY_OK &&
+           cursor.seq == seq) {
+        if (store_readable_by_lsn(view, cursor.lsn, &row) != ASSAY_OK) {
+            continue;
+        }
+        touch_record(recent, &row);
+        if (row.record.payload.kind == ASSAY_KIND_IMPORT) {
+            struct store_fence fence = store_fence_begin(view);
+            const uint64_t first = touch_import(view, &row, recent);
+
+            lowest =
+                store_fence_end(&fence, ASSAY_OK) == ASSAY_OK && first < lowest
+                    ? first
+                    : lowest;
+        }
+    }
+    return lowest > 0 ? lowest - 1 : 0;
+}
+
 static enum assay_err touch_log(struct store_view *view,
                                 const struct store_log *log,
                                 struct recent *recent)
 {
-    struct store_log_cursor cursor = {0, 0};
-    struct store_row row;
-    enum assay_err err;
+    uint64_t seq = 0;
 
-    if (log->head_count > 0 && log->heads[0].seq > LOG_RECORDS_MAX) {
-        cursor.seq = log->heads[0].seq - LOG_RECORDS_MAX;
+    for (size_t i = 0; i < log->head_count; i++) {
+        seq = log->heads[i].seq > seq ? log->heads[i].seq : seq;
     }
-    while ((err = store_log_step(view, log->log_lsn, &cursor)) == ASSAY_OK) {
-        if (store_readable_by_lsn(view, cursor.lsn, &row) != ASSAY_OK) {
-            continue;
-        }
-        const struct assay_id *on =
-            assay_record_about(&row.record, ASSAY_REL_ON);
-        const uint64_t kind = row.record.payload.kind;
-
-        if (kind == ASSAY_KIND_CLAIM) {
-            touch(recent, &row.record.id, row.lsn);
-        } else if (on != NULL &&
-                   (kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_VERDICT ||
-                    kind == ASSAY_KIND_NOTE || kind == ASSAY_KIND_DRAFT)) {
-            touch(recent, on, row.lsn);
-        }
+    for (size_t i = 0; i < LOG_RECORDS_MAX && seq > 0; i++) {
+        seq = touch_seq(view, log->log_lsn, seq, recent);
     }
-    return err == ASSAY_E_NOT_FOUND ? store_view_err(view) : err;
+    return store_view_err(view);
 }
 
 /* Ends a fence. A damaged check must not fail the answer. */
@@ -113,8 +161,8 @@ static struct recent current_of(struct web_desk_call *call,
         struct store_fence fence = store_fence_begin(call->view);
         const bool had_failed = call->doc.has_failed;
         const bool is_found =
-            web_entries_wordings(call, &touched->list[i].claim, &wordings) ==
-            ASSAY_OK;
+            present_desk_wordings(web_desk_of(call), &touched->list[i].claim,
+                                  &wordings) == ASSAY_OK;
         const struct assay_id whole =
             is_found ? web_entry_find_whole(call, &wordings.current)
                      : touched->list[i].claim;
@@ -136,7 +184,7 @@ static void add_claim(struct web_desk_call *call, const struct assay_id *claim,
     const bool is_live =
         store_view_by_id(call->view, claim, &row) == ASSAY_OK &&
         row.record.payload.kind == ASSAY_KIND_CLAIM &&
-        web_entry_is_live(call, &row);
+        present_is_live(call->view, &row);
     json_t *entry = is_live ? web_entry_of_claim(call, claim) : NULL;
 
     if (is_sound(call, &fence, had_failed) && is_live) {
@@ -166,59 +214,23 @@ static enum assay_err put_claims(struct web_desk_call *call)
     return assay_allow_not_found(err);
 }
 
-static bool awaits_answer(struct web_desk_call *call,
-                          struct store_row *challenge)
-{
-    const struct assay_id *on =
-        assay_record_about(&challenge->record, ASSAY_REL_ON);
-    struct assay_bytes text;
-    struct store_row row;
-
-    return on != NULL && !web_desk_is_ours(call, &challenge->record) &&
-           store_view_by_id(call->view, on, &row) == ASSAY_OK &&
-           web_desk_is_ours(call, &row.record) &&
-           web_entry_is_live(call, challenge) &&
-           store_answer_find(call->view, &challenge->record, &row, &text) ==
-               ASSAY_E_NOT_FOUND;
-}
-
-enum assay_err web_objections_next(struct web_desk_call *call,
-                                   struct web_objections *search,
-                                   struct store_row *row_out)
-{
-    const struct store_list_query query = {.list = STORE_LIST_KIND,
-                                           .kind = ASSAY_KIND_CHALLENGE,
-                                           .newest_first = true};
-
-    while (search->read_count++ < CHALLENGES_MAX) {
-        const enum assay_err err =
-            store_list_next(call->view, &query, &search->cursor, row_out);
-
-        if (err != ASSAY_OK || awaits_answer(call, row_out)) {
-            return err;
-        }
-    }
-    return ASSAY_E_NOT_FOUND;
-}
-
 static enum assay_err put_objections(struct web_desk_call *call)
 {
     json_t *list = web_desk_list(call, call->out, "objections");
-    struct web_objections search = {0};
-    struct store_row row;
+    struct present_objections search = {.desk = web_desk_of(call)};
     enum assay_err err = ASSAY_OK;
 
     while (json_array_size(list) < LIST_MAX &&
-           (err = web_objections_next(call, &search, &row)) == ASSAY_OK) {
-        fmt_doc_add(&call->doc, list, web_entry(call, &row));
+           (err = present_objections_next(&search)) == ASSAY_OK) {
+        fmt_doc_add(&call->doc, list, web_entry(call, &search.row));
     }
     return assay_allow_not_found(err);
 }
 
 static enum assay_err put_requests(struct web_desk_call *call)
 {
-    return web_invitations_list_requests(
-        call, web_desk_list(call, call->out, "requests"));
+    return partners_join_list(call->view, call->request->now_s, &call->me.team,
+                              web_desk_list(call, call->out, "requests"));
 }
 
 static json_t *node_entry(struct web_desk_call *call,

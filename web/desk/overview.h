@@ -8,18 +8,6 @@
 
 #include "call.h"
 
-/* Begin with zeros. */
-struct web_objections {
-    uint64_t cursor;
-    size_t read_count;
-};
-
-/* The next objection that awaits the desk's answer, the newest first.
- * ASSAY_E_NOT_FOUND at the end. */
-enum assay_err web_objections_next(struct web_desk_call *call,
-                                   struct web_objections *search,
-                                   struct store_row *row_out);
-
 /* The calls of these names. */
 enum assay_err web_desk_overview(struct web_desk_call *call);
 enum assay_err web_desk_version(struct web_desk_call *call);

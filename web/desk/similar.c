@@ -163,7 +163,7 @@ static enum assay_err add_pairs(struct web_desk_call *call,
          err == ASSAY_OK && i < CLAIMS_MAX && json_array_size(list) < PAIRS_MAX;
          i++) {
         err = store_list_next(call->view, &query, cursor, &row);
-        if (err == ASSAY_OK && web_entry_is_live(call, &row)) {
+        if (err == ASSAY_OK && present_is_live(call->view, &row)) {
             err = add_pair(call, round, &row.record.id, list);
         }
     }

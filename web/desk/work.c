@@ -182,7 +182,8 @@ static bool is_listed_wording(struct web_desk_call *call,
     if (own->shown != own->newest) {
         return own->shown == own;
     }
-    return web_entries_wordings(call, claim, &wordings) == ASSAY_OK &&
+    return present_desk_wordings(web_desk_of(call), claim, &wordings) ==
+               ASSAY_OK &&
            assay_id_equal(&wordings.current, claim);
 }
 

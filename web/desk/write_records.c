@@ -3,7 +3,7 @@
 
 #include "formats/url/split.h"
 #include "invitations.h"
-#include "notes.h"
+#include "present/desk/notes.h"
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
 #include "store/chain/basis.h"
@@ -130,7 +130,7 @@ static enum assay_err check_reach(struct web_desk_call *call,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (web_note_may_set_address(record, &by->team)) {
+    if (present_note_may_set_address(record, &by->team)) {
         return web_desk_refuse(call, WEB_FORBIDDEN,
                                "Only an editor can set the public address.");
     }

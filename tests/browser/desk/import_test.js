@@ -3,6 +3,7 @@
 // An editor brings in the desk's spreadsheet, by the pages alone.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 
 import { Person, WIDE } from "./person.js";
 import { create, startDesk, step } from "./world.js";
@@ -63,6 +64,10 @@ await step("a file that can't be read gives a sentence", async () => {
   await drop("checks.pdf", "%PDF-1.7");
   await ann.reads("checks.pdf is a PDF.");
   await ann.look("import");
+  const file = `${desk.ledger.folder}.assay`;
+  desk.ledger.run("export", "--all", "-o", file);
+  await drop("ours.assay", readFileSync(file));
+  await ann.reads("ours.assay is an Assay export file");
 });
 
 await step("she corrects the columns, a word and the dates", async () => {
@@ -103,6 +108,12 @@ await step("the import waits as one entry, and is published whole", async () => 
   await ann.confirm("imported.publish");
   assert.match(exported(), /is free.*2024-04-03/);
   assert.doesNotMatch(exported(), /bribes|secret/);
+});
+
+await step("another site's file of a like name is not taken for the desk's own", async () => {
+  const row = "Gulls vote;False;https://other.example/1;04/05/2024;Published;";
+  await drop("checks (2).csv", `${SHEET.split("\n")[0]}\n${row}\n`);
+  await ann.sees("import.own.open");
 });
 
 await step("the next download of the sheet needs no answers", async () => {

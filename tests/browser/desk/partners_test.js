@@ -63,7 +63,7 @@ await step("one asks, and sees that the other has not accepted", async () => {
   await ida.sees("desk.no-site");
   await look(ida, "who");
   await ida.confirm("link.choose");
-  await ida.sees("state.refused");
+  for (const key of ["partners.asked", "agreement.asked", "partners.none"]) await ida.sees(key);
   await look(ida, "asked");
 });
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """assay inbox: who gets which row, that its commands deal with it, and what is
 new. integration/desk/inbox.js compares its rows with the app's."""
+import json
 import re
 import shlex
 
@@ -53,9 +54,9 @@ def send(source, target):
     target.run("import", source.export("export", "--all", "--unpublished"))
 
 
-def rated(desk, text, rating="false", *options):
-    claim = desk.add_claim(text)
-    return claim, desk.add_verdict(claim, rating, "We asked.", *options)
+def rated(desk, text, rating="false", *options, **more):
+    claim = desk.add_claim(text, **more)
+    return claim, desk.add_verdict(claim, rating, "We asked.", *options, **more)
 
 
 def partners(folder):
@@ -70,10 +71,91 @@ def news(ledger, *options):
 
 
 def every_kind_has_a_command(_folder, _start):
-    def names(path):
-        return set(re.findall(r"^ +\{?(WEB_INBOX_\w+),", (SOURCE / path).read_text(), re.M))
+    def names(file):
+        code = (SOURCE / "present/inbox" / file).read_text()
+        return set(re.findall(r"^ +\{?PRESENT_INBOX_(\w+),", code, re.M))
 
-    same(names("cli/inbox/steps.c"), names("web/desk/inbox.h"))
+    same(names("steps.c"), names("inbox.h"))
+    words = json.loads((SOURCE / "web/assets/desk/messages/en.json").read_text())
+    keys = [f"inbox.{name.lower().replace('_', '-')}" for name in names("inbox.h")]
+    same([key for key in keys if key not in words], [])
+
+
+def rows_stand_under_what_a_person_does(folder, _start):
+    harbor, inland = partners(folder)
+    claim, verdict = rated(harbor, "The ferry is free.")
+    send(harbor, inland)
+    inland.add_verdict(claim, "true", "It is.")
+    inland.run("challenge", verdict, "--reason=See the tariff.")
+    send(inland, harbor)
+    harbor.run("team", "profile", "--hold=yes")
+    for n in range(2):
+        rated(harbor, f"Pier {n} is long.")
+    desk = inbox(harbor, "--limit=1")
+    same([(row["action"], row["kind"]) for row in desk["waiting"]],
+         [("publish", "publish"), ("answer", "objection"), ("look-again", "contradiction")])
+    same([(each["action"], each["count"]) for each in desk["actions"]],
+         [("publish", 2), ("answer", 1), ("look-again", 1)])
+    lines = [line.split(" · ")[0].split(" - ")[0] for line in harbor.run("inbox").splitlines()]
+    wanted = ["== Publish (2)", "Ready to publish", "Ready to publish", "== Answer (1)",
+              "Objection", "== Look again (1)", "Another desk disagrees"]
+    same([line for line in lines if line in wanted], wanted)
+
+
+def an_answer_to_our_objection_is_news(folder, _start):
+    harbor, inland = partners(folder)
+    claim, verdict = rated(inland, "The ferry sank twice.")
+    send(inland, harbor)
+    objection = harbor.run("challenge", verdict, "--reason=The log lists two sinkings.")
+    send(harbor, inland)
+    answer = inland.run("carry", objection, "--note=Those were other boats.")
+    same(inbox(inland)["changes"], [])
+    send(inland, harbor)
+    [entry] = inbox(harbor)["changes"]
+    same([entry[key] for key in ("event", "team_name", "claim", "note")],
+         ["answered", "Inland", claim, "Those were other boats."])
+    check("Those were other boats." in harbor.run("inbox"), "the answer is not printed")
+
+    for act in ["takedown", claim], ["retract", answer, "--reason=Wrong."]:
+        theirs, ours = inland.copy("theirs"), harbor.copy("ours")
+        theirs.run(*act)
+        send(theirs, ours)
+        check("other boats" not in ours.run("inbox", code=(0, 1)), act)
+    harbor.run("hide", claim)
+    check("other boats" not in harbor.run("inbox", code=(0, 1)), "a hidden answer is news")
+
+
+def a_colleagues_takedown_is_news(folder, _start):
+    desk = new_desk(folder)
+    claim, verdict = rated(desk, "Sam Reed lied.")
+    desk.run("edit", claim, "--text=Sam Reed has lied.", "--minor")
+    desk.add_member("cem", "editor", name="Cem Ay")
+    desk.by("cem", "takedown", claim, "--reason=Reed is a minor.")
+    [entry] = inbox(desk, by="desk")["changes"]
+    same([entry[key] for key in ("event", "author", "text")], ["taken-down", "Cem Ay", None])
+    printed = desk.run("inbox")
+    check("Taken down" in printed and "Reed" not in printed, printed)
+    desk.by("cem", "takedown", claim, "--undo")
+    same(inbox(desk)["changes"], [])
+
+    other, verdict = rated(desk, "The pier is long.", by="cem")
+    desk.by("cem", "takedown", verdict)
+    same([(each["event"], each["claim"]) for each in inbox(desk)["changes"]],
+         [("part-taken-down", other)])
+
+
+def an_objection_to_a_rating_that_is_now_ours_can_go(folder, _start):
+    harbor, inland = partners(folder)
+    claim, verdict = rated(inland, "The ferry is free.", "true")
+    send(inland, harbor)
+    harbor.add_verdict(claim, "false", "It costs money.")
+    harbor.run("challenge", verdict, "--reason=See the tariff.")
+    same(kinds(harbor), ["contradiction"])
+    harbor.run("edit", claim, "--rating=mostly-true", "--correction=An old tariff.")
+    same(inbox(harbor)["waiting"], [])
+    harbor.run("edit", claim, "--rating=true", "--correction=Children, too.")
+    row = deal_with(harbor, "objection")
+    same([row["action"], row["cause"], row["note"]], ["remove", "agreed", "See the tariff."])
 
 
 def a_draft_waits_for_those_who_can_act(folder, _start):
@@ -328,6 +410,10 @@ def every_since_takes_relative_times(folder, _start):
 
 main([
     every_kind_has_a_command,
+    rows_stand_under_what_a_person_does,
+    an_answer_to_our_objection_is_news,
+    a_colleagues_takedown_is_news,
+    an_objection_to_a_rating_that_is_now_ours_can_go,
     a_draft_waits_for_those_who_can_act,
     a_new_editor_has_an_inbox_before_signing,
     what_other_desks_say_waits_until_it_is_answered,

@@ -33,9 +33,12 @@ async function has(member, ...kinds) {
   if (items.length > 0) {
     const { desks } = host.ledger.json("inbox", "--since=0m");
     const rows = desks.flatMap(({ waiting }) => waiting);
-    for (const { kind, key } of items) {
-      const row = rows.find((each) => each.row === key);
-      assert.ok(row?.title && row.steps.length > 0, `assay inbox has no command for ${kind}`);
+    const wordsOf = ({ action, title, detail, author, rating, note }) =>
+      [action, title, detail, author, rating, note];
+    for (const item of items) {
+      const row = rows.find((each) => each.row === item.key);
+      assert.ok(row?.title && row.steps.length > 0, `assay inbox has no command for ${item.kind}`);
+      assert.deepEqual(wordsOf(item), wordsOf(row));
     }
   }
   return items[0];
@@ -212,9 +215,18 @@ await check("only a published contradiction counts, until an editor closes it", 
   await has(ann);
 
   const objection = await ida.challenge(verdict, "Look again.");
-  await has(ann, "objection");
+  assert.deepEqual((await has(ann, "objection")).steps.map(({ control }) => control),
+    ["reply.open", "inbox.done"]);
+  const german = await ann.inbox({ lang: "de" });
+  assert.deepEqual([german.items[0].title, german.actions],
+    ["Einwand", [{ action: "answer", title: "Antworten", count: 1 }]]);
+  assert.equal((await ann.inbox({ lang: "../xx" })).items[0].title, "Objection");
   await ann.answer(objection, "We did.");
   await has(ann);
+  const { news } = await ida.inbox();
+  assert.deepEqual(news.map((each) => [each.event, each.claim.id, each.note]),
+    [["answered", claim, "We did."]]);
+  assert.deepEqual((await ann.inbox()).news, []);
 });
 
 await check("each withdrawn source asks for another look", async () => {
@@ -243,8 +255,12 @@ await check("a request to take down ends with a decision, not a comment or a cor
     await decide(await has(ann, "take-down"));
     await has(ann);
   }
+  const newsOf = async (member) => (await member.inbox()).news
+    .filter(({ event }) => event === "taken-down").map((each) => [each.claim.id, each.author]);
+  assert.deepEqual([await newsOf(ben), await newsOf(ida)], [[[claim, "Ann"]], []]);
   await ann.showAgain(claim);
   await has(ann);
+  assert.deepEqual(await newsOf(ben), []);
 });
 
 await check("a request to take down outlasts a new wording", async () => {
@@ -301,6 +317,32 @@ await check("an import is one item, and so is a website", async () => {
   assert.equal(item.route, `website=${note}`);
   await ann.markDone(item);
   await has(ann);
+});
+
+await check("an import leaves a check in progress among the recent ones", async () => {
+  const { ann: eve } = await foundAt(host, "Archive", 0);
+  const claim = await eve.claim({ text: "Somebody is still checking this." });
+  const rows = Array.from({ length: 600 }, (_, n) => `Ferry ${n} has sunk.,false\n`);
+  const blob = new Blob(["claim,rating\n", ...rows]);
+  const what = { files: [{ name: "old.csv", blob }], map: ["own = yes"], publish: true };
+  await eve.signImport(what, await eve.planImport(what));
+  const { claims } = await eve.overview();
+  assert.deepEqual([claims[0].body.text, claims.at(-1).id], ["Ferry 599 has sunk.", claim]);
+});
+
+await check("a desk on the same server is a partner only while it agrees", async () => {
+  const [north, south] = [await foundAt(host, "North", 0), await foundAt(host, "South", 0)];
+  const agreement = async () => (await north.ann.network()).partners[0].agreement;
+  const ask = () => north.ann.askPartner(`${host.url}desks/${south.team}/`, south.team);
+  await ask();
+  assert.equal(await agreement(), "asked");
+  await south.ann.declineDesk((await south.ann.network()).requests[0]);
+  assert.equal(await agreement(), "declined");
+  await ask();
+  await south.ann.acceptPartner(north.team);
+  assert.equal(await agreement(), "agreed");
+  await south.ann.endPartner(north.team);
+  assert.equal(await agreement(), "ended");
 });
 
 await host.node.stop();

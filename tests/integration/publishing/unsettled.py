@@ -149,7 +149,7 @@ def two_corrections_are_listed_until_one_edit_replaces_both(folder, _):
     meet(desk, laptop)
     found, = desk.json("list", "stale")["unsettled"]
     same((found["cause"], {found["record"]["id"], found["other"]}), ("concurrent", both))
-    command = desk.run("list", "stale").split("both: assay")[-1].split()
+    command = desk.run("list", "stale").split("assay")[-1].split()
     desk.by("desk", *command)
     same((listed(desk, 1), len(exported_rows(desk))), ([], 1))
 

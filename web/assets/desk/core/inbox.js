@@ -2,20 +2,34 @@
 //
 // What waits for a member, and where notices of it go.
 import { note } from "./acts.js";
+import { expect } from "./error.js";
 import { checkEntry } from "./evidence.js";
 
 /** @import { Json } from "./evidence.js" */
 /** @typedef {"mail" | "webhook"} Channel */
 
+/**
+ * A member answers or acts on these words, so they must be the signed ones.
+ * @param {Json} item
+ */
+function checkNote({ note: words, subject }) {
+  if (words && subject?.kind === "challenge") {
+    expect(words === subject.body?.reason);
+  } else if (words && subject?.kind === "note") {
+    expect(words === JSON.parse(subject.body.text).value.text);
+  }
+}
+
 /** @param {import("./member.js").Member} member */
 export const inboxCalls = (member) => ({
   /** @returns {Promise<Json>} */
-  async inbox({ countOnly = false } = {}) {
-    const inbox = await member.call("inbox", { count_only: countOnly });
-    const all = [...inbox.items, ...inbox.checks];
+  async inbox({ countOnly = false, lang = "en" } = {}) {
+    const inbox = await member.call("inbox", { count_only: countOnly, lang });
+    const all = [...inbox.items, ...inbox.checks, ...(inbox.news ?? [])];
     for (const { claim, subject, other, late = [] } of all) {
       [claim, subject, other, ...late].filter(Boolean).forEach(checkEntry);
     }
+    inbox.items.forEach(checkNote);
     return inbox;
   },
   /** @param {Json} item */

@@ -22,18 +22,32 @@ const named = (blob) => ({
   blob,
 });
 
+/**
+ * Many sites call their file alike. Only one with checks that the desk knows
+ * inherits the answer to whose checks they are.
+ * @param {import("../page/dom.js").Json} plan
+ */
+const continuesEarlier = ({ changed, unchanged, kept_out: keptOut }) =>
+  changed + unchanged + keptOut > 0;
+
 /** @type {(session: Session, all: File[], box: Element) => Promise<void>} */
 async function planFiles(session, all, box) {
   const files = all.map(named);
   const { name } = files[0];
   const planner = new Planner(session, { files }, name, wholePlan);
   const close = () => session.desk.closeImport({ files }).catch(() => {});
-  await withProgress(box, (progress) => planner.load(progress)).catch(
-    async (error) => {
-      await close();
-      throw error;
-    },
-  );
+  /** @param {import("../core/prepared.js").Watch} progress */
+  async function load(progress) {
+    await planner.load(progress);
+    if (planner.map.get("own") && !continuesEarlier(planner.plan)) {
+      planner.map.set("own", "");
+      await planner.load(progress);
+    }
+  }
+  await withProgress(box, load).catch(async (error) => {
+    await close();
+    throw error;
+  });
   const title =
     files.length > 1 ? t("import.files", { count: files.length }) : name;
   showStep(

@@ -57,6 +57,13 @@ export function connectedHead(desk) {
     return head;
 }
 
+/** @param {Json} desk One that has not agreed to be a partner, or no longer. */
+export function apartHead(desk) {
+    const head = deskHead(desk, heardOf(desk));
+    head.append(h("small", "why", t(`agreement.${desk.agreement}`)));
+    return head;
+}
+
 /** @param {Json} desk A member whose checks come through other members. */
 export const indirectHead = (desk) =>
     deskHead(desk, heardOf(desk), lastRecordOf(desk));

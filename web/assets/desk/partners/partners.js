@@ -12,7 +12,13 @@ import { othersSections } from "../work/others.js";
 import { node } from "../session.js";
 import { ownRoom } from "../show/share.js";
 import { admitDesks, allianceSection, nameAlliance } from "./alliance.js";
-import { checkName, connectedHead, deskHead, nameOf } from "./desks.js";
+import {
+    apartHead,
+    checkName,
+    connectedHead,
+    deskHead,
+    nameOf,
+} from "./desks.js";
 import { linkForm } from "./link.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -52,11 +58,13 @@ function requestRow(session, request, all) {
 /** @type {(session: Session, partner: Json) => unknown} */
 function partnerRow({ desk, overview }, partner) {
     const send = () => desk.endPartner(partner.id);
-    const end = () =>
-        ask("partner.end", { send, words: { name: nameOf(partner) } });
+    const { agreement } = partner;
+    const isRequest = agreement === "asked" || agreement === "declined";
+    const key = isRequest ? "partner.cancel" : "partner.end";
+    const end = () => ask(key, { send, words: { name: nameOf(partner) } });
     return [
-        connectedHead(partner),
-        overview.me.role === "editor" && quietButton("partner.end.do", end),
+        agreement === "agreed" ? connectedHead(partner) : apartHead(partner),
+        overview.me.role === "editor" && quietButton(`${key}.do`, end),
     ];
 }
 
@@ -68,12 +76,19 @@ function draw(session, { requests, partners, alliances }) {
             "rows people",
             all.map((each) => row(session, each, all)),
         );
+    /** @param {string[]} wanted */
+    const having = (...wanted) =>
+        rows(
+            partners.filter((/** @type {Json} */ { agreement }) =>
+                wanted.includes(agreement),
+            ),
+            partnerRow,
+        );
     return [
         section("partners.requests", rows(requests, requestRow)),
-        section(
-            "partners.list",
-            rows(partners, partnerRow) || say("partners.none"),
-        ),
+        section("partners.list", having("agreed") || say("partners.none")),
+        section("partners.asked", having("asked", "declined")),
+        section("partners.ended", having("ended")),
         alliances.map((/** @type {Json} */ one) =>
             allianceSection(session, one),
         ),

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Work that has become invalid with its author's key or terms, in the inbox.
-import { button, link } from "../page/controls.js";
-import { acts, h, list, prose } from "../page/dom.js";
+import { h, list, prose } from "../page/dom.js";
 import { ask } from "../page/dialog.js";
 import { announce } from "../page/stage.js";
 import { t } from "../page/words.js";
@@ -13,9 +12,6 @@ import { finding } from "../show/finding.js";
 /** @typedef {import("../session.js").Session} Session */
 
 const CHECKS = ["check", "correction", "draft-correction"];
-
-/** @type {Record<string, string | undefined>} Where a step by hand begins. */
-const SCREENS = { revocation: "#people", "by-hand": "", "removed-check": "" };
 
 /**
  * Whoever signs it has seen all of its texts.
@@ -35,31 +31,13 @@ function recordView(entry) {
   ];
 }
 
-/** @type {(session: Session, item: Json) => Promise<void>} */
-async function signAgain({ desk, overview: { me } }, item) {
-  const isCheck = CHECKS.includes(item.cause);
-  // A correction that needs no sign-off can't be a draft.
-  const publish = isCheck && me.may_publish && !me.signoffs &&
-    (item.was_public || item.cause === "draft-correction");
-  const isDraft = isCheck && !publish;
+/** @type {(session: Session, item: Json, step: Json) => Promise<void>} */
+export async function signAgain({ desk }, item, { publishes: publish }) {
+  const isDraft = CHECKS.includes(item.cause) && !publish;
   const send = async () => void await desk.signAgain(item, { publish });
   const fields = [
     list("rows", item.fallen.map(recordView)),
     h("p", "notice", t(isDraft ? "fallen.as-draft" : "fallen.at-once")),
   ];
   if (await ask("fallen", { send }, fields)) announce(t("fallen.signed"));
-}
-
-/** @type {(session: Session, item: Json) => unknown} */
-export function fallenView(session, item) {
-  const { cause, claim, subject } = item;
-  const screen = cause === "blackout" ? `#claim=${claim.id}` : SCREENS[cause];
-  const step = screen === undefined
-    ? button("fallen.open", () => signAgain(session, item))
-    : screen && link("inbox.review", screen);
-  return [
-    !claim && h("p", "", recordLine(subject)),
-    h("p", "small", t(`inbox.fallen.${cause}`)),
-    step && acts(step),
-  ];
 }

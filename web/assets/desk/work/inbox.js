@@ -1,32 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// What waits for this member: a row for each check, and one for each matter of
-// the desk itself. The node says what that is (web/desk/inbox.h).
+// Draws what waits for this member: a row for each check, and one for each
+// matter of the desk itself. The node words the rows and chooses their steps
+// (present/inbox/rows.h).
 import { importRow } from "../import/whole.js";
 import { button, link, quietButton } from "../page/controls.js";
 import { acts, byline, h, list, prose, said } from "../page/dom.js";
 import { refresh } from "../page/stage.js";
-import { has, section, t, when } from "../page/words.js";
+import { section, t, when } from "../page/words.js";
 import { admit } from "../people/admit.js";
 import { membersOf } from "../session.js";
+import { recordLine } from "../show/effect.js";
 import {
-  authorOf, deskOf, excerpt, finding, quoted, ratedWords,
+  claimRow, excerpt, finding, quoted, ratedWords,
 } from "../show/finding.js";
 import { loadCheck } from "./check.js";
 import { allView, lackingView } from "./delivery.js";
-import { fallenView } from "./fallen.js";
-import { objectionView } from "./objections.js";
-import { staleWords } from "./origins.js";
+import { signAgain } from "./fallen.js";
+import { replyButton } from "./objections.js";
 import { matchRow } from "./others.js";
 import { reportRow } from "./reports.js";
 import { letOut, takeDown } from "./takedown.js";
-import { concurrentView, overtakenView, setAsideView } from "./unsettled.js";
+import { applyAgain, discard, versionView, wordingView } from "./unsettled.js";
 import { takeOver } from "./verdicts.js";
-import { mayWithdraw, withdraw } from "./withdraw.js";
+import { withdraw } from "./withdraw.js";
 
-/** @typedef {import("../page/dom.js").Json} Json */
-/** @typedef {import("../session.js").Session} Session */
+/** @import { Json } from "../page/dom.js" */
+/** @import { Session } from "../session.js" */
 /** @typedef {(session: Session, item: Json) => unknown} Row */
+/** @typedef {(session: Session, item: Json, step: Json) => unknown} Act */
 
 // Further checks are folded, so that the form for a new check stays near.
 const UNFOLDED_CHECKS_MAX = 5;
@@ -46,229 +48,129 @@ function fold(name, count, content) {
   return box;
 }
 
-/** @param {Json} item */
-const markOf = ({ kind }) => h("mark", "", t(`inbox.${kind}`));
-
 /** @type {(claim: Json, more?: Json) => HTMLElement} */
 const claimLink = ({ id, body }, more) =>
   h("a", { href: `#claim=${id}`, ...more }, quoted(body, excerpt(body?.text)));
 
-/**
- * Says what waits. It names its claim if that is a part of the row's, or
- * another wording.
- * @type {(item: Json, ...facts: unknown[]) => unknown}
- */
-function headOf(item, ...facts) {
-  const { claim, check } = item;
-  const part = claim && claim.id !== check && claimLink(claim);
-  return byline(markOf(item), part, ...facts);
-}
+/** @type {(session: Session, item: Json) => any} */
+const requestOf = ({ overview }, { member }) =>
+  overview.requests.find((/** @type {Json} */ { key }) => key === member);
 
-/** @param {Json} item Its subject may be on another claim or wording. */
-const ratingIn = ({ subject, claim }) =>
-  [finding([subject]), ratedWords(subject, claim)];
+/** @type {Record<string, Act>} What the buttons do, by their labels. */
+const ACTS = {
+  "again.discard.open": (session, { subject }) => discard(session, subject),
+  "again.open": applyAgain,
+  "check.take-over": async (session, { claim, subject }) =>
+    takeOver(session, await loadCheck(session, claim.id), subject.id),
+  "fallen.open": signAgain,
+  "inbox.done": ({ desk }, item) => desk.markDone(item).then(refresh),
+  "inbox.objection.do": (session, { subject }) => withdraw(session, subject),
+  "inbox.reported.do": (session, { to_remove: id }) =>
+    withdraw(session, { id }),
+  "inbox.withdrawn.do": (session, { subject }) => withdraw(session, subject),
+  "let-out.do": ({ desk }, { late }) => letOut(desk, late),
+  "people.admit": (session, item) => admit(session, requestOf(session, item)),
+  "people.decline": (session, item) =>
+    session.desk.decline(requestOf(session, item)).then(refresh),
+  "takedown.do": ({ desk }, { claim, note }) =>
+    takeDown(desk, claim.id, note ?? ""),
+};
 
-/** @type {(item: Json, ...facts: unknown[]) => unknown} */
-const linkRow = ({ kind, route }, ...facts) =>
-  [link(`inbox.${kind}`, `#${route}`), byline(...facts)];
+const QUIET = ["again.discard.open", "inbox.done", "people.decline"];
 
-/** @type {Row} */
-function colleagueRow({ overview }, item) {
-  const { subject, claim } = item;
-  if (!claim) {
-    const entry = overview.waiting.find(
-      (/** @type {Json} */ { id }) => id === subject?.id,
-    );
-    return entry ? importRow(entry) : linkRow(item);
+/** @type {Act} */
+function controlOf(session, item, step) {
+  const { control, route } = step;
+  if (route) return link(control, `#${route}`);
+  if (control === "reply.open") {
+    return replyButton("reply", item.subject, session.desk.answer);
   }
-  const badge = subject.kind === "verdict" && finding([subject]);
-  const cause = subject.body?.change_cause;
-  const change = cause && t(`changed.${cause}`);
-  const author = item.kind !== "stopped" && said(authorOf(subject));
-  return headOf(item, badge, change, author, when(subject.time));
+  // A source is changed again in its check's form.
+  if (control === "again.open" && item.subject.kind === "source") {
+    return link("check.correct", `#judge=${item.claim.id}`);
+  }
+  const make = QUIET.includes(control) ? quietButton : button;
+  return make(control, () => ACTS[control](session, item, step));
 }
 
 /** @type {Row} */
-function takeDownRow(session, item) {
-  const { value } = JSON.parse(item.subject.body.text);
-  const open = () => takeDown(session.desk, item.claim.id, String(value.text));
-  return [
-    colleagueRow(session, item),
-    prose(String(value.text)),
-    acts(quietButton("takedown.do", open)),
-  ];
-}
-
-/** @type {Row} */
-function lateRow(session, item) {
-  const open = () => letOut(session.desk, item.late);
-  return [
-    colleagueRow(session, item),
-    h("p", "small", t(`late.${item.cause}`)),
-    item.late.length > 0 && acts(quietButton("let-out.do", open)),
-  ];
-}
-
-/** @type {Row} */
-function joinRow(session, item) {
-  const request = session.overview.requests.find(
-    (/** @type {Json} */ { key }) => key === item.member,
-  );
-  if (!request) return linkRow({ ...item, route: "people" });
-  const decline = () => session.desk.decline(request).then(refresh);
-  return [
-    h("b", "", said(request.name)),
-    byline(markOf(item), when(request.time)),
-    acts(
-      button("people.admit", () => admit(session, request)),
-      quietButton("people.decline", decline),
-    ),
-  ];
-}
-
-/** @type {Row} */
-function undeliveredRow({ overview }, item) {
-  const member = membersOf(overview.team).find((m) => m.key === item.member);
-  const channel = item.member
-    ? t("notices.mail-to", { name: member?.name ?? t("member") })
-    : t("notices.webhook");
-  const cause = t(`notices.failure.${item.cause}`);
-  const isOfAll = ["damaged", "unreadable"].includes(item.cause);
-  return linkRow(item, !isOfAll && channel, cause);
-}
-
-/** @type {Row} */
-function notArrivedRow(_, { kind, route, delivery }) {
+function overdueView(_, { delivery }) {
   const checks = delivery?.checks.slice(0, UNFOLDED_CHECKS_MAX) ?? [];
   const count = (delivery?.check_count ?? 0) - checks.length;
-  return [
-    link(`inbox.${kind}`, `#${route}`),
+  return delivery && [
     byline(
       ...checks.map((/** @type {Json} */ claim) => claimLink(claim)),
       count > 0 && t("inbox.more", { count }),
     ),
-    delivery && [lackingView(delivery), allView(delivery)],
+    lackingView(delivery),
+    allView(delivery),
   ];
 }
 
 /** @type {Row} */
-const importWaitsRow = (_, item) => [
-  item.claim || item.route === "today" ? headOf(item) : linkRow(item),
-  h("p", "small", t(`inbox.import-waits.${item.cause}`)),
-  item.source?.name.length > 1 && byline(said(item.source.name)),
-];
-
-/** @type {Row} */
-function reportedRow(session, item) {
-  const { claim, other, cause } = item;
-  const theirs = other && [said(deskOf(other)), " ",
-    cause === "corrected" && ratingIn({ subject: other, claim })];
-  const remove = () => withdraw(session, { id: item.to_remove });
-  return [
-    claim ? headOf(item, theirs) : linkRow(item),
-    h("p", "small", t(`inbox.reported.${cause}`)),
-    acts(quietButton("inbox.reported.do", remove)),
-  ];
+function channelView({ overview }, { member: key, cause }) {
+  const name = membersOf(overview.team).find((m) => m.key === key)?.name;
+  return !["damaged", "unreadable"].includes(cause) && byline(key
+    ? t("notices.mail-to", { name: name ?? t("member") })
+    : t("notices.webhook"));
 }
 
-/** @type {Record<string, string | undefined>} Those that an editor can see. */
-const CONDITION_SCREENS = {
-  "alliance-away": "#partners",
-  "alliance-ended": "#partners",
-  "partner-away": "#partners",
-  website: "#import",
+/** @type {Record<string, Row>} The records that a decision needs in view. */
+const EXHIBITS = {
+  concurrent: (_, { subject, other }) =>
+    [subject, other].filter((it) => it?.body).map(versionView),
+  condition: (_, { route, cause }) =>
+    route === "today" && byline(t("condition.advice", { name: cause })),
+  fallen: (_, { claim, subject }) => !claim && h("p", "", recordLine(subject)),
+  "import-waits": (_, { source }) =>
+    source?.name.length > 1 && byline(said(source.name)),
+  lent: (session, { cause, claim, subject }) =>
+    cause === "ours" && matchRow(session, { ours: claim, theirs: subject }),
+  "not-arrived": overdueView,
+  overtaken: (_, { subject: { kind, body } }) =>
+    kind === "source" && [prose(body?.title), prose(body?.note)],
+  report: (session, { report }) => report && reportRow(session, report),
+  "set-aside": (_, { subject }) => wordingView(subject),
+  undelivered: channelView,
+  withdrawn: (_, { other }) => prose(other?.body?.reason),
 };
 
-/** @type {Row} */
-function conditionRow(_, item) {
-  const key = `condition.${item.cause}`;
-  const screen = CONDITION_SCREENS[item.cause];
-  if (screen) return [link(key, screen), byline(markOf(item))];
-  return [
-    h("b", "", t(has(key) ? key : "condition.other")),
-    byline(markOf(item), t("condition.advice", { name: item.cause })),
-  ];
+/**
+ * Says what waits. It names its claim if that is a part of the row's, or
+ * another wording.
+ * @param {Json} item
+ */
+function headOf(item) {
+  const { title, route, claim, check, author, rating } = item;
+  const record = item[item.speaks];
+  const change = record?.body?.change_cause;
+  const isLink = !claim && route !== "today";
+  const facts = byline(
+    !isLink && h("mark", "", title),
+    claim && claim.id !== check && claimLink(claim),
+    author && said(author),
+    rating && record && [finding([record]), ratedWords(record, claim)],
+    change && record.state.is_waiting && t(`changed.${change}`),
+    claim && record && when(record.time),
+  );
+  return [isLink && h("a", { href: `#${route}` }, title), facts];
 }
-
-/** @type {Record<string, Row>} */
-const ROWS = {
-  fallen: (session, item) => [
-    headOf(item, said(authorOf(item.subject)), when(item.subject.time)),
-    fallenView(session, item),
-  ],
-  "take-down": takeDownRow,
-  withdrawn: (session, item) => [
-    colleagueRow(session, item),
-    h("p", "small", t("inbox.why.withdrawn")),
-    prose(item.other?.body?.reason),
-    session.overview.me.may_publish && mayWithdraw(session, item.subject) &&
-      acts(button("inbox.withdrawn.do", () => withdraw(session, item.subject))),
-  ],
-  stopped: (session, item) =>
-    [colleagueRow(session, item), h("p", "small", t("inbox.why.stopped"))],
-  cancelled: (_, item) =>
-    [headOf(item), prose(t(`inbox.cancelled.${item.cause}`))],
-  late: lateRow,
-  concurrent: (_, item) => [headOf(item), concurrentView(item)],
-  overtaken: (session, item) =>
-    [colleagueRow(session, item), overtakenView(session, item)],
-  "set-aside": (session, item) =>
-    [colleagueRow(session, item), setAsideView(item)],
-  sender: (_, item) =>
-    [headOf(item, said(item.words)), h("p", "small", t("inbox.why.sender"))],
-  "quote-differs": (_, item) =>
-    [headOf(item), h("p", "small", t("inbox.why.quote-differs"))],
-  lent: (session, item) => [
-    headOf(item),
-    h("p", "small", t(`inbox.lent.${item.cause}`)),
-    item.cause === "ours" &&
-      matchRow(session, { ours: item.claim, theirs: item.subject }),
-    acts(link("check.judge", `#judge=${item.claim.id}`)),
-  ],
-  join: joinRow,
-  "import-waits": importWaitsRow,
-  report: (session, item) =>
-    [headOf(item), item.report && reportRow(session, item.report)],
-  objection(session, item) {
-    const record = item.subject;
-    return [
-      headOf(item, when(record.time)),
-      objectionView(session, { record, reason: record.body?.reason }, true),
-    ];
-  },
-  reported: reportedRow,
-  contradiction(_, item) {
-    const theirs = item.subject;
-    return headOf(item, [said(deskOf(theirs)), " ", ratingIn(item)]);
-  },
-  changed: (_, item) =>
-    headOf(item, ratingIn(item), t(`check-change.${item.cause}`)),
-  stale(_, item) {
-    const doubt = item.cause && { cause: item.cause };
-    const words = staleWords({ stale_source: doubt });
-    return headOf(item, ratingIn(item), words);
-  },
-  "not-arrived": notArrivedRow,
-  partner: (_, item) => linkRow(item),
-  left: (_, item) => linkRow(item, item.subject && said(deskOf(item.subject))),
-  website: (_, item) => linkRow(item),
-  undelivered: undeliveredRow,
-  condition: conditionRow,
-};
 
 /** @type {Row} */
 function itemView(session, item) {
-  const done = () => session.desk.markDone(item).then(refresh);
-  const take = async () =>
-    takeOver(session, await loadCheck(session, item.claim.id), item.subject.id);
+  const { kind, subject, detail, note, rating } = item;
+  const waiting = subject?.kind === "import" && session.overview.waiting
+    .find((/** @type {Json} */ { id }) => id === subject.id);
+  const controls = item.steps
+    .map((/** @type {Json} */ step) => controlOf(session, item, step));
   return h(
     "div",
     "item",
-    (ROWS[item.kind] ?? colleagueRow)(session, item),
-    item.done_on && acts(
-      item.can_take_over && button("check.take-over", take),
-      quietButton("inbox.done", done),
-    ),
+    waiting ? importRow(waiting) : headOf(item),
+    detail && h("p", "small", detail),
+    // A rating has the words that it was given for beside it.
+    EXHIBITS[kind]?.(session, item) || (!rating && prose(note)),
+    controls.length > 0 && acts(controls),
   );
 }
 
@@ -280,7 +182,9 @@ function kindView(session, { id, counts }, kind, all) {
   const views = all
     .filter((item) => item.check === id && item.kind === kind)
     .map((item) => itemView(session, item));
-  if (views.length === 0) return h("div", "item", headOf({ kind }));
+  if (views.length === 0) {
+    return h("div", "item", byline(h("mark", "", t(`inbox.${kind}`))));
+  }
   const rest = views.splice(UNFOLDED_ITEMS_MAX);
   const count = counts[kind] - views.length;
   return [views, rest.length > 0 && fold(`${id}/${kind}`, count, rest)];
@@ -299,21 +203,39 @@ function checkRow(session, check, items) {
 }
 
 /**
- * Matters of the desk come first, and are never folded.
+ * Matters of the desk are never folded.
  * @type {(session: Session, inbox: Json) => unknown}
  */
-export function inboxSection(session, { items, checks, row_count: count }) {
-  const ofChecks = checks.map(
-    (/** @type {Json} */ check) => checkRow(session, check, items),
-  );
-  const rest = list("claims inbox", ofChecks.splice(UNFOLDED_CHECKS_MAX));
-  const rows = items
+export function inboxSection(session, { items, checks, actions, row_count }) {
+  /** @param {Json} row An item without a check, or a check. */
+  const draw = (row) =>
+    row.counts ? checkRow(session, row, items) : itemView(session, row);
+  /** @param {Json[]} rows */
+  const grouped = (rows) => actions.flatMap((/** @type {Json} */ heading) => {
+    const group = rows.filter(({ action }) => action === heading.action);
+    return group.length === 0 ? [] : [
+      h("h3", "action", heading.title),
+      list("claims inbox", group.map(draw)),
+    ];
+  });
+  const shown = items
     .filter((/** @type {Json} */ item) => !item.check)
-    .map((/** @type {Json} */ item) => itemView(session, item))
-    .concat(ofChecks);
+    .concat(checks.slice(0, UNFOLDED_CHECKS_MAX));
+  const rest = grouped(checks.slice(UNFOLDED_CHECKS_MAX));
   return section(
     "today.mine",
-    list("claims inbox", rows),
-    rest && fold("checks", count - rows.length, rest),
+    grouped(shown),
+    rest.length > 0 && fold("checks", row_count - shown.length, rest),
   );
 }
+
+/** @param {Json} change */
+const newsRow = ({ claim, title, author, team_name: desk, received, note }) => [
+  claimRow(claim, "", h("mark", "", title), said(author ?? desk ?? ""),
+    when(received)),
+  prose(note),
+];
+
+/** @param {Json} inbox */
+export const newsSection = ({ news }) =>
+  section("inbox.news", list("claims news", news.map(newsRow)));

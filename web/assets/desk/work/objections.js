@@ -41,7 +41,7 @@ export function replyButton(key, record, write) {
  * @param {Json} challenge As in a chain.
  * @param {boolean} isToUs
  */
-export function objectionView(session, challenge, isToUs) {
+function objectionView(session, challenge, isToUs) {
   const { record, reason, answer } = challenge;
   const reply = replyButton(orProposal(session, "reply"), record, (id, text) =>
     session.desk.answer(id, text),

@@ -7,7 +7,7 @@ import { link } from "../page/controls.js";
 import { acts, columns, h, list, said } from "../page/dom.js";
 import { unsent, unsentNames } from "../page/local.js";
 import { showCount, watch, whenReady } from "../page/stage.js";
-import { say, section, t, when } from "../page/words.js";
+import { language, say, section, t, when } from "../page/words.js";
 import { inviteButton } from "../people/admit.js";
 import { deletionReminder, subfolderNotice } from "../people/key-risks.js";
 import { mailNotice } from "../people/lost-key.js";
@@ -19,7 +19,7 @@ import {
   publishedOn,
 } from "../show/finding.js";
 import { needsDecision, waitsFor } from "./approve.js";
-import { inboxSection } from "./inbox.js";
+import { inboxSection, newsSection } from "./inbox.js";
 import { intake } from "./intake.js";
 import { partRow, waitingVerdict } from "./parts.js";
 
@@ -144,6 +144,7 @@ function work(overview) {
     .map((claim) => [ownRow(claim, team.id), partList(claim)]);
   return [
     section("today.open", list("claims", open), isIdle && say("today.empty")),
+    newsSection(inbox),
     section("today.done", list("claims", done)),
     overview.claims.length > 0 && acts(link("today.all", "#all")),
   ];
@@ -171,7 +172,7 @@ function rail(session) {
 
 /** @param {import("../session.js").Desk} desk */
 async function load(desk) {
-  const inbox = await desk.inbox();
+  const inbox = await desk.inbox({ lang: language });
   const overview = await desk.overview({ wholeImports: true });
   const imports = [];
   for (const entry of overview.waiting) {

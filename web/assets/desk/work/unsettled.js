@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The inbox's rows for edits that have crossed (records.md, 12.13 and 12.14):
+// The inbox's steps for edits that have crossed (records.md, 12.13 and 12.14):
 // one that is stale or overtaken, a wording that is set aside, and two versions
 // that both count.
-import { mayRetract } from "../core/index.js";
 import { isLive } from "../core/wordings.js";
-import {
-  button, choice, link, quietButton, textarea, worded,
-} from "../page/controls.js";
+import { choice, textarea, worded } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { acts, byline, h, prose, said } from "../page/dom.js";
+import { byline, h, prose, said } from "../page/dom.js";
 import { announce } from "../page/stage.js";
 import { problem, t, when } from "../page/words.js";
 import { authorOf, excerpt } from "../show/finding.js";
@@ -23,7 +20,6 @@ import { askToPublish, earlierHour } from "./publish.js";
 /** @import { Json } from "../page/dom.js" */
 /** @import { Session } from "../session.js" */
 /** @import { Check } from "./check.js" */
-/** @typedef {(session: Session, item: Json) => unknown} Row */
 
 // In the order of their weight.
 const CAUSES = ["minor", "new-facts", "error"];
@@ -62,7 +58,7 @@ const causeFields = (restores) => [
 ];
 
 /** @param {Json} record Of a claim. */
-const wordingView = ({ body: { text, speaker, said: day } = {} }) => [
+export const wordingView = ({ body: { text, speaker, said: day } = {} }) => [
   prose(text),
   byline(speaker && t("check.speaker", { name: speaker }), day),
 ];
@@ -84,7 +80,7 @@ function readEdit(check, { subject, other }) {
 }
 
 /** @type {(session: Session, item: Json) => Promise<void>} */
-async function applyAgain(session, item) {
+export async function applyAgain(session, item) {
   const { claim, subject, other } = item;
   const { me } = session.overview;
   const check = await loadCheck(session, claim.id);
@@ -136,47 +132,12 @@ async function applyAgain(session, item) {
 }
 
 /** @type {(session: Session, edit: Json) => Promise<boolean>} */
-const discard = ({ desk }, { id }) => ask("again.discard", {
+export const discard = ({ desk }, { id }) => ask("again.discard", {
   send: async () => void await desk.retract(id, t("again.discard.reason")),
 });
 
-/** @type {Row} */
-export function overtakenView(session, item) {
-  const { subject, cause } = item;
-
-  return [
-    h("p", "small", t(`unsettled.${cause}`)),
-    subject.kind === "source" &&
-      [prose(subject.body?.title), prose(subject.body?.note), editLink(item)],
-    acts(
-      cause !== "after-removal" && subject.kind !== "source" &&
-        button("again.open", () => applyAgain(session, item)),
-      mayRetract(session.overview.me, subject) &&
-        quietButton("again.discard.open", () => discard(session, subject)),
-    ),
-  ];
-}
-
-/** @param {Json} item */
-const editLink = ({ claim }) =>
-  acts(link("check.correct", `#judge=${claim.id}`));
-
-/** @param {Json} item */
-export const setAsideView = (item) => [
-  h("p", "small", t("unsettled.set-aside")),
-  wordingView(item.subject),
-  editLink(item),
-];
-
 /** @param {Json} entry Of a verdict. */
-const versionView = (entry) => verdictView(
+export const versionView = (entry) => verdictView(
   { ...entry.body, rationale: excerpt(entry.body.rationale) },
   [said(authorOf(entry)), when(entry.time)],
 );
-
-/** @param {Json} item */
-export const concurrentView = (item) => [
-  h("p", "small", t("unsettled.concurrent")),
-  [item.subject, item.other].filter((it) => it?.body).map(versionView),
-  editLink(item),
-];
