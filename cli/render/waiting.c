@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "waiting.h"
 
+#include "present/desk/desk.h"
 #include "present/item_id.h"
 #include "present/json/waiting.h"
 #include "record_text.h"
 #include "store/damaged.h"
-#include "store/fact_check/wordings.h"
 #include "store/refs.h"
 
 static void put_schedule(struct cli_term *term,
@@ -42,22 +42,16 @@ static void put_schedule(struct cli_term *term,
 /* The current wording, if the record is a verdict on a draft that was reworded:
  * that verdict never goes out. */
 static bool find_new_wording(struct store_view *view,
-                             const struct assay_record *record,
+                             const struct store_item *item,
                              char id[ASSAY_ID_TEXT_MAX])
 {
-    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
-    struct store_wordings wordings;
-    struct store_stage stage;
-    struct store_row claim;
+    const struct present_desk desk = {
+        .team = item->validity.authority->team, .view = view, .unmasked = view};
+    struct present_wording wording = {};
 
-    if (record->payload.kind != ASSAY_KIND_VERDICT ||
-        store_stage_find(view, on, &claim, &stage) != ASSAY_OK ||
-        !stage.waits || !stage.is_replaced ||
-        store_wordings_find(view, on, STORE_FOR_DESK, &wordings) != ASSAY_OK) {
-        return false;
-    }
-    fmt_id_short(ASSAY_ID_CLAIM, wordings.current.hash, 0, id);
-    return true;
+    (void)present_desk_find_wording(&desk, item->row, &wording);
+    fmt_id_short(ASSAY_ID_CLAIM, wording.current.hash, 0, id);
+    return wording.is_stranded;
 }
 
 static bool has_damaged_verdict(struct store_view *view,
@@ -146,7 +140,7 @@ static void put_text(const struct listing *listing,
     cli_putf(term, CLI_PLAIN, "%zu record%s", entry->record_count,
              entry->record_count == 1 ? "" : "s");
     cli_end(term);
-    if (find_new_wording(page->view, &entry->item.row->record, claim)) {
+    if (find_new_wording(page->view, &entry->item, claim)) {
         cli_putf(
             term, CLI_WARN,
             "is on an earlier wording; sign it again: assay verdict add %s",

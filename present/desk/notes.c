@@ -1,19 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "notes.h"
 
+#include "desk.h"
 #include "protocol/kinds/team.h"
 #include "store/acts/planner.h"
-#include "store/chain/chain.h"
 #include "store/refs.h"
 #include "store/view_rules.h"
-
-static bool is_live(struct store_view *view, struct store_row *row)
-{
-    struct store_item item;
-
-    return store_item_fill(view, row, false, &item) == ASSAY_OK &&
-           item.validity.state == ASSAY_STANDS && !item.is_retracted;
-}
 
 /* Moves newest to a later remark on a claim that names the verdict. */
 static void find_remark(struct store_view *view, const struct assay_id *claim,
@@ -54,7 +46,7 @@ json_t *present_note_value(struct store_view *view, const struct assay_id *team,
         json_loadb((const char *)note.text.data, note.text.len, 0, NULL);
 
     if (assay_bytes_equal(fmt_doc_text(json, "type"), assay_bytes_of(type)) &&
-        is_live(view, row)) {
+        present_is_live(view, row)) {
         value = json_incref(json_object_get(json, "value"));
     }
     json_decref(json);
