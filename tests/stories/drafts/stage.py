@@ -33,7 +33,8 @@ FEW = ["waiting: schedule move hour", "waiting: reject first+ cancel",
        "published: blackout|update", "published: correct schedule revise",
        "published: correct schedule hour|cancel", "published: correct schedule move|hour",
        "published: correct approve|withdraw", "published: correct+ retract",
-       "published: minor+ hour|blackout", "published: minor schedule takedown|hour"]
+       "published: minor+ hour|blackout", "published: minor schedule takedown|hour",
+       "published: correct+ desk.leave"]
 
 
 class Stage(Area):

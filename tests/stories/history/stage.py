@@ -23,7 +23,8 @@ FEW = ["speaker", "mend-claim reverse", "borrow reword retract", "mend-claim imp
        "split hide unhide", "split erase", "reword takedown-verdict", "speaker|withdraw",
        "retract mend-claim|reverse", "update borrow go-back", "update reverse go-back",
        "reverse retract erase", "edit-source import reword", "speaker speaker import",
-       "borrow withdraw-source import"]
+       "borrow withdraw-source import",
+       "blackout desk.move reverse", "reword desk.rotate retract"]
 
 
 def matters(acts, check, act):

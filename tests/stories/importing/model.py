@@ -47,8 +47,6 @@ class Check:
         self.overruled = set()  # Fields on which the desk has spoken after the source.
         self.optional = set()  # Fields in which the source's word is as right as ours.
         self.answered = set()  # The doubts that the answer "import" has ended.
-        self.silenced = set()  # Fields whose blocked change was skipped, and may follow.
-        self.has_lost_base = False  # A black-out has erased what the source said before an edit.
         self.draft = None
         self.is_draft_passed = False  # A change was signed meanwhile, and may overtake it.
         self.removal = None  # The act that has removed the check.
@@ -138,7 +136,6 @@ class Check:
 
     def black_out(self):
         self.is_barred = True
-        self.has_lost_base = bool(self.overruled)
         self.ours = {name: self.barred(text) for name, text in self.ours.items()}
         self.removed_words.add(NAME)
 
@@ -162,7 +159,6 @@ class Check:
 
     def answer_skip(self, doubts):
         """Nothing says whether a skipped change follows when its obstacle is gone."""
-        self.silenced = self.owed() if "blocked" in doubts else set()
         if "blocked" in doubts:
             self.optional |= {name for name in self.owed() - self.overruled if self.source[name]}
         self.settle(self.owed())
@@ -184,8 +180,6 @@ class Check:
 
     def may_conflict(self):
         edited = {name for name in FIRST if self.ours[name] != self.barred(self.settled[name])}
-        if self.has_lost_base:
-            edited = set(FIRST)
         if edited & self.finding():
             edited |= self.finding()
         return "conflict" not in self.answered and bool(edited & self.owed() - {"status"})
@@ -196,13 +190,6 @@ class Check:
     def lost_marks(self):
         """Of the two by which a row is known. With none left, only a redirect tells."""
         return sum(self.source[name] != self.ours[name] for name in ("claim", "address"))
-
-    def needs_redirect(self):
-        """A sheet also has to ask about a new address if a removed check may have been done anew,
-        or if a black-out has erased the row that was signed."""
-        is_redone = self.removal and self.source["rating"] != self.ours["rating"]
-        has_moved = self.source["address"] != FIRST["address"]
-        return self.lost_marks() == 2 or (has_moved and (is_redone or self.has_lost_base))
 
     def may_wait(self):
         owed = self.owed()
@@ -217,10 +204,8 @@ class Check:
 
     def must_be_told(self):
         if self.removal:
-            may_return = self.removal == "withdraw" and not self.is_barred
-            return self.owed() & {"status"} if may_return else set()
-        # Readers have nothing of a check that is down, so its withdrawal is asked about later.
-        return self.owed() - self.overruled - ({"status"} if self.is_down else set())
+            return self.owed() & {"status"} if self.removal == "withdraw" else set()
+        return self.owed() - self.overruled
 
     # --- What an import has done
 
@@ -241,11 +226,11 @@ class Check:
         for row in rows:
             self.judge_row(row)
         if waits:
-            expect(self.owed() or self.silenced, "cron waits though nothing is left to sign")
+            expect(self.owed(), "cron waits though nothing is left to sign")
             expect(self.owed() <= may_wait, "a change waits without a reason", self.owed())
         else:
             expect(not self.must_be_told(), "a change is dropped in silence", self.must_be_told())
-            self.settle(self.owed() - ({"status"} if self.is_down else set()))
+            self.settle(self.owed())
         self.waits = waits
 
     def judge_row(self, row):

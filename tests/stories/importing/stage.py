@@ -34,7 +34,8 @@ FEW = ["draft move approve", "draft reasons discard", "takedown rating undo", "e
        "blackout pull withdraw return", "edit typo blackout", "draft speaker typo move",
        "draft retract reasons move", "edit rating takedown pull", "blackout speaker retract",
        "rename blackout move", "unlink skip edit rating", "retract number pull",
-       "rating blackout", "pull draft blackout", "blackout reasons pull withdraw"]
+       "rating blackout", "pull draft blackout", "blackout reasons pull withdraw",
+       "edit desk.restore typo"]
 
 
 def imagined(meant, act):
@@ -118,6 +119,6 @@ class Stage(Area):
                 play.follow(desk)
         sheet, website = self.plays
         if sheet.outcome != website.outcome:
-            expect(any(play.meant.needs_redirect() for play in self.plays),
+            expect(any(play.meant.lost_marks() == 2 for play in self.plays),
                    "the sheet and the website differ", sheet.outcome, website.outcome)
             sheet.outcome = None

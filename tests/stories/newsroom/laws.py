@@ -97,32 +97,31 @@ def check_answers(room, finding, words):
             expect_same("a search", in_json(hit["claim"], claim), finding)
 
 
-def mark_needed(machine, chain):
-    """The command also leads with two things that readers don't get, and must say so: a
-    draft that lacks no sign-off (records.md, 12.1), and a wording that is taken down."""
-    records, lead = machine.records(), chain.get("lead") or {}
-    taken_down = {each["about"][0]["id"] for each in records.values()
-                  if each["kind"] == "takedown" and each["state"]["stands"] and
-                  not each["state"]["retraction"]}
-    if chain["check_state"] == "replaced" and chain.get("shown_wording") in taken_down:
-        return "is taken down"
-    for verdict in chain["verdicts"]:
-        if (verdict["record"]["id"] == lead.get("id") and
-                verdict["record"]["state"]["is_waiting"] and
-                verdict["signoffs_count"] >= verdict["signoffs_needed"]):
-            return "[draft]"
-    return None
+def for_the_desk(room, model, chain, finding):
+    """What assay chain has to give, and its mark. It also leads with two things that readers
+    don't get: a wording that is taken down, and a draft that lacks no sign-off (json.md)."""
+    check = next((each for each in model.checks if finding.page in each.addresses()), None)
+    if check and check.takedowns and chain["check_state"] == "replaced":
+        expect(chain["shown_wording"] == check.current().id, "Agreement: assay chain is outdated")
+        return finding._replace(state="replaced", rating=None), "is taken down"
+    free = {each["record"]["id"] for each in chain["verdicts"]
+            if each["signoffs_count"] >= each["signoffs_needed"]}
+    drafts = [each for each in check.drafts if each.id in free and not each.is_withdrawn
+              and not check.is_stale(each)] if check and room.desk == "harbor" else []
+    if drafts and finding.state != "rated":
+        return finding._replace(state="rated", rating=drafts[-1].rating), "[draft]"
+    return finding, None
 
 
-def check_programs(room, finding):
+def check_programs(room, model, finding):
     """The commands, the verifier and the export."""
     machine, claim = room.machine, finding.page
     chain = machine.json("chain", claim, "--team", room.team)
-    if mark := mark_needed(machine, chain):
+    meant, mark = for_the_desk(room, model, chain, finding)
+    expect_same("assay chain", in_json(chain, claim), meant)
+    if mark:
         done = machine.attempt("chain", claim, "--team", room.team, "--brief")
         expect(mark in done.stdout + done.stderr, "Agreement: assay chain lacks a mark", mark)
-    else:
-        expect_same("assay chain", in_json(chain, claim), finding)
     proof = machine.write("proof", machine.fetch(f"{room.folder}api/v1/claims/{claim}/proof"))
     verified, = machine.json("verify", proof, code=(0, 1))["claims"]
     if finding.state not in ("erased", "taken-down"):
@@ -147,8 +146,8 @@ def is_excepted(room, verdict, claim):
 class Laws:
     """Remembers what each desk showed after the last step."""
 
-    def __init__(self, world):
-        self.world = world
+    def __init__(self, world, model):
+        self.world, self.model = world, model
         self.findings = {}
         self.seen = set()
         self.own_acts = {}
@@ -191,7 +190,7 @@ class Laws:
             if finding and version not in self.seen:
                 self.seen.add(version)
                 check_answers(room, finding, words)
-                check_programs(room, finding)
+                check_programs(room, self.model, finding)
 
     def check(self):
         for room in rooms_of(self.world):

@@ -199,7 +199,7 @@ class Week:
         self.sheet = None
         self.proofs = {}  # By check, those that a reader has saved.
         self.separations = []
-        self.laws = Laws(world)
+        self.laws = Laws(world, model)
 
     def play(self, step):
         chosen = ACTIONS[step.action]

@@ -33,7 +33,8 @@ class Script:
         self.printed = {}  # The number of the line that has printed one.
         self.exports = {}  # The number of the line that has last written each file.
         self.unused = set()  # The numbers of those lines whose files no command has read.
-        self.files, self.nodes = {}, {}
+        self.written, self.nodes = set(), []
+        self.given = ""  # The nodes' options and settings. An address in them stays as it is.
 
     def __str__(self):
         return "\n".join(line for at, line in enumerate(self.lines) if at not in self.unused)
@@ -91,29 +92,24 @@ class Script:
         text = re.sub(r"[$`\\]", r"\\\g<0>", text).replace(f"{self.folder}/", "")
         for file in self.folder.rglob("*.ready"):
             for key, value in re.findall(r"(?m)^(node|listen|http)=(.+)", file.read_text()):
-                if key == "node" or value not in self.nodes_text():
+                if key == "node" or value not in self.given:
                     text = text.replace(value, f"$(sed -n s/^{key}=//p {file.name})")
         text = re.sub(ID, lambda found: self.variable(found[0]), self.variable(text))
         return re.sub(r"\b\d{10}\b", self.relative, text)
-
-    def nodes_text(self):
-        """An address that a node was given stays as it is."""
-        return str([*self.nodes.values(), *self.files.values()])
 
     def spelled(self, word):
         text = self.expanded(os.fsdecode(word)).replace('"', '\\"')
         return text if re.fullmatch(r"[\w./=:@,${}-]+", text) else f'"{text}"'
 
     def write_inputs(self, words):
-        """The texts that a command reads, if they are new."""
-        for word, before in zip(words[1:], words):
-            path = pathlib.Path(word.removeprefix("--config="))
-            if path.is_relative_to(self.folder) and path.is_file() and before != "--ready-file":
-                with contextlib.suppress(UnicodeDecodeError):
-                    if self.files.get(path) != (text := path.read_text(encoding="utf-8")):
-                        self.lines.append(f"cat >{self.spelled(path)} <<END\n"
-                                          f"{self.expanded(text).removesuffix('\n')}\nEND")
-                        self.files[path] = text
+        """The texts that the story has written for a command."""
+        for path in (word.removeprefix("--config=") for word in words):
+            if path in self.written and os.path.isfile(path):
+                self.written.remove(path)
+                text = pathlib.Path(path).read_text(encoding="utf-8", errors="replace")
+                self.given += text
+                self.lines.append(f"cat >{self.spelled(path)} <<END\n"
+                                  f"{self.expanded(text).removesuffix('\n')}\nEND")
 
     # Events.
 
@@ -140,14 +136,19 @@ class Script:
             self.printed.setdefault(text.strip(), self.at)
 
     def on_driver_started(self, pid, words):
-        self.nodes[pid] = words
-        self.lines[-1] += f" node{list(self.nodes).index(pid)}=$!; sleep 1"
+        self.lines[-1] += f" node{len(self.nodes)}=$!; sleep 1"
+        self.nodes.append(pid)
+        self.given += str(words)
 
     def on_os_kill(self, pid, _):
-        if pid in self.nodes and f" node{(n := list(self.nodes).index(pid))}=" in self.lines[-1]:
+        if pid in self.nodes and f" node{(n := self.nodes.index(pid))}=" in self.lines[-1]:
             self.lines.pop()
         elif pid in self.nodes:
             self.lines.append(f"sleep 2; kill $node{n}; wait $node{n}")
+
+    def on_open(self, path, _, flags):
+        if flags & os.O_WRONLY:
+            self.written.add(str(path))
 
     def on_driver_clock(self, values):
         if not any(each.startswith("clock=") for each in self.lines):

@@ -26,7 +26,7 @@ def move(ledger, _):
     shutil.rmtree(ledger)
     ledger.run("desk", "restore", file)
     shutil.copytree(keys, ledger.path / "keys", dirs_exist_ok=True)
-    ledger.trust(ledger.team)
+    ledger.trust(ledger.team).run("resume")
     file.unlink()
 
 
