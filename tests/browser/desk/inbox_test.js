@@ -343,5 +343,29 @@ await step("the count follows on any screen, in the background, too", async () =
   assert.equal(await page.locator("#count").innerText(), "3");
 });
 
+await step("an answer is news, and an objection to our own new rating can go", async () => {
+  const id = inland.run("claim", "add", "--text=The ferry sank twice.", "--url=https://news.example/2");
+  const theirs = inland.run("verdict", "add", id, "--rating=true", "--rationale=We asked.");
+  receive(inland);
+  asDan("verdict", "add", id, "--rating=false", "--rationale=It sank once.", "--publish");
+  const objection = asDan("challenge", theirs, "--reason=The log lists one sinking.");
+  const file = join(scratch, "objection.assay");
+  harbor.ledger.run("export", "--all", "-o", file);
+  inland.run("import", file);
+  inland.run("carry", objection, "--note=The log ends in May.");
+  receive(inland);
+  asDan("edit", id, "--rating=true", "--correction=We read an old log.", "--publish");
+  asDan("takedown", claim);
+  await ann.open("today");
+  for (const key of ["objection.agreed", "news.answered", "news.taken-down"]) await ann.sees(`inbox.${key}`);
+  await ann.reads("The log ends in May.");
+  assert.deepEqual(await page.locator("h3.action").allInnerTexts(), ["Remove", "Approve", "Answer"]);
+  await look(ann, "headings");
+  await ann.press("inbox.objection.do");
+  await ann.fill({ "withdraw.reason": "We agree now." });
+  await ann.confirm("withdraw");
+  await ann.control("inbox.objection.do").waitFor({ state: "detached" });
+});
+
 await browser.close();
 await harbor.node.stop();

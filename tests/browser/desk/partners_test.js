@@ -156,6 +156,21 @@ await step("a large alliance folds the members that are not connected", async ()
   await dune.ann.endAlliance(dune.root);
 });
 
+await step("a desk that has ended the partnership is a former partner", async () => {
+  const east = await newServer("east");
+  const reef = await newDesk(east, "Reef");
+  await ann.open("partners");
+  await follow(ann, reef.link);
+  await ann.confirm("link.choose");
+  await ann.sees("partners.asked");
+  await reef.ann.acceptPartner(harbor.id);
+  await ann.control("partner.cancel.do").waitFor({ state: "detached" });
+  await reef.ann.endPartner(harbor.id);
+  for (const key of ["partners.ended", "agreement.ended"]) await ann.sees(key);
+  await look(ann, "former");
+  await east.node.stop();
+});
+
 await step("a server that is away is shown with the reason", async () => {
   await ida.page.close();
   await south.node.stop();

@@ -144,14 +144,15 @@ function headOf(item) {
   const { title, route, claim, check, author, rating } = item;
   const record = item[item.speaks];
   const change = record?.body?.change_cause;
+  const found =
+    rating && record && [finding([record]), ratedWords(record, claim)];
   const isLink = !claim && route !== "today";
   const facts = byline(
     !isLink && h("mark", "", title),
     claim && claim.id !== check && claimLink(claim),
-    author && said(author),
-    rating && record && [finding([record]), ratedWords(record, claim)],
     change && record.state.is_waiting && t(`changed.${change}`),
     claim && record && when(record.time),
+    (author || found) && [author && said(author), " ", found],
   );
   return [isLink && h("a", { href: `#${route}` }, title), facts];
 }
