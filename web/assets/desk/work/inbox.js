@@ -82,6 +82,8 @@ const QUIET = ["again.discard.open", "inbox.done", "people.decline"];
 function controlOf(session, item, step) {
   const { control, route } = step;
   if (route) return link(control, `#${route}`);
+  // A colleague may have answered the request since the inbox was read.
+  if (item.kind === "join" && !requestOf(session, item)) return null;
   if (control === "reply.open") {
     return replyButton("reply", item.subject, session.desk.answer);
   }
