@@ -18,6 +18,7 @@ import shutil
 from driver import check, free_port, until
 from stories.runner.area import Area
 from stories.shared.reading import feed_entries
+from stories.shared.world import carry
 
 from .desk import Desk, rows, step
 
@@ -105,7 +106,7 @@ class Stage(Area):
         self.members.remove(member)
         self.former.append(member)
         if self.is_apart:  # The desk's node refuses them now, so they hand in a file.
-            self.ann.run("import", member.export("export", "--all", "--unpublished"))
+            carry(member, self.ann, "--unpublished")
 
     def lose(self, member):
         """The thief's work has reached the desk, and the last honest work has not."""

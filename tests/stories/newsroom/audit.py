@@ -6,7 +6,6 @@ check_rooms() follows each step and starts no program. audit() ends the week."""
 import csv
 import datetime
 import functools
-import html
 import io
 import json
 import pathlib
@@ -17,6 +16,7 @@ from stories.newsroom.model import RATINGS
 from stories.newsroom.pictures import check_pictures
 from stories.newsroom.world import URL
 from stories.runner.area import expect
+from stories.shared.reading import plain, sheet_of
 from stories.shared.world import DAY_S
 
 MARKER = r"qz[a-j]*\d{8}x"
@@ -41,8 +41,7 @@ def check_secrets(text, secrets, where=""):
 def headline_in(page):
     """The finding and the claim of a page or card; None without them."""
     parts = re.search(r"<h1(.*?)</span>(.*?)</h1>", page, re.S)
-    return parts and [html.unescape(re.sub("<[^>]*>", "", part)).strip()
-                      for part in ("<" + parts[1], parts[2])]
+    return parts and [plain(part).strip() for part in ("<" + parts[1], parts[2])]
 
 
 def content_of(page):
@@ -199,7 +198,7 @@ def check_exports(world, model):
     check_secrets(markers_at(office.export()),
                   {"a secret is exported": model.drafts() | model.unquoted |
                    model.erased_at_harbor()})
-    sheet = office.run("export", "--csv", "--team", world.team, code=(0, 1))
+    sheet = sheet_of(office, world.team)
     feed = office.run("export", "--feed", world.team, "--url", URL, code=(0, 1))
     check_secrets(sheet + feed, model.secrets(), " in an export")
     for check in model.checks:

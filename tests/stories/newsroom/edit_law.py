@@ -14,6 +14,7 @@ import re
 
 from stories.newsroom.laws import MESSAGES, text_of
 from stories.runner.area import expect
+from stories.shared import reading
 
 LISTS = "", "checks/", "corrections/"
 ID = r"(claim|source|verdict|record|capture)1[a-z0-9]{50,}"
@@ -126,13 +127,11 @@ def view_of(get, team, claim):
     texts = {"page": without(HISTORY, page), "chain": "claim" in chain and chain_facts(chain) or ""}
     places = {}
     for path in LISTS:
-        rows = re.findall(r"<li[ >].*?</li>", get(path).partition("<aside")[0], re.S)
+        rows = reading.rows(get(path).partition("<aside")[0])
         places[f"/{path}"], texts[f"/{path}"] = find_in(rows, shown)
-    entries = re.findall(r"<entry>.*?</entry>", get("feed.atom"), re.S)
-    places["feed"], entry = find_in(entries, shown)
+    places["feed"], entry = find_in(reading.feed_entries(get("feed.atom")), shown)
     texts["feed"] = re.sub(r"<id>assay:\D*1", "<id>", entry)  # This id must stay.
-    reviews = [item for each in json.loads(get(f"api/v1/teams/{team}/feed.json"))["dataFeedElement"]
-               for item in each["item"]
+    reviews = [item for item in reading.reviews(get(f"api/v1/teams/{team}/feed.json"))
                if item["claimReviewed"] == chain.get("claim", {}).get("text")]
     for review in reviews:
         review.get("citation", []).sort(key=str)

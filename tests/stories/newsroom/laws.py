@@ -16,7 +16,7 @@ import re
 
 from driver import SOURCE
 from stories.runner.area import expect
-from stories.shared.reading import badge, plain, subject
+from stories.shared.reading import badge, feed_entries, plain, rows, subject
 
 MESSAGES = json.loads((SOURCE / "web/assets/messages/en.json").read_text(encoding="utf-8"))
 STATES = {words: key.removeprefix("finding.") for key, words in MESSAGES.items()
@@ -84,10 +84,10 @@ def check_answers(room, finding, words):
     expect_same("the room's JSON", in_json(chain, claim), finding)
     card = badge_in(get(f"card/{claim}/"))
     expect(card in (words, None), "Agreement: the card differs from the page", card, words)
-    for row in get("list/").split("<li")[1:]:
+    for row in rows(get("list/")):
         if f'claim/{claim}/" dir' in row:
             expect(badge_in(row) == words, "Agreement: a list differs from the page", row, words)
-    for entry in get("feed.atom").split("<entry>")[1:]:
+    for entry in feed_entries(get("feed.atom")):
         if f"claim/{claim}/" in entry:
             title = text_of(entry.partition("</title>")[0])
             expect(re.search(rf"{re.escape(words)}( \(.*\))? –", title),

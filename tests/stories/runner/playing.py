@@ -25,20 +25,16 @@ def turns(stage, stories):
         yield {story: step for story, step in zip(stories, steps) if step and not story.failures}
 
 
-def play_turn(stage, turn, unseen):
-    for story, step in turn.items():
-        story.played.append(step)
-    stage.play(turn)
-    if due := [story for story in turn
-               if not story.failures and len(story.played) not in unseen[story.title]]:
-        stage.look(due)
-
-
 def play_in(world, stories, unseen, script):
     stage = load(world.options.area)(world, stories)
     for turn in filter(None, turns(stage, stories)):
-        script.note(*turn.values())
-        play_turn(stage, turn, unseen)
+        for story, step in turn.items():
+            story.played.append(step)
+            script.note(step)
+        stage.play(turn)
+        if due := [story for story in turn
+                   if not story.failures and len(story.played) not in unseen[story.title]]:
+            stage.look(due)
     if not all(story.failures for story in stories):
         stage.finish()
 
@@ -66,10 +62,9 @@ def play(batch, options, script=None):
     return [failure for story in stories for failure in story.failures]
 
 
-def simpler(title):
-    """The story without one step, from the last to the first, or with two acts in turn."""
-    story = Story(title)
-    for at, step in reversed(list(enumerate(story.steps))):
+def simpler(story, at):
+    """The story without one step, and with the acts of that step in turn."""
+    for step in story.steps[at:at + 1]:
         for other in [[], *[step.split("|")] * ("|" in step)]:
             if steps := [*story.steps[:at], *other, *story.steps[at + 1:]]:
                 yield story.title_of(steps)
@@ -82,8 +77,8 @@ def cut_down(failure, options):
                      if (each.surface, each.kind) == (failure.surface, failure.kind)), None)
 
     shortest, script = replay(failure.played), Script(is_on=True)
-    while shortest and (found := next(filter(None, map(replay, simpler(shortest.played))), None)):
-        shortest = found
+    for at in reversed(range(len(Story(failure.played).steps) if shortest else 0)):
+        shortest = next(filter(None, map(replay, simpler(Story(shortest.played), at))), shortest)
     if not (shortest and (shortest := replay(shortest.played, script))):
         return f'"{failure.played}" does not always fail in this way. Look for a race.'
     return (f"# Cut down: play.py {options.area} --only '{shortest.played}'\n{script}\n"

@@ -39,7 +39,7 @@ class Script:
     def __str__(self):
         return "\n".join(line for at, line in enumerate(self.lines) if at not in self.unused)
 
-    def note(self, step, *_):
+    def note(self, step):
         self.lines.append(f"# Step {step}")
 
     @contextlib.contextmanager
