@@ -89,17 +89,20 @@ class Script:
 
     def expanded(self, text):
         """As it stands between double quotes."""
-        text = re.sub(r"[$`\\]", r"\\\g<0>", text).replace(f"{self.folder}/", "")
+        if text in self.printed:
+            return self.variable(text)
+        text = re.sub(r"[$`\\]", r"\\\g<0>", text)
+        text = text.replace(f"{self.folder}/", "").replace(str(self.folder), ".")
         for file in self.folder.rglob("*.ready"):
             for key, value in re.findall(r"(?m)^(node|listen|http)=(.+)", file.read_text()):
                 if key == "node" or value not in self.given:
                     text = text.replace(value, f"$(sed -n s/^{key}=//p {file.name})")
-        text = re.sub(ID, lambda found: self.variable(found[0]), self.variable(text))
+        text = re.sub(ID, lambda found: self.variable(found[0]), text)
         return re.sub(r"\b\d{10}\b", self.relative, text)
 
     def spelled(self, word):
         text = self.expanded(os.fsdecode(word)).replace('"', '\\"')
-        return text if re.fullmatch(r"[\w./=:@,${}-]+", text) else f'"{text}"'
+        return text if re.fullmatch(r"(?!\${code)[\w./=:@,${}-]+", text) else f'"{text}"'
 
     def write_inputs(self, words):
         """The texts that the story has written for a command."""
@@ -132,7 +135,7 @@ class Script:
                                   f"$clock {ASSAYD} {line} 2>>nodes.log &")
 
     def on_driver_printed(self, text):
-        if self.at and len(text.split()) == 1:
+        if self.at and re.fullmatch(r"\w.{15,}", text.strip()):
             self.printed.setdefault(text.strip(), self.at)
 
     def on_driver_started(self, pid, words):
