@@ -12,6 +12,8 @@ assay_script_test(NAME archives_changes COMMAND "${ASSAY_PYTHON3}" -B changes.py
 assay_script_test(NAME archives_inbox COMMAND "${ASSAY_PYTHON3}" -B inbox.py)
 assay_script_test(NAME archives_hand_edits
   COMMAND "${ASSAY_PYTHON3}" -B hand_edits.py)
+assay_script_test(NAME archives_taken_back
+  COMMAND "${ASSAY_PYTHON3}" -B taken_back.py)
 assay_script_test(NAME archives_out COMMAND "${ASSAY_PYTHON3}" -B out.py
   LABELS extra)
 assay_script_test(NAME archives_real

@@ -1,4 +1,3 @@
 # SPDX-License-Identifier: Apache-2.0
 assay_stories(import_stories_few TIMEOUT 600 PLAY --set few)
 assay_stories(import_stories LABELS extra TIMEOUT 3000)
-assay_script_test(NAME import_cases COMMAND "${ASSAY_PYTHON3}" cases.py)

@@ -3,10 +3,4 @@ assay_stories(newsroom LABELS extra gate TIMEOUT 1200 PLAY --set guards)
 assay_stories(newsroom_rare LABELS extra TIMEOUT 1200 PLAY --set rare)
 assay_stories(newsroom_found LABELS extra gate TIMEOUT 1200 PLAY --set found)
 assay_stories(newsroom_random LABELS extra TIMEOUT 1200)
-assay_script_test(NAME newsroom_edits LABELS extra TIMEOUT 600
-  COMMAND "${ASSAY_PYTHON3}" -B edits.py)
-assay_script_test(NAME newsroom_notices LABELS extra TIMEOUT 600
-  COMMAND "${ASSAY_PYTHON3}" -B notices.py)
-assay_script_test(NAME newsroom_corrections LABELS extra gate TIMEOUT 600
-  COMMAND "${ASSAY_PYTHON3}" -B corrections.py)
 assay_needs(ffmpeg newsroom newsroom_rare newsroom_found newsroom_random)

@@ -2,7 +2,7 @@
 """The edit of a check, after which the fourth law must hold (edit_law.py).
 
 The model knows a text by its marker, so each edit here has new reasons, and every
-second one a new wording. edits.py changes each field alone."""
+second one a new wording. integration/editing/edits.py changes each field alone."""
 
 from stories.newsroom import edit_law, forged
 from stories.newsroom.model import Verdict

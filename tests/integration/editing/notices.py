@@ -9,9 +9,9 @@ import re
 import sys
 
 from driver import check, main, new_desk, new_ledger, same
+from integration.editing.edits import WORDS, Story
 from integration.faults.ledgers import database
 from stories.newsroom import edit_law as law
-from stories.newsroom.edits import WORDS, Story
 from stories.shared.world import DAY_S
 
 # Each step has its own names to black out.

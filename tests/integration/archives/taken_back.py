@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Longer stories of single faults, each with a sheet and with a website."""
+"""Cron brings back nothing that a desk has taken back, from a sheet or from a website."""
 
 import functools
 

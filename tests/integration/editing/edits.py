@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Edits each field of a check in each state, under the fourth law (edit_law.py).
+"""Edits each field of a check in each state, under the law of stories/newsroom/edit_law.py.
 
     edits.py            each field once, two at a time, as a minor edit if it can be one
     edits.py --all      each field alone, and as an update or a correction, too
@@ -16,10 +16,10 @@ import sys
 import time
 
 from driver import check, main, same
+from integration.editing.forged_edits import forged_pages
 from integration.publishing.drafts import hire_staff
 from integration.website.sites import HTML, Site, sitemap
 from stories.newsroom import edit_law as law
-from stories.newsroom.forged_edits import forged_pages
 from stories.runner.area import Fault, expect
 from stories.shared.javascript import misjudged
 from stories.shared.reading import answers, open_questions
