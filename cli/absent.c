@@ -6,7 +6,7 @@
 #include "optional_ledger.h"
 #include "peer_list.h"
 #include "report.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/hosted.h"
 #include "store/teams/known_nodes.h"
 #include "store/teams/peer_state.h"

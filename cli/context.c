@@ -16,7 +16,7 @@
 #include "private_details.h"
 #include "protocol/id_prefix.h"
 #include "report.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/contents.h"
 #include "store/desk/ended_schedule.h"
 #include "store/lists.h"

@@ -2,7 +2,7 @@
 #include "peer_list.h"
 
 #include "optional_ledger.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/known_nodes.h"
 #include "system/array.h"
 

@@ -4,7 +4,7 @@
 #include "formats/text/characters.h"
 #include "protocol/id_prefix.h"
 #include "report.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/follows.h"
 #include "store/view_rules.h"
 

@@ -6,7 +6,7 @@
 #define ASSAY_PRESENT_ITEM_ID_H
 
 #include "formats/text/display.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 
 /* As fmt_id_short, by the kind that the record has if it is stored. */
 void present_item_id(const struct store_item *item, size_t chars, char *out);

@@ -263,6 +263,12 @@ function check_words(line,    rest, word)
             offence(word ": read store/chain/version_list.h, or " \
                     "protocol/rules/supersedes.h for a single verdict")
         }
+        if (word ~ /^(ASSAY_PART_[A-Z]+|store_chain(_[a-z_]+)?|store_version)$|^store_(history|notice|summary)_/ &&
+            folder != "store" && folder != "protocol" && folder != "tests" &&
+            FILENAME != "cli/verify/proof_chain.c") {
+            offence(word ": only the store chooses verdicts and notices; " \
+                    "format store/presented/check.h")
+        }
         if (word == "goto" && rest !~ /^ out;/) {
             offence("goto leads to out: and nowhere else")
         }

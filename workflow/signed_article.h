@@ -13,7 +13,7 @@
 
 #include "formats/tables/table.h"
 #include "protocol/kinds/capture.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 
 /* Retractions are recognised by these reasons and ASSAY_ARTICLE_GONE, so they
  * must not change. */

@@ -4,7 +4,7 @@
 #include "../terminal/progress.h"
 #include "formats/url/clean.h"
 #include "protocol/record/earlier.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/desk/imports.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/parts.h"

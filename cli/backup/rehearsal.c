@@ -8,11 +8,11 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "store/chain/chain.h"
-#include "store/integrity/integrity.h"
+#include "store/chain/item.h"
 #include "store/contents.h"
 #include "store/desk/files.h"
 #include "store/handle.h"
+#include "store/integrity/integrity.h"
 #include "store/keys/node_key.h"
 #include "store/teams/follows.h"
 #include "store/teams/hosted.h"
@@ -59,8 +59,9 @@ static enum assay_err print_owners(struct store_ledger *ledger)
     return err;
 }
 
-static enum assay_err print_contents(struct store_ledger *ledger,
-                                     const struct store_integrity_report *report)
+static enum assay_err
+print_contents(struct store_ledger *ledger,
+               const struct store_integrity_report *report)
 {
     const bool has_bucket = faccessat(store_ledger_dir_fd(ledger),
                                       STORE_PATH_BUCKET_SETTINGS, F_OK, 0) == 0;
@@ -95,8 +96,9 @@ enum cli_exit cli_rehearsal_check(const char *folder, bool is_whole)
 
     cli_watch_begin(&watch, "records checked");
     const struct store_integrity_hooks hooks = {.context = watch.store.context,
-                                            .problem = print_problem,
-                                            .progress = watch.store.goes_on};
+                                                .problem = print_problem,
+                                                .progress =
+                                                    watch.store.goes_on};
     enum assay_err err = store_ledger_open(folder, STORE_READ, &ledger, &fault);
 
     if (err == ASSAY_OK) {

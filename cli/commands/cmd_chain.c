@@ -3,15 +3,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "../chain/chain.h"
+#include "../chain/dot.h"
 #include "../context.h"
 #include "../query/resolve.h"
 #include "../query/search_options.h"
-#include "../render/brief.h"
 #include "../render/chain_words.h"
 #include "../render/delivery.h"
 #include "../render/hits.h"
-#include "../render/render_dot.h"
-#include "../render/render_tree.h"
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "../verify/undecided.h"
@@ -21,10 +20,7 @@
 #include "../write/schedules.h"
 #include "formats/text/display.h"
 #include "present/json/chain.h"
-#include "store/chain/chain.h"
-#include "store/fact_check/state.h"
 #include "store/presented/markup.h"
-#include "store/presented/presenting.h"
 #include "workflow/capture/pdf_text.h"
 
 /* Entries of a list that one page may have: memory stays bounded. */
@@ -71,10 +67,10 @@ static enum cli_exit take_after(const struct cli_args *args,
 }
 
 static enum assay_err write_json(const struct request *request,
-                                 const struct store_chain *chain)
+                                 const struct store_check *check)
 {
     struct fmt_doc doc = {false};
-    json_t *document = present_chain_json(&doc, chain->check);
+    json_t *document = present_chain_json(&doc, check);
 
     /* Scripts compare the chains of several newsrooms. */
     if (request->context->team_option == NULL) {
@@ -84,49 +80,25 @@ static enum assay_err write_json(const struct request *request,
     return fmt_doc_write(&doc, document, stdout);
 }
 
-static enum assay_err write_brief(const struct cli_context *context,
-                                  const struct store_chain *chain)
-{
-    struct assay_buffer program = {0};
-    struct cli_term term;
-
-    cli_shell_begin(&program, context->ledger_option);
-    enum assay_err err = assay_buffer_err(&program);
-
-    if (err == ASSAY_OK) {
-        cli_term_open(&term, stdout, NULL);
-        err = cli_brief_write(&term, chain, assay_buffer_bytes(&program));
-        cli_term_close(&term);
-    }
-    assay_buffer_clear(&program);
-    return err == ASSAY_OK && ferror(stdout) != 0 ? ASSAY_E_IO : err;
-}
-
 /* NULL if the user has named the check as it is now. */
 static const char *warning_of(const struct cli_found *found,
-                              const struct store_chain *whole)
+                              const struct store_check *check)
 {
+    const struct store_verdict *named = store_check_find(check, &found->named);
     const char *earlier =
-        store_item_is_withdrawn(&whole->item)
+        store_item_is_withdrawn(check->item)
             ? "You named an earlier version. Its team has WITHDRAWN the newest "
               "wording."
             : "You named an earlier version. This is the check as it is now.";
 
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *claim = store_chain_at(whole, at);
-
-        for (size_t i = 0; i < claim->verdict_count; i++) {
-            if (assay_id_equal(&claim->verdicts[i].item.id, &found->named) &&
-                !claim->verdicts[i].item.is_overtaken) {
-                return cli_verdict_is_past(&claim->verdicts[i]) ? earlier
-                                                                : NULL;
-            }
-        }
+    if (named != NULL && !named->item.is_overtaken) {
+        return named->is_past ? earlier : NULL;
     }
-    for (size_t i = 0; i < whole->joined_count; i++) {
-        if (assay_id_equal(&whole->joined[i].item.id, &found->id)) {
-            return whole->joined[i].is_replaced &&
-                           !whole->joined[i].is_set_aside
+    for (size_t i = 1; i < check->statement_count; i++) {
+        const struct store_statement *other = &check->statements[i];
+
+        if (assay_id_equal(&other->item->id, &found->id)) {
+            return other->is_replaced && !other->is_set_aside
                        ? earlier
                        : "You named another wording. This is the check as it "
                          "is now.";
@@ -135,24 +107,36 @@ static const char *warning_of(const struct cli_found *found,
     return NULL;
 }
 
-static enum assay_err render(const struct request *request,
-                             const struct store_chain *chain)
+static enum assay_err write_text(const struct request *request,
+                                 const struct store_check *check)
 {
-    const struct cli_tree_options tree = {
-        .look = cli_look_of(stdout),
-        .warning = warning_of(&request->found, chain)};
+    struct assay_buffer program = {0};
+    struct cli_term term;
 
-    switch (request->form) {
-    case FORM_JSON:
-        return write_json(request, chain);
-    case FORM_DOT:
-        return cli_render_dot(chain, stdout);
-    case FORM_BRIEF:
-        return write_brief(request->context, chain);
-    case FORM_FULL:
-        break;
+    cli_shell_begin(&program, request->context->ledger_option);
+    const enum assay_err err = assay_buffer_err(&program);
+    const struct cli_chain_form form = {
+        .is_brief = request->form == FORM_BRIEF,
+        .warning = warning_of(&request->found, check),
+        .program = assay_buffer_bytes(&program)};
+
+    if (err == ASSAY_OK) {
+        cli_term_open(&term, stdout, NULL);
+        cli_chain_write(&term, check, &form);
+        cli_term_close(&term);
     }
-    return cli_render_tree(chain, stdout, &tree);
+    assay_buffer_clear(&program);
+    return err == ASSAY_OK && ferror(stdout) != 0 ? ASSAY_E_IO : err;
+}
+
+static enum assay_err render(const struct request *request,
+                             const struct store_check *check)
+{
+    if (request->form == FORM_JSON) {
+        return write_json(request, check);
+    }
+    return request->form == FORM_DOT ? cli_render_dot(check, stdout)
+                                     : write_text(request, check);
 }
 
 /* A list below a record goes on where that record is shown. */
@@ -202,60 +186,59 @@ static enum cli_exit say_not_yet(const struct store_view *view,
     return CLI_NO;
 }
 
-static void write_original(struct store_view *view,
-                           const struct store_chain *chain,
-                           struct store_check_options options)
+static void write_original(const struct store_viewer *members,
+                           const struct store_check *check)
 {
-    const struct search_asker asker = {.desk = options.desk,
-                                       .own_teams = options.own_teams,
-                                       .own_team_count =
-                                           options.own_team_count};
+    const struct search_asker asker = {.desk = members->desk,
+                                       .own_teams = members->teams,
+                                       .own_team_count = members->team_count};
     struct store_check *original = NULL;
     struct cli_term term;
 
-    if (search_original_find(view, &asker, chain->check, &original) ==
+    if (search_original_find(members->view, &asker, check, &original) ==
             ASSAY_OK &&
         original != NULL) {
         cli_term_open(&term, stdout, NULL);
         cli_gap_line(&term);
-        cli_original_write(&term, store_presenting_chain(original));
+        cli_original_write(&term, original);
         cli_term_close(&term);
     }
     store_check_free(original);
 }
 
-static void tell_takedowns_of(const struct cli_context *context,
+/* Returns whether the claim itself is taken down. */
+static bool tell_takedowns_on(const struct cli_context *context,
                               struct store_view *view,
-                              const struct store_chain *chain)
+                              const struct store_statement *claim)
 {
-    cli_cover_tell_takedown(context, view, &chain->item.id);
-    if (store_cover_of(view, NULL, &chain->item.id).is_taken_down) {
-        return;
+    cli_cover_tell_takedown(context, view, &claim->item->id);
+    if (store_cover_of(view, NULL, &claim->item->id).is_taken_down) {
+        return true;
     }
-    for (size_t i = 0; i < chain->traced_count; i++) {
-        cli_cover_tell_takedown(context, view, &chain->traced[i]->item.id);
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        cli_cover_tell_takedown(context, view, &claim->verdicts[i].item.id);
     }
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        cli_cover_tell_takedown(context, view, &chain->verdicts[i].item.id);
+    for (size_t i = 0; i < claim->source_count; i++) {
+        cli_cover_tell_takedown(context, view, &claim->sources[i].item.id);
     }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        cli_cover_tell_takedown(context, view, &chain->sources[i].item.id);
-    }
+    return false;
 }
 
 static void tell_takedowns(const struct cli_context *context,
                            struct store_view *view,
-                           const struct store_chain *whole)
+                           const struct store_check *check)
 {
-    tell_takedowns_of(context, view, whole);
-    if (store_cover_of(view, NULL, &whole->item.id).is_taken_down) {
+    if (tell_takedowns_on(context, view, check->statements)) {
         return;
     }
-    for (size_t i = 0; i < whole->joined_count; i++) {
-        tell_takedowns_of(context, view, &whole->joined[i]);
+    for (size_t i = 0; i < check->traced.count; i++) {
+        cli_cover_tell_takedown(context, view, &check->traced.list[i]->item.id);
     }
-    for (size_t i = 0; i < whole->part_count; i++) {
-        tell_takedowns_of(context, view, whole->parts[i]);
+    for (size_t i = 1; i < check->statement_count; i++) {
+        (void)tell_takedowns_on(context, view, &check->statements[i]);
+    }
+    for (size_t i = 0; i < check->part_count; i++) {
+        (void)tell_takedowns_on(context, view, check->parts[i]->statements);
     }
 }
 
@@ -286,35 +269,13 @@ static enum cli_exit tell_delivery(const struct request *request,
     return code;
 }
 
-/* Texts show a check as it is now, from any of its wordings. In JSON, the
- * members are about the claim that was named. */
-static enum assay_err find_chain(const struct request *request,
-                                 struct store_view *view,
-                                 struct store_check_options *options,
-                                 struct store_chain **chain_out)
-{
-    const struct store_viewer members = {.view = view,
-                                         .desk = options->desk,
-                                         .teams = options->own_teams,
-                                         .team_count = options->own_team_count,
-                                         .ledger = request->context->ledger};
-    struct store_check *check = NULL;
-
-    options->follows_wordings = request->form != FORM_JSON;
-    const enum assay_err err =
-        store_check_read(&members, &request->found.id, options, &check);
-
-    *chain_out = err == ASSAY_OK ? store_presenting_chain(check) : NULL;
-    return err;
-}
-
 static enum cli_exit walk(const struct request *request,
                           struct store_view *view,
                           const struct store_teams *own,
                           struct store_check_options *options)
 {
     struct cli_context *context = request->context;
-    struct store_chain *chain = NULL;
+    struct store_check *check = NULL;
     struct store_teams counted = {NULL, 0};
     enum assay_err err;
     enum cli_exit code = cli_context_counted_for(context, view, own, &counted);
@@ -322,28 +283,33 @@ static enum cli_exit walk(const struct request *request,
     if (code != CLI_DONE) {
         return code;
     }
-    options->own_teams = counted.ids;
-    options->own_team_count = counted.count;
-    options->desk = cli_context_desk(context);
-    err = find_chain(request, view, options, &chain);
-    if (err == ASSAY_OK && chain->after_unknown != 0) {
-        code = say_unknown(chain->after_unknown);
+    const struct store_viewer members = {.view = view,
+                                         .desk = cli_context_desk(context),
+                                         .teams = counted.ids,
+                                         .team_count = counted.count,
+                                         .ledger = context->ledger};
+
+    /* In JSON, the members are about the claim that was named. */
+    options->follows_wordings = request->form != FORM_JSON;
+    err = store_check_read(&members, &request->found.id, options, &check);
+    if (err == ASSAY_OK && check->after_unknown != 0) {
+        code = say_unknown(check->after_unknown);
     } else if (err == ASSAY_OK) {
-        capture_pdf_check_quotes(context->ledger, chain->check);
-        store_check_find_all_markup(view, chain->check);
-        err = render(request, chain);
-        cli_undecided_warn_of(view, chain);
+        capture_pdf_check_quotes(context->ledger, check);
+        store_check_find_all_markup(view, check);
+        err = render(request, check);
+        cli_undecided_warn_of(view, check);
     }
     if (err == ASSAY_OK && code == CLI_DONE &&
         (request->form == FORM_FULL || request->form == FORM_BRIEF)) {
         if (store_view_as_of(view) == STORE_NOW) {
-            code = tell_delivery(request, view, own, &chain->item.id);
+            code = tell_delivery(request, view, own, &check->item->id);
         }
-        write_original(view, chain, *options);
-        tell_takedowns(context, view, chain);
-        cli_schedules_tell_of_check(view, own, &chain->item.id);
+        write_original(&members, check);
+        tell_takedowns(context, view, check);
+        cli_schedules_tell_of_check(view, own, &check->item->id);
     }
-    store_chain_free(chain);
+    store_check_free(check);
     store_teams_clear(&counted);
     return err == ASSAY_OK
                ? code

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../partners/own_node.h"
 #include "../render/paging.h"
-#include "../render/render_tree.h"
+#include "../render/state.h"
 #include "../report.h"
 #include "../subfolder.h"
 #include "../terminal/lines.h"
@@ -163,7 +163,7 @@ static enum assay_err put_node(struct cli_page *page,
                  assay_key_equal(&node->key, own) ? " (this ledger)" : "");
         cli_end(&page->term);
         cli_node_begin(&page->term, true);
-        cli_render_state(&page->term, &item, 0);
+        cli_render_state(&page->term, &item);
         cli_node_end(&page->term);
     }
     return err;

@@ -8,7 +8,7 @@
 #include "store/captures/file.h"
 #include "store/captures/remote.h"
 #include "store/captures/remote_marks.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/contents.h"
 #include "store/desk/usage.h"
 #include "system/array.h"

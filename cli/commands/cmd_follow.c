@@ -12,7 +12,7 @@
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
 #include "protocol/kind.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 
 /* What the ledger adds to the node's word; nulls if it can't be read. */
 static void put_subject(struct fmt_doc *doc, json_t *document,

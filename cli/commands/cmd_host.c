@@ -6,7 +6,7 @@
 #include "../subfolder.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/desk/move.h"
 #include "store/teams/invitation.h"
 #include "store/teams/moves.h"

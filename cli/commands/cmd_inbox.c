@@ -11,7 +11,7 @@
 #include "../write/input.h"
 #include "formats/input/ago.h"
 #include "present/inbox/news.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/delivery/cut_off.h"
 #include "web/app_messages.h"
 

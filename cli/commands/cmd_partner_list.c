@@ -6,7 +6,7 @@
 #include "../terminal/term.h"
 #include "formats/text/display.h"
 #include "present/json/network.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/partners.h"
 #include "web/room/desk_room.h"
 

@@ -7,7 +7,7 @@
 #include "present/desk/notes.h"
 #include "present/readers/reports.h"
 #include "protocol/buffer.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/desk/reports.h"
 #include "store/lists.h"
 

@@ -11,7 +11,7 @@
 #include "../write/confirm.h"
 #include "../write/found.h"
 #include "formats/input/typed_value.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/grants.h"
 #include "store/teams/known_nodes.h"
 #include "workflow/partners/joining.h"

@@ -7,7 +7,7 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "present/json/team.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/lists.h"
 
 /* The list under way; doc is NULL for text. */

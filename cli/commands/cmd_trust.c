@@ -9,7 +9,7 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "formats/url/split.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/desk/reports.h"
 #include "store/teams/drop.h"
 #include "store/teams/drop_plan.h"

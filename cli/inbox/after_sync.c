@@ -5,7 +5,7 @@
 #include "../report.h"
 #include "../write/sign_again.h"
 #include "desks.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/keys/node_key.h"
 #include "store/teams/grants.h"
 #include "store/teams/known_nodes.h"

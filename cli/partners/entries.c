@@ -2,7 +2,7 @@
 #include "entries.h"
 
 #include "../report.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/ties.h"
 
 #include <strings.h>

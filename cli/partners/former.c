@@ -4,7 +4,7 @@
 #include "../optional_ledger.h"
 #include "../report.h"
 #include "../terminal/term.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "system/array.h"
 #include "workflow/partners/ask_former.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "brief_words.h"
 
+#include "chain_words.h"
 #include "formats/input/date_words.h"
 #include "formats/text/display.h"
-#include "present/item_id.h"
 
 #define TEAM_WIDTH_MAX 40
 
@@ -18,20 +18,9 @@ void cli_brief_team(struct cli_term *term, enum cli_style style,
 {
     if (item->team_name.len > 0) {
         cli_put_cut(term, style, item->team_name, TEAM_WIDTH_MAX);
-    } else if (item->validity.authority != NULL) {
-        cli_put_id(term, style, ASSAY_ID_TEAM,
-                   item->validity.authority->team.hash, 0);
     } else {
-        cli_put(term, style, "an unknown desk");
+        cli_put_team(term, style, item);
     }
-}
-
-void cli_brief_id(struct cli_term *term, const struct store_item *item)
-{
-    char id[ASSAY_ID_TEXT_MAX];
-
-    present_item_id(item, 0, id);
-    cli_put(term, CLI_DIM, id);
 }
 
 void cli_brief_date(struct cli_term *term, struct assay_bytes date)

@@ -6,14 +6,11 @@
 #define ASSAY_CLI_RENDER_BRIEF_WORDS_H
 
 #include "../terminal/term.h"
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 /* Adds the name of a record's team, cut if it is very long. */
 void cli_brief_team(struct cli_term *term, enum cli_style style,
                     const struct store_item *item);
-
-/* Adds a record's short id. */
-void cli_brief_id(struct cli_term *term, const struct store_item *item);
 
 /* Add a record's date, and the day of a time, in words. */
 void cli_brief_date(struct cli_term *term, struct assay_bytes date);

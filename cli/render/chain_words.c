@@ -4,12 +4,11 @@
 #include "claim_words.h"
 #include "formats/input/moment.h"
 #include "formats/text/display.h"
+#include "present/item_id.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/markup.h"
 #include "protocol/utf8.h"
-#include "store/chain/original.h"
-#include "store/fact_check/state.h"
-#include "store/fact_check/verbatim.h"
+#include "store/presented/markup.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -17,17 +16,21 @@
 #define RELATED_MAX 2
 #define RELATED_LINES_MAX 3
 
-bool cli_chain_more(const struct store_chain *chain, size_t index, char *out)
+bool cli_chain_more(const struct store_check *check,
+                    const struct store_statement *claim, size_t index,
+                    char *out)
 {
     const struct {
         const char *what;
         const char *which;
         const struct store_more *more;
     } lists[CLI_CHAIN_LISTS] = {
-        {"verdict", " (counted above)", &chain->verdict_more},
-        {"source", "", &chain->source_more},
-        {"challenge", " to the claim", &chain->challenges.more},
-        {"linked claim", "", &chain->link_more},
+        {"verdict", " (counted above)", &claim->verdict_more},
+        {"source", "", &claim->source_more},
+        {"challenge", " to the claim", &claim->challenges.more},
+        {"linked claim", "",
+         claim == check->statements ? &check->link_more
+                                    : &(struct store_more){}},
     };
     char number[FMT_NUMBER_MAX];
 
@@ -112,11 +115,24 @@ static const char *sentence_of(const struct assay_joint *joint)
     return "unknown";
 }
 
-bool cli_verdict_is_past(const struct store_verdict *verdict)
+void cli_put_item_id(struct cli_term *term, const struct store_item *item)
 {
-    return verdict->item.version == STORE_VERSION_RETRACTED ||
-           verdict->item.version == STORE_VERSION_SUPERSEDED ||
-           verdict->item.version == STORE_VERSION_OUTDATED;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    present_item_id(item, 0, id);
+    cli_put(term, CLI_DIM, id);
+}
+
+void cli_put_team(struct cli_term *term, enum cli_style style,
+                  const struct store_item *item)
+{
+    if (item->team_name.data != NULL) {
+        cli_put_text(term, style, item->team_name, CLI_LINE);
+    } else if (item->validity.authority != NULL) {
+        cli_put_id(term, style, ASSAY_ID_TEAM, store_item_team(item)->hash, 0);
+    } else {
+        cli_put(term, style, "a team not known here");
+    }
 }
 
 void cli_joint_words(struct cli_term *term, enum cli_style style,
@@ -283,8 +299,8 @@ const char *cli_change_label(const struct assay_change *change)
                : "Update (new facts): ";
 }
 
-static void write_prose(struct cli_term *term, enum cli_style style,
-                        const char *label, struct assay_bytes text)
+void cli_says(struct cli_term *term, enum cli_style style, const char *label,
+              struct assay_bytes text)
 {
     if (text.data != NULL) {
         cli_put(term, CLI_DIM, label);
@@ -305,68 +321,52 @@ void cli_reasons_write(struct cli_term *term, enum cli_style headline_style,
                 "! outdated: it has words of a check that has since changed");
         cli_end(term);
     }
-    write_prose(term, CLI_WARN,
-                its->notice == STORE_EVENT_ERROR
-                    ? "The original was corrected: "
-                    : "The original was updated: ",
-                its->note);
-    write_prose(term, its->is_headline_outdated ? CLI_DIM : headline_style,
-                its->is_headline_outdated ? "Outdated headline: "
-                                          : "Headline: ",
-                verdict->headline);
-    write_prose(term, its->is_rationale_outdated ? CLI_DIM : CLI_PLAIN,
-                its->is_rationale_outdated ? "Outdated reasons: " : "Why: ",
-                verdict->rationale);
+    cli_says(term, CLI_WARN,
+             its->notice == STORE_EVENT_ERROR ? "The original was corrected: "
+                                              : "The original was updated: ",
+             its->note);
+    cli_says(term, its->is_headline_outdated ? CLI_DIM : headline_style,
+             its->is_headline_outdated ? "Outdated headline: " : "Headline: ",
+             verdict->headline);
+    cli_says(term, its->is_rationale_outdated ? CLI_DIM : CLI_PLAIN,
+             its->is_rationale_outdated ? "Outdated reasons: " : "Why: ",
+             verdict->rationale);
 }
 
-void cli_namesake_mark(struct cli_term *term, const struct store_chain *whole,
+void cli_namesake_mark(struct cli_term *term, const struct store_check *check,
                        const struct store_item *verdict)
 {
-    const struct assay_authority *by = verdict->validity.authority;
+    const struct assay_id *team = store_item_team(verdict);
 
-    for (size_t at = 0; by != NULL && at <= whole->joined_count; at++) {
-        const struct store_chain *claim = store_chain_at(whole, at);
+    for (size_t i = 0; team != NULL && i < check->verdicts.count; i++) {
+        const struct store_item *other = &check->verdicts.list[i]->item;
 
-        for (size_t i = 0; i < claim->verdict_count; i++) {
-            const struct store_item *other = &claim->verdicts[i].item;
-
-            if (other->team_name.len > 0 && other->validity.authority != NULL &&
-                assay_bytes_equal(other->team_name, verdict->team_name) &&
-                !assay_id_equal(&other->validity.authority->team, &by->team)) {
-                cli_put(term, CLI_DIM, " (");
-                cli_put_id(term, CLI_DIM, ASSAY_ID_TEAM, by->team.hash, 0);
-                cli_put(term, CLI_DIM, ")");
-                return;
-            }
+        if (other->team_name.len > 0 && other->validity.authority != NULL &&
+            assay_bytes_equal(other->team_name, verdict->team_name) &&
+            !store_item_is_by(other, team)) {
+            cli_put(term, CLI_DIM, " (");
+            cli_put_id(term, CLI_DIM, ASSAY_ID_TEAM, team->hash, 0);
+            cli_put(term, CLI_DIM, ")");
+            return;
         }
     }
 }
 
 void cli_check_state_words(struct cli_term *term, enum cli_style style,
-                           const struct store_chain *chain)
+                           const struct store_check *check)
 {
-    static const char *const reasons[STORE_STATE_NONE + 1] = {
-        [STORE_STATE_WITHDRAWN] = "no verdict counts",
-        [STORE_STATE_REWORDED] = "reworded, and not rated again",
-        [STORE_STATE_BASIS_CHANGED] = ("the verdict no longer counts, because "
-                                       "it rests on a check that has changed"),
-        [STORE_STATE_RETRACTED] = "the verdict was retracted",
-        [STORE_STATE_TAKEN_DOWN] = "the verdict was taken down",
-        [STORE_STATE_IN_PARTS] = "checked in parts",
-        [STORE_STATE_ERASED] = "erased"};
-    const struct assay_joint *joint = chain->state == STORE_STATE_REPLACED
-                                          ? &chain->joint
-                                          : cli_overall_of(chain);
-    const char *reason = reasons[chain->state];
+    const struct assay_joint *joint = check->state == STORE_STATE_REPLACED
+                                          ? &check->joint
+                                          : cli_overall_of(check);
+    const char *reason = store_state_reason(check->state);
 
-    if (store_state_lacks_text(chain)) {
+    if (check->finding.lacks_text) {
         cli_put(term, style, "the verdict's text is missing here");
     } else if (joint->standing == ASSAY_STANDING_NONE && reason != NULL) {
         cli_put(term, style, reason);
-    } else if (store_state_is_lost(chain) &&
-               joint->standing == ASSAY_STANDING_SINGLE) {
+    } else if (check->is_lost && joint->standing == ASSAY_STANDING_SINGLE) {
         cli_putf(term, style, "%s; one other team has checked this", reason);
-    } else if (store_state_is_lost(chain)) {
+    } else if (check->is_lost) {
         cli_putf(term, style, "%s; among the other teams, ", reason);
         cli_joint_words(term, style, joint);
     } else {
@@ -375,7 +375,7 @@ void cli_check_state_words(struct cli_term *term, enum cli_style style,
 }
 
 void cli_speaker_correction(struct cli_term *term,
-                            const struct store_chain *claim)
+                            const struct store_statement *claim)
 {
     const struct assay_bytes name = claim->speaker.text;
 
@@ -387,35 +387,34 @@ void cli_speaker_correction(struct cli_term *term,
     }
 }
 
-void cli_rated_speaker(struct cli_term *term, const struct store_chain *whole,
-                       const struct store_chain *claim)
+void cli_rated_speaker(struct cli_term *term,
+                       const struct store_verdict *verdict)
 {
-    const struct assay_bytes name = store_state_rated_speaker(whole, claim);
-
-    if (name.len > 0) {
+    if (verdict->other_speaker != NULL) {
         cli_dot(term);
         cli_put(term, CLI_PLAIN, "rated as claimed by ");
-        cli_put_text(term, CLI_PLAIN, name, CLI_LINE);
-        cli_speaker_correction(term, claim->shown);
+        cli_put_text(term, CLI_PLAIN, verdict->other_speaker->claim->speaker,
+                     CLI_LINE);
+        cli_speaker_correction(term, verdict->other_speaker);
     }
 }
 
 static void write_related(struct cli_term *term,
-                          const struct store_chain *whole,
-                          const struct store_chain *chain,
-                          const struct store_item *verdict)
+                          const struct store_check *check,
+                          const struct store_verdict *verdict)
 {
-    const struct assay_claim *claim = &chain->claim;
+    const struct store_statement *rated = verdict->on->readable;
+    const struct assay_claim *claim = rated->claim;
 
     cli_put(term, CLI_DIM, "Related check: ");
-    cli_rating_heading(term, verdict->rating, verdict->word);
+    cli_rating_heading(term, verdict->item.rating, verdict->item.word);
     cli_dot(term);
-    cli_put_text(term, CLI_PLAIN, verdict->team_name, CLI_LINE);
-    cli_namesake_mark(term, whole, verdict);
+    cli_put_team(term, CLI_PLAIN, &verdict->item);
+    cli_namesake_mark(term, check, &verdict->item);
     cli_put(term, CLI_PLAIN, ", of ");
     cli_claim_put(term, &(struct cli_claim_words){
                             .words.text = claim->text,
-                            .is_verbatim = store_claim_is_verbatim(chain),
+                            .is_verbatim = store_statement_is_verbatim(rated),
                             .label = "the claim: ",
                             .line_count = RELATED_LINES_MAX});
     if (claim->speaker.len + claim->said.len > 0) {
@@ -423,7 +422,7 @@ static void write_related(struct cli_term *term,
     }
     cli_put(term, CLI_PLAIN, claim->speaker.len > 0 ? "said by " : "");
     cli_put_text(term, CLI_PLAIN, claim->speaker, CLI_LINE);
-    cli_speaker_correction(term, chain);
+    cli_speaker_correction(term, rated);
     if (claim->speaker.len > 0 && claim->said.len > 0) {
         cli_put(term, CLI_PLAIN, ", ");
     }
@@ -431,20 +430,12 @@ static void write_related(struct cli_term *term,
     cli_end(term);
 }
 
-void cli_related_write(struct cli_term *term, const struct store_chain *whole)
+void cli_related_write(struct cli_term *term, const struct store_check *check)
 {
-    size_t count = 0;
+    const size_t count = check->related.count;
 
-    for (size_t at = 1; at <= whole->joined_count; at++) {
-        const struct store_chain *claim = store_chain_at(whole, at);
-
-        for (size_t i = 0; i < claim->verdict_count; i++) {
-            if (store_state_is_related(whole, claim, &claim->verdicts[i]) &&
-                count++ < RELATED_MAX) {
-                write_related(term, whole, store_state_readable(claim),
-                              &claim->verdicts[i].item);
-            }
-        }
+    for (size_t i = 0; i < count && i < RELATED_MAX; i++) {
+        write_related(term, check, check->related.list[i]);
     }
     if (count > RELATED_MAX) {
         cli_putf(term, CLI_DIM, "and %zu more related", count - RELATED_MAX);

@@ -6,7 +6,7 @@
 #define ASSAY_CLI_RENDER_CHAIN_WORDS_H
 
 #include "../terminal/term.h"
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 /* The lists that a chain has of its own, and room for what is said of one. */
 #define CLI_CHAIN_LISTS 4
@@ -15,7 +15,9 @@
 /* What a page of a chain leaves out of its index-th list of its own, and what
  * to type for it: a sentence in ASCII; false where it leaves out nothing. out
  * has room for CLI_MORE_MAX bytes. */
-bool cli_chain_more(const struct store_chain *chain, size_t index, char *out);
+bool cli_chain_more(const struct store_check *check,
+                    const struct store_statement *claim, size_t index,
+                    char *out);
 
 /* Writes the name of a kind or rating as a heading, "MOSTLY TRUE", into out,
  * which has room for CLI_HEADING_MAX bytes. */
@@ -31,15 +33,23 @@ void cli_rating_heading(struct cli_term *term, enum assay_rating rating,
 void cli_rating_word(struct cli_term *term, enum assay_rating rating,
                      struct assay_bytes word);
 
-/* Whether its team has replaced or retracted a verdict, on whichever wording.
- */
-bool cli_verdict_is_past(const struct store_verdict *verdict);
+/* Adds a record's short id. */
+void cli_put_item_id(struct cli_term *term, const struct store_item *item);
+
+/* Adds the name of a record's team, or its id where the name is not held. */
+void cli_put_team(struct cli_term *term, enum cli_style style,
+                  const struct store_item *item);
+
+/* Writes a paragraph of what a record's author says, behind a label of ours;
+ * none for none. Quotation marks are left to what stands in a captured page:
+ * below a link they would put the words into that page's mouth. */
+void cli_says(struct cli_term *term, enum cli_style style, const char *label,
+              struct assay_bytes text);
 
 /* Whether texts give a verdict as its team's word. */
 static inline bool cli_verdict_is_current(const struct store_verdict *verdict)
 {
-    return verdict->is_latest && !cli_verdict_is_past(verdict) &&
-           verdict->part != ASSAY_PART_WITHHELD;
+    return verdict->is_current && !store_verdict_is_withheld(verdict);
 }
 
 /* Adds what the checks amount to: "one check, repeated by two desks". */
@@ -80,36 +90,34 @@ void cli_reasons_write(struct cli_term *term, enum cli_style headline_style,
                        const struct store_original *original);
 
 /* Follows a desk's name: its id, if the check has another desk of that name. */
-void cli_namesake_mark(struct cli_term *term, const struct store_chain *whole,
+void cli_namesake_mark(struct cli_term *term, const struct store_check *check,
                        const struct store_item *verdict);
 
 /* The joint standing of a check, or why it has none. */
 void cli_check_state_words(struct cli_term *term, enum cli_style style,
-                           const struct store_chain *chain);
+                           const struct store_check *check);
 
 /* The standing of the verdicts that apply, unless related checks contest them.
  */
 static inline const struct assay_joint *
-cli_overall_of(const struct store_chain *whole)
+cli_overall_of(const struct store_check *check)
 {
-    const struct store_summary *summary = &whole->summary;
-
-    return summary->joint.standing == ASSAY_STANDING_CONTESTED &&
-                   summary->applied.standing != ASSAY_STANDING_NONE
-               ? &summary->joint
-               : &summary->applied;
+    return check->shown_joint.standing == ASSAY_STANDING_CONTESTED &&
+                   check->applied.standing != ASSAY_STANDING_NONE
+               ? &check->shown_joint
+               : &check->applied;
 }
 
 /* Follows a rating that its desk has extended from another speaker's claim. */
-void cli_rated_speaker(struct cli_term *term, const struct store_chain *whole,
-                       const struct store_chain *claim);
+void cli_rated_speaker(struct cli_term *term,
+                       const struct store_verdict *verdict);
 
 /* Follows a speaker whom the claim's desk has corrected. */
 void cli_speaker_correction(struct cli_term *term,
-                            const struct store_chain *claim);
+                            const struct store_statement *claim);
 
 /* Lines for the first few related checks, each with its words and speaker. */
-void cli_related_write(struct cli_term *term, const struct store_chain *whole);
+void cli_related_write(struct cli_term *term, const struct store_check *check);
 
 /* What is to be said of the page's markup in a quote; or NULL. */
 const char *cli_place_markup(const struct store_place *place);

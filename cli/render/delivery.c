@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "delivery.h"
 
-#include "store/chain/chain.h"
 #include "store/delivery/cut_off.h"
+#include "store/presented/check.h"
 
 /* Desks that the short chain names. */
 #define BRIEF_NAMES_MAX 2

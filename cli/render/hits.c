@@ -11,10 +11,7 @@
 #include "search/similar/similar.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
-#include "store/fact_check/state.h"
-#include "store/fact_check/verbatim.h"
 #include "store/presented/markup.h"
-#include "store/presented/presenting.h"
 #include "system/array.h"
 
 /* More lines of verdicts would hide the next hit. */
@@ -78,19 +75,20 @@ static void put_state(struct cli_term *term, bool applies, const char *words)
 
 static void write_head(struct cli_term *term, const struct search_hit *hit)
 {
-    const struct store_item *item = &store_presenting_chain(hit->check)->item;
+    const struct store_item *item = hit->check->item;
     char id[ASSAY_ID_TEXT_MAX];
 
     present_item_id(item, 0, id);
     put_head(term, id, store_check_date(hit->check, hit->published_s));
-    cli_check_state_words(term, CLI_PLAIN, store_presenting_chain(hit->check));
+    cli_check_state_words(term, CLI_PLAIN, hit->check);
     if (hit->spread > 1) {
         cli_dot(term);
         cli_putf(term, CLI_PLAIN, "seen %u times", (unsigned)hit->spread);
     }
     put_state(term, item->is_waiting, "not published");
+    put_state(term, hit->check->is_taken_down, "taken down or hidden");
     put_state(term, item->is_retracted, "withdrawn");
-    put_state(term, store_presenting_chain(hit->check)->is_replaced,
+    put_state(term, hit->check->statements->is_replaced,
               "has a better wording");
     put_state(term, item->validity.state != ASSAY_STANDS,
               assay_validity_phrase(item->validity.state));
@@ -115,42 +113,28 @@ static void write_headline(struct cli_term *term, struct assay_bytes headline)
     }
 }
 
-static void write_findings(struct cli_term *term,
-                           const struct store_chain *whole,
-                           const struct store_chain *chain, size_t *count)
+static void write_finding(struct cli_term *term,
+                          const struct store_check *check,
+                          const struct store_verdict *verdict)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_verdict *verdict = &chain->verdicts[i];
+    const bool is_withheld = store_verdict_is_withheld(verdict);
 
-        if (store_state_shows(whole, chain, verdict) &&
-            (*count)++ < FINDINGS_MAX) {
-            cli_rating_heading(term, verdict->verdict.rating,
-                               verdict->item.word);
-            cli_review_mark(term, &verdict->item.review);
-            cli_dot(term);
-            cli_put_text(term, CLI_PLAIN, verdict->item.team_name, CLI_LINE);
-            cli_namesake_mark(term, whole, &verdict->item);
-            cli_rated_speaker(term, whole, chain);
-            put_state(term, verdict->item.is_waiting, "not published");
-            put_state(term, verdict->stale_source != NULL,
-                      "stale: a source is in doubt");
-            put_state(term, verdict->part == ASSAY_PART_STALE, "not counted");
-            put_state(term, verdict->part == ASSAY_PART_WITHHELD,
-                      chain->has_awaited ? "withheld, not counted"
-                                         : "taken down or hidden, not counted");
-            end_with_link(term, verdict->verdict.review_url);
-            if (verdict->part != ASSAY_PART_WITHHELD) {
-                write_headline(term, store_words_of(verdict)->headline);
-            }
-        }
-    }
-    for (size_t i = 0;
-         chain->shares_ratings && chain->is_own && i < chain->source_count;
-         i++) {
-        if (chain->sources[i].is_check && (*count)++ < FINDINGS_MAX) {
-            cli_check_words(term, &chain->sources[i].source.check);
-            end_with_link(term, chain->sources[i].source.place.url);
-        }
+    cli_rating_heading(term, verdict->verdict.rating, verdict->item.word);
+    cli_review_mark(term, &verdict->item.review);
+    cli_dot(term);
+    cli_put_team(term, CLI_PLAIN, &verdict->item);
+    cli_namesake_mark(term, check, &verdict->item);
+    cli_rated_speaker(term, verdict);
+    put_state(term, verdict->item.is_waiting, "not published");
+    put_state(term, verdict->stale_source != NULL,
+              "stale: a source is in doubt");
+    put_state(term, !verdict->counts && !is_withheld, "not counted");
+    put_state(term, is_withheld,
+              verdict->on->has_awaited ? "withheld, not counted"
+                                       : "taken down or hidden, not counted");
+    end_with_link(term, verdict->verdict.review_url);
+    if (!is_withheld) {
+        write_headline(term, store_words_of(verdict)->headline);
     }
 }
 
@@ -181,18 +165,28 @@ static void write_likeness(struct cli_term *term, const struct search_hit *hit)
     cli_end(term);
 }
 
-void cli_findings_write(struct cli_term *term, const struct store_chain *chain)
+void cli_findings_write(struct cli_term *term, const struct store_check *check)
 {
     size_t count = 0;
 
-    for (size_t i = 0; i <= chain->joined_count; i++) {
-        write_findings(term, chain, store_chain_at(chain, i), &count);
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        if (check->verdicts.list[i]->is_beside && count++ < FINDINGS_MAX) {
+            write_finding(term, check, check->verdicts.list[i]);
+        }
+    }
+    for (size_t i = 0; i < check->reported.count; i++) {
+        const struct assay_source *source = &check->reported.list[i]->source;
+
+        if (count++ < FINDINGS_MAX) {
+            cli_check_words(term, &source->check);
+            end_with_link(term, source->place.url);
+        }
     }
     if (count > FINDINGS_MAX) {
         cli_putf(term, CLI_DIM, "and %zu more", count - FINDINGS_MAX);
         cli_end(term);
     }
-    cli_related_write(term, chain);
+    cli_related_write(term, check);
 }
 
 /* The whole claim, with the marks of a passage of it. */
@@ -219,40 +213,38 @@ static struct search_snippet uncut(struct search_snippet passage,
 
 static void write_claim(struct cli_term *term, const struct search_hit *hit)
 {
-    struct search_snippet text = {
-        .text = store_presenting_chain(hit->check)->claim.text};
+    struct search_snippet text = {.text = hit->check->claim->text};
 
     if (hit->snippet.field == SEARCH_FIELD_CLAIM) {
         text = hit->snippet;
     }
     if (term->look.keeps_texts && (text.is_cut_before || text.is_cut_after)) {
-        text = uncut(text, store_presenting_chain(hit->check)->claim.text);
+        text = uncut(text, hit->check->claim->text);
     } else if (!term->look.keeps_texts && text.mark_count == 0 &&
                text.text.len > CLAIM_LEN_MAX) {
         text.is_cut_after = true;
         text.text = assay_utf8_prefix(text.text, CLAIM_LEN_MAX);
     }
-    cli_claim_put(
-        term, &(struct cli_claim_words){.words = text,
-                                        .is_verbatim = store_claim_is_verbatim(
-                                            store_presenting_chain(hit->check)),
-                                        .label = "Claim: "});
+    cli_claim_put(term, &(struct cli_claim_words){
+                            .words = text,
+                            .is_verbatim = store_statement_is_verbatim(
+                                hit->check->statements),
+                            .label = "Claim: "});
     cli_end(term);
     if (hit->asked.mark_count > 0) {
         cli_put(term, CLI_DIM, "Compared with: ");
         cli_snippet_put(term, CLI_PLAIN, &hit->asked);
         cli_end(term);
     }
-    write_other(term, hit, SEARCH_FIELD_SPEAKER,
-                store_presenting_chain(hit->check)->claim.speaker);
-    if (store_presenting_chain(hit->check)->speaker.is_corrected) {
+    write_other(term, hit, SEARCH_FIELD_SPEAKER, hit->check->claim->speaker);
+    if (hit->check->statements->speaker.is_corrected) {
         cli_put(term, CLI_WARN, "Wrong speaker");
-        cli_speaker_correction(term, store_presenting_chain(hit->check));
+        cli_speaker_correction(term, hit->check->statements);
         cli_end(term);
     }
-    if (store_presenting_chain(hit->check)->claim.said.len > 0) {
+    if (hit->check->claim->said.len > 0) {
         cli_put(term, CLI_DIM, "Said on: ");
-        cli_brief_date(term, store_presenting_chain(hit->check)->claim.said);
+        cli_brief_date(term, hit->check->claim->said);
         cli_end(term);
     }
 }
@@ -371,11 +363,11 @@ void cli_replaced_tell(const struct search_replaced *replaced)
 }
 
 void cli_original_write(struct cli_term *term,
-                        const struct store_chain *original)
+                        const struct store_check *original)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    present_item_id(&original->item, 0, id);
+    present_item_id(original->item, 0, id);
     cli_putf(term, CLI_DIM, "A translation of %s. On that original:", id);
     cli_end(term);
     cli_findings_write(term, original);
@@ -404,10 +396,10 @@ void cli_hit_write(struct cli_term *term, const struct search_hit *hit)
     } else {
         write_likeness(term, hit);
         write_head(term, hit);
-        cli_findings_write(term, store_presenting_chain(hit->check));
+        cli_findings_write(term, hit->check);
         write_claim(term, hit);
         if (hit->original != NULL) {
-            cli_original_write(term, store_presenting_chain(hit->original));
+            cli_original_write(term, hit->original);
         }
     }
     write_field(term, &hit->snippet);

@@ -19,11 +19,11 @@ void cli_hit_write(struct cli_term *term, const struct search_hit *hit);
 void cli_replaced_tell(const struct search_replaced *replaced);
 
 /* A line for each verdict that may stand beside a claim. */
-void cli_findings_write(struct cli_term *term, const struct store_chain *chain);
+void cli_findings_write(struct cli_term *term, const struct store_check *check);
 
 /* The verdicts on the claim that another one translates. */
 void cli_original_write(struct cli_term *term,
-                        const struct store_chain *original);
+                        const struct store_check *original);
 
 /* The forms of search_names_find, as lines and as the member "other_forms". */
 void cli_names_write(struct cli_term *term, const struct assay_buffer *names);

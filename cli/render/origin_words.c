@@ -1,18 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "origin_words.h"
 
-static void put_doubt(struct cli_term *term, const struct store_source *source,
-                      size_t id_chars)
+static void put_doubt(struct cli_term *term, const struct store_source *source)
 {
     if (source->doubt == STORE_DOUBT_QUOTE_GONE) {
         cli_put(term, CLI_PLAIN, "a newer copy of the page lacks the quote: ");
-        cli_put_id(term, CLI_DIM, ASSAY_ID_CAPTURE, source->doubt_by.hash,
-                   id_chars);
+        cli_put_id(term, CLI_DIM, ASSAY_ID_CAPTURE, source->doubt_by.hash, 0);
     } else if (source->doubt == STORE_DOUBT_WITHDRAWN_ELSEWHERE) {
         cli_put(term, CLI_PLAIN,
                 "the saved page was withdrawn from another check: ");
-        cli_put_id(term, CLI_DIM, ASSAY_ID_RECORD, source->doubt_by.hash,
-                   id_chars);
+        cli_put_id(term, CLI_DIM, ASSAY_ID_RECORD, source->doubt_by.hash, 0);
     } else if (source->item.validity.state != ASSAY_STANDS) {
         cli_put(term, CLI_PLAIN, "that source is no longer valid");
     } else if (source->item.is_retracted) {
@@ -23,27 +20,35 @@ static void put_doubt(struct cli_term *term, const struct store_source *source,
     cli_end(term);
 }
 
-void cli_doubt_words(struct cli_term *term, const struct store_source *source,
-                     size_t id_chars)
+void cli_doubt_words(struct cli_term *term, const struct store_source *source)
 {
     if (source->doubt != STORE_DOUBT_NONE &&
         source->doubt != STORE_DOUBT_WITHDRAWN) {
         cli_put(term, CLI_WARN, "! ");
-        put_doubt(term, source, id_chars);
+        put_doubt(term, source);
     }
 }
 
-void cli_stale_words(struct cli_term *term, const struct store_source *source,
-                     size_t id_chars)
+void cli_stale_words(struct cli_term *term, const struct store_source *source)
 {
     if (source == NULL) {
         return;
     }
+    /* A proof doesn't tell which source it is. */
+    if (!source->item.is_held) {
+        const bool is_sure = !source->has_later_version;
+
+        cli_put(term, CLI_WARN, is_sure ? "! stale: " : "! perhaps stale: ");
+        cli_putf(term, CLI_PLAIN, "it rests on a source that was withdrawn%s",
+                 is_sure ? "" : " or edited");
+        cli_end(term);
+        return;
+    }
     cli_put(term, CLI_WARN, "! stale: ");
     cli_put(term, CLI_PLAIN, "it rests on ");
-    cli_put_id(term, CLI_DIM, ASSAY_ID_SOURCE, source->item.id.hash, id_chars);
+    cli_put_id(term, CLI_DIM, ASSAY_ID_SOURCE, source->item.id.hash, 0);
     cli_put(term, CLI_PLAIN, ", and ");
-    put_doubt(term, source, id_chars);
+    put_doubt(term, source);
 }
 
 void cli_origin_words(struct cli_term *term, size_t resting_count)

@@ -6,7 +6,7 @@
 #define ASSAY_CLI_RENDER_POST_NOTES_H
 
 #include "../terminal/term.h"
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 /* A host of ASSAY_NAME_MAX bytes, and all other notes. */
 #define CLI_POST_NOTES_SIZE 512

@@ -8,7 +8,7 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/rules/trace.h"
-#include "render_tree.h"
+#include "state.h"
 #include "store/chain/takedown.h"
 #include "store/chain/wordings.h"
 #include "store/fact_check/date.h"
@@ -231,7 +231,7 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
         }
     }
     cli_end(term);
-    cli_render_faults(term, item, 0);
+    cli_render_faults(term, item);
     if (record->payload.kind == ASSAY_KIND_CLAIM && !item->is_waiting &&
         store_wordings_public(view, &item->id, &current) == ASSAY_OK &&
         !assay_id_equal(&current, &item->id)) {

@@ -3,10 +3,10 @@
 
 #include "formats/text/display.h"
 #include "present/json/fields.h"
-#include "render_tree.h"
+#include "state.h"
 #include "store/chain/version.h"
+#include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
-#include "store/fact_check/wordings.h"
 
 #include <inttypes.h>
 #include <sodium/utils.h>
@@ -284,7 +284,9 @@ enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
     cli_put(term, CLI_PLAIN, " ");
     put_id(term, assay_id_type_of_kind(record->payload.kind), item->id.hash);
     cli_end(term);
-    cli_render_state(term, item, WHOLE);
+    term->id_chars = WHOLE;
+    cli_render_state(term, item);
+    term->id_chars = 0;
     cli_record_current(term, view, item);
     if (item->word.data != NULL) {
         put_label(term, "in its team's words");

@@ -6,7 +6,7 @@
 #define ASSAY_CLI_RENDER_RECORD_TEXT_H
 
 #include "../terminal/term.h"
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 /* Writes all that a record says and all that is known of it. ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK

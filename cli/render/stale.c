@@ -24,7 +24,7 @@
 static void add_cause(struct cli_page *page, const struct store_source *source)
 {
     if (page->list == NULL) {
-        cli_stale_words(&page->term, source, 0);
+        cli_stale_words(&page->term, source);
         return;
     }
     fmt_doc_put(&page->doc, json_array_get(page->list, page->count - 1),
@@ -274,7 +274,9 @@ void cli_stale_name(struct cli_context *context, struct store_view *view,
             break;
         }
         fmt_id_short(ASSAY_ID_VERDICT, row.record.id.hash, 0, verdict);
-        fmt_id_short(ASSAY_ID_CLAIM, search.chain->item.id.hash, 0, claim);
+        fmt_id_short(ASSAY_ID_CLAIM,
+                     assay_record_about(&row.record, ASSAY_REL_ON)->hash, 0,
+                     claim);
         cli_note("This makes %s on %s stale. Its rating stays.", verdict,
                  claim);
     }

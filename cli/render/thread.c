@@ -7,9 +7,7 @@
 #include "hits.h"
 #include "protocol/reading/ascii.h"
 #include "search/query/hits.h"
-#include "store/fact_check/state.h"
 #include "store/handle.h"
-#include "store/presented/presenting.h"
 #include "store/public/cover.h"
 
 #include <inttypes.h>
@@ -48,23 +46,22 @@ static void write_gap(struct writing *writing)
 
 static void write_check(struct cli_term *term, const struct search_hit *hit)
 {
-    if (store_presenting_chain(hit->check)->state != STORE_STATE_RATED) {
+    if (hit->check->state != STORE_STATE_RATED) {
         cli_dot(term);
-        cli_check_state_words(term, CLI_PLAIN,
-                              store_presenting_chain(hit->check));
+        cli_check_state_words(term, CLI_PLAIN, hit->check);
     }
-    if (store_state_is_part(store_presenting_chain(hit->check))) {
+    if (hit->check->is_part) {
         cli_dot(term);
         cli_put(term, CLI_PLAIN, "part of a longer claim");
     }
-    if (store_presenting_chain(hit->check)->item.is_waiting) {
+    if (hit->check->item->is_waiting) {
         cli_dot(term);
         cli_put(term, CLI_WARN, "not published");
     }
     cli_end(term);
-    cli_findings_write(term, store_presenting_chain(hit->check));
+    cli_findings_write(term, hit->check);
     if (hit->original != NULL) {
-        cli_original_write(term, store_presenting_chain(hit->original));
+        cli_original_write(term, hit->original);
     }
 }
 
@@ -90,8 +87,7 @@ static void write_mark(struct writing *writing,
     if (shows_rating && writing->err == ASSAY_OK) {
         writing->err = search_marks_hit(writing->marks, mark, &hit);
     }
-    if (hit != NULL &&
-        store_presenting_chain(hit->check)->state == STORE_STATE_NONE) {
+    if (hit != NULL && hit->check->state == STORE_STATE_NONE) {
         label = "Listed as a claim";
     }
     cli_put(term, shows_rating ? CLI_BOLD : CLI_DIM, label);

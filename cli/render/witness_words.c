@@ -56,12 +56,11 @@ void cli_dating_write(struct cli_term *term, enum assay_dating dating,
     cli_end(term);
 }
 
-void cli_histories_write(struct cli_term *term, const struct assay_id *other,
-                         size_t id_chars)
+void cli_histories_write(struct cli_term *term, const struct assay_id *other)
 {
     cli_put(term, CLI_BAD, "! two histories: ");
     cli_put(term, CLI_PLAIN, "the same key signed another rating, ");
-    cli_put_id(term, CLI_PLAIN, ASSAY_ID_VERDICT, other->hash, id_chars);
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_VERDICT, other->hash, 0);
     cli_put(term, CLI_PLAIN, ", on another branch of its log");
     cli_end(term);
 }

@@ -17,7 +17,6 @@ void cli_dating_write(struct cli_term *term, enum assay_dating dating,
                       const struct assay_record *record);
 
 /* Writes a paragraph that names the verdict on the other branch. */
-void cli_histories_write(struct cli_term *term, const struct assay_id *other,
-                         size_t id_chars);
+void cli_histories_write(struct cli_term *term, const struct assay_id *other);
 
 #endif

@@ -338,7 +338,7 @@ void cli_put_id(struct cli_term *term, enum cli_style style,
 {
     char text[ASSAY_ID_TEXT_MAX];
 
-    fmt_id_short(type, bytes, chars, text);
+    fmt_id_short(type, bytes, chars != 0 ? chars : term->id_chars, text);
     cli_put(term, style, text);
 }
 

@@ -30,9 +30,10 @@ struct cli_term {
     FILE *out;
     struct cli_look look;
     struct cli_charset charset;
-    bool is_dimmed; /* Everything is written dim: it does not count now. */
-    bool cuts_urls; /* Else a web address is written whole, however long, so
-                       that it can be followed, copied and searched for. */
+    bool is_dimmed;  /* Everything is written dim: it does not count now. */
+    size_t id_chars; /* Of an id for which none are asked; 0: eight. */
+    bool cuts_urls;  /* Else a web address is written whole, however long, so
+                        that it can be followed, copied and searched for. */
 
     /* The tree: which of its levels go on below. */
     bool goes_on[CLI_DEPTH_MAX];

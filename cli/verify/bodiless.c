@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "bodiless.h"
 
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/lists.h"
 #include "verify.h"
 

@@ -9,11 +9,6 @@
 #include "formats/text/json_writer.h"
 #include "protocol/proof/passages.h"
 
-/* Writes the quote of a place, with the words around it if they are proved.
- * passage may be NULL. */
-void cli_passage_write(struct cli_term *term, const struct assay_place *place,
-                       const struct assay_passage *passage);
-
 /* Writes a line for each passage that was changed. */
 void cli_passages_write_changed(struct cli_term *term,
                                 const struct assay_proof *proof,

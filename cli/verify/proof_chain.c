@@ -3,20 +3,22 @@
 
 #include "proof_roots.h"
 #include "protocol/proof/proof_form.h"
+#include "protocol/rules/endorsement.h"
 #include "protocol/rules/histories.h"
 #include "protocol/rules/versions.h"
 #include "store/chain/source_graph.h"
 #include "store/chain/summary.h"
 #include "store/chain/version_list.h"
-#include "store/fact_check/state.h"
 #include "store/presented/read.h"
 #include "system/array.h"
 
 #include <stdlib.h>
 
 /* A proof tells that a verdict is stale, but not through which source. */
-static const struct store_source withdrawn_source = {.doubt =
-                                                         STORE_DOUBT_WITHDRAWN};
+static const struct store_source doubted[] = {
+    [CLI_PROOF_WITHDRAWN_OR_EDITED] = {.doubt = STORE_DOUBT_WITHDRAWN,
+                                       .has_later_version = true},
+    [CLI_PROOF_WITHDRAWN] = {.doubt = STORE_DOUBT_WITHDRAWN}};
 
 /* One claim with those that are joined to it. */
 struct check {
@@ -26,21 +28,11 @@ struct check {
     struct assay_buffer voices; /* struct assay_voice */
     struct assay_buffer links;  /* struct assay_joined_link */
     struct store_source_graph graph;
-    bool is_summary; /* Only claims and verdicts are wanted. */
 };
 
 static struct store_chain *chain_at(const struct check *check, size_t index)
 {
     return index == 0 ? check->whole : &check->whole->joined[index - 1];
-}
-
-static bool is_desks(const struct assay_proof *proof,
-                     const struct store_item *item)
-{
-    const struct assay_id *desk = assay_proof_desk(proof);
-
-    return desk != NULL && item->validity.authority != NULL &&
-           assay_id_equal(&item->validity.authority->team, desk);
 }
 
 static bool has_takedown(const struct assay_proof *proof)
@@ -70,11 +62,13 @@ static void note_loss(const struct assay_proof *proof,
     } else if (item->is_retracted || !verdict->is_published) {
         loss = STORE_STATE_RETRACTED;
     } else if (item->body != STORE_BODY_HELD) {
-        chain->has_awaited = !is_desks(proof, item) && !has_takedown(proof) &&
+        chain->has_awaited = !store_item_is_by(item, assay_proof_desk(proof)) &&
+                             !has_takedown(proof) &&
                              assay_proof_desk(proof) != nullptr;
         loss = chain->has_awaited ? STORE_STATE_NONE : STORE_STATE_TAKEN_DOWN;
     }
-    store_summary_note_loss(chain, loss, is_desks(proof, item));
+    store_summary_note_loss(chain, loss,
+                            store_item_is_by(item, assay_proof_desk(proof)));
 }
 
 static void add_voice(struct check *check, size_t claim_index,
@@ -93,47 +87,111 @@ static void add_voice(struct check *check, size_t claim_index,
     SYSTEM_ARRAY_ADD(&check->voices, voice);
 }
 
+static void take_cites(struct cli_proof_reader *reader,
+                       struct store_verdict *verdict)
+{
+    const struct assay_payload *payload = &verdict->item.row->record.payload;
+
+    verdict->cites =
+        cli_proof_alloc(reader, payload->about_count, sizeof(*verdict->cites));
+    for (size_t i = 0; verdict->cites != NULL && i < payload->about_count;
+         i++) {
+        const struct assay_record *source =
+            assay_proof_find(reader->proof, &payload->about[i].id);
+
+        if (payload->about[i].relation == ASSAY_REL_CITES && source != NULL &&
+            source->payload.kind == ASSAY_KIND_SOURCE) {
+            verdict->cites[verdict->cite_count++] = source->id;
+        }
+    }
+}
+
+static void take_credit(struct cli_proof_reader *reader,
+                        struct store_verdict *verdict)
+{
+    const struct assay_proof *proof = reader->proof;
+    const struct assay_record *record =
+        assay_proof_find(proof, &verdict->item.publication.origin);
+    size_t count = 0;
+
+    if (!store_item_has_origin(&verdict->item) || record == NULL) {
+        return;
+    }
+    struct store_verdict *origin = cli_proof_alloc(reader, 1, sizeof(*origin));
+
+    if (origin != NULL) {
+        cli_proof_item(reader, record, &origin->item);
+    }
+    if (origin != NULL && reader->err == ASSAY_OK &&
+        origin->item.validity.authority != NULL) {
+        reader->err = assay_endorsement_count(
+            assay_proof_view(proof), assay_proof_validity(proof), &record->id,
+            origin->item.validity.authority, &count);
+        origin->signoffs_count = (uint32_t)count;
+        verdict->origin = origin;
+    }
+}
+
+/* What has become of the verdict and the sources on which it rests. */
+static void take_doubts(const struct check *check,
+                        struct store_verdict *verdict)
+{
+    struct cli_proof_reader *reader = check->reader;
+    const struct store_item *item = &verdict->item;
+    const enum cli_proof_doubt doubt =
+        cli_proof_doubt(reader->proof, &check->joined, &item->row->record);
+
+    verdict->stale_source =
+        doubt != CLI_PROOF_NO_DOUBT ? &doubted[doubt] : NULL;
+    reader->needs_full |= doubt == CLI_PROOF_WITHDRAWN_OR_EDITED;
+    if (item->basis.state > ASSAY_BASIS_UNKNOWN) {
+        struct store_original *original =
+            cli_proof_alloc(reader, 1, sizeof(*original));
+
+        if (original != NULL) {
+            reader->err =
+                store_basis_follow_proof(reader->proof, item, original);
+            verdict->original = original;
+        }
+    }
+}
+
 static void take_verdict(struct check *check, size_t claim_index,
                          const struct assay_proof_verdict *from,
                          struct store_verdict *verdict)
 {
     struct cli_proof_reader *reader = check->reader;
+    const struct assay_authority *author = from->item.validity.authority;
 
-    *verdict =
-        (struct store_verdict){.verdict = from->verdict,
-                               .is_accepted = true,
-                               .is_published = from->finding.is_published,
-                               .is_latest = from->finding.is_current,
-                               .is_superseded = from->finding.is_superseded};
+    *verdict = (struct store_verdict){
+        .verdict = from->verdict,
+        .is_accepted = true,
+        .is_published = from->finding.is_published,
+        .is_latest = from->finding.is_current,
+        .is_superseded = from->finding.is_superseded,
+        .signoffs_needed = author != NULL ? author->signoffs : 0,
+        .signoffs_count = (uint32_t)from->signoff_count};
     cli_proof_item(reader, from->item.record, &verdict->item);
-    if (!check->is_summary) {
-        cli_proof_challenges(reader, &from->finding.id, &verdict->challenges);
+    if (reader->err != ASSAY_OK) {
+        return;
     }
+    verdict->item.verdict = from->verdict;
     verdict->item.rating = from->verdict.rating;
     verdict->item.word = from->word;
     verdict->item.basis = from->basis;
     note_loss(reader->proof, chain_at(check, claim_index), verdict);
-    if (reader->err == ASSAY_OK && assay_proof_has_voice(reader->proof, from)) {
+    if (assay_proof_has_voice(reader->proof, from)) {
         add_voice(check, claim_index, from, &verdict->item);
     }
-    if (!verdict->is_latest || check->is_summary) {
+    if (reader->is_summary) {
         return;
     }
-    if (from->basis.state > ASSAY_BASIS_UNKNOWN) {
-        struct store_original *original =
-            cli_proof_alloc(reader, 1, sizeof(*original));
-
-        if (original != NULL) {
-            reader->err = cli_proof_original(reader->proof, from, original);
-            verdict->original = original;
-        }
+    cli_proof_challenges(reader, &verdict->item, &verdict->challenges);
+    take_cites(reader, verdict);
+    take_credit(reader, verdict);
+    if (reader->err == ASSAY_OK && verdict->is_latest) {
+        take_doubts(check, verdict);
     }
-    const enum cli_proof_doubt doubt =
-        cli_proof_doubt(reader->proof, &check->joined, from->item.record);
-
-    verdict->stale_source =
-        doubt == CLI_PROOF_WITHDRAWN ? &withdrawn_source : NULL;
-    reader->has_more |= doubt == CLI_PROOF_WITHDRAWN_OR_EDITED;
 }
 
 static bool was_published(const struct store_verdict *verdict)
@@ -174,6 +232,10 @@ static void take_verdicts(struct check *check, size_t claim_index)
     chain->verdict_count = chain->verdicts != NULL ? count : 0;
     for (size_t i = 0; i < chain->verdict_count; i++) {
         take_verdict(check, claim_index, &list[i], &chain->verdicts[i]);
+        if (list[i].finding.is_superseded) {
+            chain->verdicts[i].superseded_by =
+                list[list[i].finding.superseder_index].finding.id;
+        }
     }
     for (size_t i = 0; i < chain->verdict_count; i++) {
         find_other_history(reader, chain, &chain->verdicts[i]);
@@ -241,19 +303,19 @@ static void take_claim(struct check *check, size_t index)
     }
     chain->places = cli_proof_alloc(reader, chain->claim.place_count,
                                     sizeof(*chain->places));
-    for (size_t i = 0; !check->is_summary && chain->places != NULL &&
+    for (size_t i = 0; !reader->is_summary && chain->places != NULL &&
                        i < chain->claim.place_count;
          i++) {
         cli_proof_place(reader, &chain->item, i, &chain->claim.places[i],
                         &chain->places[chain->place_count++]);
     }
-    if (!check->is_summary) {
-        cli_proof_challenges(reader, &record->id, &chain->challenges);
+    if (!reader->is_summary) {
+        cli_proof_challenges(reader, &chain->item, &chain->challenges);
     }
     if (reader->err == ASSAY_OK) {
         take_verdicts(check, index);
     }
-    if (reader->err == ASSAY_OK && !check->is_summary) {
+    if (reader->err == ASSAY_OK && !reader->is_summary) {
         take_sources(reader, chain);
     }
 }
@@ -341,6 +403,22 @@ static bool add_node(struct check *check, const struct assay_record *source,
     return check->reader->err == ASSAY_OK;
 }
 
+static void add_trace(struct cli_proof_reader *reader,
+                      const struct assay_record *record,
+                      struct store_source *source,
+                      const struct store_source *basis)
+{
+    struct store_trace *trace = cli_proof_alloc(reader, 1, sizeof(*trace));
+
+    if (trace != NULL) {
+        *trace = (struct store_trace){.note = cli_proof_note(record),
+                                      .basis = basis,
+                                      .next = source->traces};
+        cli_proof_item(reader, record, &trace->item);
+        source->traces = trace;
+    }
+}
+
 static void add_edges(struct check *check, struct store_source *source)
 {
     const struct assay_proof *proof = check->reader->proof;
@@ -370,6 +448,9 @@ static void add_edges(struct check *check, struct store_source *source)
         check->graph.nodes[from]->reaches[to] = true;
         if (!store_item_is_live(&source->item)) {
             store_source_replace(source, check->graph.nodes[to]->source);
+        } else {
+            add_trace(check->reader, ends.by[i], source,
+                      check->graph.nodes[to]->source);
         }
     }
 }
@@ -406,7 +487,6 @@ static void take_check(struct check *check, const struct assay_id *claim)
     asker.links = &check->links;
     reader->err = assay_joining_find(&asker, claim, &check->joined);
     if (reader->err == ASSAY_OK) {
-
         whole->joined_count = check->joined.count - 1;
         whole->joined =
             cli_proof_alloc(reader, whole->joined_count, sizeof(*whole));
@@ -428,110 +508,87 @@ static void take_check(struct check *check, const struct assay_id *claim)
     assay_buffer_clear(&check->links);
 }
 
-static bool is_direct(const struct check *check,
-                      const struct assay_record *link)
+static bool is_whole_of(const struct store_chain *whole,
+                        const struct assay_record *link)
 {
-    for (size_t i = 0; i < check->joined.count; i++) {
-        if (assay_trace_part(link, &check->joined.claims[i].id) != NULL) {
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        if (assay_trace_part(link, &store_chain_at(whole, i)->item.id) !=
+            NULL) {
             return true;
         }
     }
     return false;
 }
 
-static void take_parts(const struct check *check)
+/* Anybody can sign a link, so readers must know who did. */
+static void add_part(struct cli_proof_reader *reader, struct store_chain *whole,
+                     struct store_chain *part, const struct assay_record *by)
 {
-    struct cli_proof_reader *reader = check->reader;
-    struct store_chain *whole = check->whole;
+    struct store_link *link = &whole->links[whole->link_count++];
+
+    *link = (struct store_link){.relation = ASSAY_REL_PART_OF,
+                                .other = part->item,
+                                .other_text = part->claim.text};
+    cli_proof_item(reader, by, &link->item);
+    whole->parts[whole->part_count++] = part;
+}
+
+/* chains has the whole, and then the parts at all depths, the nearest first. */
+static void link_parts(struct cli_proof_reader *reader,
+                       struct store_chain *chains,
+                       const struct cli_proof_roots *parts, size_t at)
+{
+    struct store_chain *whole = &chains[at];
+    size_t count = 0;
+
+    for (size_t i = at; i < parts->count; i++) {
+        count += is_whole_of(whole, parts->by[i]);
+    }
+    whole->parts = cli_proof_alloc(reader, count, sizeof(struct store_chain *));
+    whole->links = cli_proof_alloc(reader, count, sizeof(*whole->links));
+    for (size_t i = at; reader->err == ASSAY_OK && i < parts->count; i++) {
+        struct store_chain *part = &chains[i + 1];
+
+        if (is_whole_of(whole, parts->by[i])) {
+            add_part(reader, whole, part, parts->by[i]);
+            whole->has_rated_parts |=
+                part->summary.applied.check_count > 0 || part->has_rated_parts;
+        }
+    }
+    reader->needs_full |= at > 0 && count > 0;
+}
+
+enum assay_err cli_proof_check(struct cli_proof_reader *reader,
+                               const struct assay_id *claim,
+                               struct store_check **check_out)
+{
     struct cli_proof_roots parts = {.count = 0};
+    struct assay_joined joined;
 
-    reader->err = cli_proof_parts(reader->proof, &check->joined, &parts);
-    whole->parts =
-        cli_proof_alloc(reader, parts.count, sizeof(struct store_chain *));
-    for (size_t i = 0; reader->err == ASSAY_OK && i < parts.count; i++) {
-        struct check part = {
-            .reader = reader,
-            .whole = cli_proof_alloc(reader, 1, sizeof(*part.whole))};
-
-        if (part.whole == NULL || !is_direct(check, parts.by[i])) {
-            reader->has_more = true;
-            return;
-        }
-        take_check(&part, &parts.list[i]->id);
-        if (reader->err != ASSAY_OK) {
-            return;
-        }
-        store_summary_finish(part.whole);
-        whole->has_rated_parts |= part.whole->summary.applied.check_count > 0;
-        whole->parts[whole->part_count++] = part.whole;
-    }
-}
-
-enum assay_err cli_proof_shown(const struct assay_proof *proof,
-                               struct assay_id *claim_out)
-{
-    struct system_arena arena;
-    struct cli_proof_reader reader = {.proof = proof, .arena = &arena};
-    struct store_chain chain;
-
-    *claim_out = assay_proof_claim(proof)->id;
-    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
-    const enum assay_err err =
-        cli_proof_summary(&reader, claim_out, false, &chain);
-
-    if (err == ASSAY_OK) {
-        *claim_out = store_state_leads_to(&chain)->item.id;
-    }
-    system_arena_clear(&arena);
-    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
-}
-
-enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
-                               struct store_chain *chain_out)
-{
-    struct check check = {.reader = reader, .whole = chain_out};
-    struct assay_id shown;
-
-    *chain_out = (struct store_chain){.as_of_s = STORE_NOW};
-    reader->has_more =
+    reader->needs_full =
         has_takedown(reader->proof) || cli_proof_is_partial(reader->proof);
-    reader->err = cli_proof_shown(reader->proof, &shown);
+    reader->err = cli_proof_joined(reader->proof, claim, &joined);
     if (reader->err == ASSAY_OK) {
-        take_check(&check, &shown);
+        reader->err = cli_proof_parts(reader->proof, &joined, &parts);
     }
-    if (reader->err == ASSAY_OK) {
-        take_parts(&check);
+    struct store_chain *chains =
+        cli_proof_alloc(reader, parts.count + 1, sizeof(*chains));
+
+    for (size_t i = parts.count + 1; reader->err == ASSAY_OK && i-- > 0;) {
+        take_check(&(struct check){.reader = reader, .whole = &chains[i]},
+                   i == 0 ? claim : &parts.list[i - 1]->id);
+        if (reader->err == ASSAY_OK) {
+            link_parts(reader, chains, &parts, i);
+            store_summary_finish(&chains[i]);
+        }
     }
-    if (reader->err == ASSAY_OK) {
-        store_summary_finish(chain_out);
-        reader->err =
-            store_check_of_chain(chain_out, reader->arena, &chain_out->check);
-    }
-    reader->has_more |= reader->err == ASSAY_E_LIMIT;
-    return reader->err == ASSAY_E_LIMIT ? ASSAY_OK : reader->err;
+    return reader->err == ASSAY_OK
+               ? store_check_of_chain(chains, reader->arena, check_out)
+               : reader->err;
 }
 
 bool cli_proof_is_partial(const struct assay_proof *proof)
 {
     return assay_proof_has_id(proof, ASSAY_PROOF_PARTIAL,
                               &assay_proof_claim(proof)->id);
-}
-
-enum assay_err cli_proof_summary(struct cli_proof_reader *reader,
-                                 const struct assay_id *claim,
-                                 bool has_rated_parts,
-                                 struct store_chain *chain_out)
-{
-    struct check check = {
-        .reader = reader, .whole = chain_out, .is_summary = true};
-
-    *chain_out = (struct store_chain){.as_of_s = STORE_NOW,
-                                      .has_rated_parts = has_rated_parts};
-    take_check(&check, claim);
-    if (reader->err == ASSAY_OK) {
-        store_summary_finish(chain_out);
-        reader->err =
-            store_check_of_chain(chain_out, reader->arena, &chain_out->check);
-    }
-    return reader->err;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "proof_items.h"
 
+#include "folder.h"
 #include "proof_roots.h"
 #include "protocol/kind_row.h"
 #include "protocol/rules/overtaken.h"
@@ -10,7 +11,7 @@
  * small proof could otherwise take gigabytes. */
 #define MEMORY_MAX (64 << 20)
 
-static struct assay_bytes note_of(const struct assay_record *record)
+struct assay_bytes cli_proof_note(const struct assay_record *record)
 {
     struct assay_note note;
 
@@ -46,20 +47,61 @@ static enum assay_err add_history(const struct assay_proof *proof,
     if (err == ASSAY_OK) {
         item->retracted_by = retraction.id;
         item->retracted_s = retraction.payload.time_s;
-        item->retract_reason = note_of(&retraction);
+        item->retract_reason = cli_proof_note(&retraction);
     }
     return err;
 }
 
-static enum store_place_state state_of(const struct store_place *place,
-                                       const struct assay_passage *passage)
+static enum store_place_state state_of(const struct store_place *place)
 {
+    const struct assay_passage *passage = place->passage;
+
     if (!place->place.has_capture) {
         return STORE_PLACE_URL_ONLY;
     }
     return passage != NULL && passage->state == ASSAY_PASSAGE_FOUND
                ? STORE_PLACE_FOUND
                : STORE_PLACE_UNCHECKED;
+}
+
+static void take_page_words(struct cli_proof_reader *reader,
+                            struct store_place *place)
+{
+    struct assay_buffer words = {0};
+
+    cli_folder_add_page_words(*reader->folder, reader->proof, &place->place,
+                              &words);
+    uint8_t *copy = cli_proof_alloc(reader, words.len, 1);
+
+    if (copy != NULL && words.len > 0) {
+        memcpy(copy, words.data, words.len);
+        place->page_words = (struct assay_bytes){copy, words.len};
+    }
+    assay_buffer_clear(&words);
+}
+
+/* The newest note with which the team that is objected to carries it. */
+static void take_answer(struct cli_proof_reader *reader,
+                        const struct store_item *objected,
+                        struct store_reply *reply)
+{
+    const struct assay_record *carry = NULL;
+    struct store_item item = {};
+    uint64_t cursor = 0;
+
+    while (reader->err == ASSAY_OK &&
+           (carry = cli_proof_next_on(reader->proof, &reply->item.id,
+                                      ASSAY_KIND_CARRY, &cursor)) != NULL) {
+        cli_proof_item(reader, carry, &item);
+        if (store_item_is_live(&item) &&
+            store_items_share_team(&item, objected) &&
+            cli_proof_note(carry).len > 0 &&
+            (reply->answer == NULL ||
+             carry->payload.time_s >= reply->answer->record.payload.time_s)) {
+            reply->answer = item.row;
+            reply->answer_text = cli_proof_note(carry);
+        }
+    }
 }
 
 /* Without a successor, a source that was taken back is in doubt. */
@@ -179,6 +221,7 @@ void cli_proof_item(struct cli_proof_reader *reader,
                                     .row = row,
                                     .validity = item.validity,
                                     .team_name = item.team_name,
+                                    .member_name = item.member_name,
                                     .signature = STORE_SIGNATURE_GOOD,
                                     .body = body_of(&item),
                                     .is_retracted = item.is_retracted,
@@ -189,6 +232,9 @@ void cli_proof_item(struct cli_proof_reader *reader,
         assay_overtaken_find(assay_proof_view(reader->proof),
                              assay_proof_validity(reader->proof), record,
                              &(struct assay_id){{0}}) == ASSAY_OK;
+    if (item_out->is_overtaken && record->payload.kind == ASSAY_KIND_VERDICT) {
+        item_out->version = STORE_VERSION_OVERTAKEN;
+    }
 }
 
 void cli_proof_place(struct cli_proof_reader *reader,
@@ -200,9 +246,11 @@ void cli_proof_place(struct cli_proof_reader *reader,
         place->has_capture ? assay_proof_find(reader->proof, &place->capture)
                            : NULL;
 
-    *place_out = (struct store_place){.place = *place, .sight = ASSAY_SEEN};
-    place_out->state = state_of(
-        place_out, assay_passages_find(reader->passages, &quoting->id, index));
+    *place_out = (struct store_place){
+        .place = *place,
+        .sight = ASSAY_SEEN,
+        .passage = assay_passages_find(reader->passages, &quoting->id, index)};
+    place_out->state = state_of(place_out);
     if (capture == NULL || capture->payload.kind != ASSAY_KIND_CAPTURE) {
         return;
     }
@@ -215,22 +263,26 @@ void cli_proof_place(struct cli_proof_reader *reader,
         reader->err =
             assay_capture_read(capture->body, &place_out->about, NULL);
     }
+    if (reader->folder != NULL) {
+        take_page_words(reader, place_out);
+    }
 }
 
 void cli_proof_challenges(struct cli_proof_reader *reader,
-                          const struct assay_id *on,
+                          const struct store_item *on,
                           struct store_replies *replies_out)
 {
-    const size_t count = count_objections(reader->proof, on);
+    const size_t count = count_objections(reader->proof, &on->id);
     struct store_reply *list = cli_proof_alloc(reader, count, sizeof(*list));
-    struct objections objections = {.proof = reader->proof, .on = on};
+    struct objections objections = {.proof = reader->proof, .on = &on->id};
 
     for (size_t i = 0; list != NULL && i < count; i++) {
         const struct assay_record *record = next_objection(&objections);
 
         cli_proof_item(reader, record, &list[i].item);
-        list[i].text = note_of(record);
+        list[i].text = cli_proof_note(record);
         list[i].is_accepted = true;
+        take_answer(reader, on, &list[i]);
     }
     *replies_out = (struct store_replies){.list = list, .count = count};
 }
@@ -251,7 +303,7 @@ void cli_proof_source(struct cli_proof_reader *reader,
     source->is_accepted = true;
     source->is_check =
         source->source.check.desk.len > 0 && store_item_is_live(&source->item);
-    cli_proof_challenges(reader, &record->id, &source->challenges);
+    cli_proof_challenges(reader, &source->item, &source->challenges);
     if (reader->err == ASSAY_OK) {
         find_doubt(reader, record, source);
     }

@@ -4,6 +4,17 @@
 #include "protocol/rules/publication.h"
 #include "protocol/rules/retraction.h"
 
+static bool has(const struct cli_proof_roots *roots,
+                const struct assay_record *record)
+{
+    for (size_t i = 0; i < roots->count; i++) {
+        if (roots->list[i] == record) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_live(const struct assay_proof *proof,
                     const struct assay_record *record)
 {
@@ -19,8 +30,7 @@ static void add(struct cli_proof_roots *roots,
                 const struct assay_record *by)
 {
     if (record != NULL && record->payload.kind == kind &&
-        roots->count < CLI_PROOF_ROOTS_MAX &&
-        !cli_proof_roots_have(roots, record)) {
+        roots->count < CLI_PROOF_ROOTS_MAX && !has(roots, record)) {
         roots->by[roots->count] = by;
         roots->list[roots->count++] = record;
     }
@@ -314,18 +324,6 @@ void cli_proof_traces(const struct assay_proof *proof,
     add_traced(proof, source, NULL, bases);
 }
 
-void cli_proof_bases(const struct assay_proof *proof,
-                     const struct assay_record *source,
-                     struct cli_proof_roots *bases)
-{
-    const size_t known_count = bases->count;
-
-    add(bases, source, ASSAY_KIND_SOURCE, NULL);
-    for (size_t i = known_count; i < bases->count; i++) {
-        add_traced(proof, bases->list[i], NULL, bases);
-    }
-}
-
 enum assay_err cli_proof_parts(const struct assay_proof *proof,
                                const struct assay_joined *whole,
                                struct cli_proof_roots *parts)
@@ -359,38 +357,4 @@ enum assay_err cli_proof_joined(const struct assay_proof *proof,
     const struct assay_asker asker = cli_proof_asker(proof);
 
     return assay_joining_find(&asker, claim, joined_out);
-}
-
-bool cli_proof_roots_have(const struct cli_proof_roots *roots,
-                          const struct assay_record *record)
-{
-    for (size_t i = 0; i < roots->count; i++) {
-        if (roots->list[i] == record) {
-            return true;
-        }
-    }
-    return false;
-}
-
-enum assay_err cli_proof_has_rated_parts(const struct assay_proof *proof,
-                                         const struct assay_id *claim,
-                                         bool *has_out)
-{
-    struct cli_proof_roots parts = {.count = 0};
-    struct assay_joint joint = {.check_count = 0};
-    struct assay_joined joined;
-    enum assay_err err = cli_proof_joined(proof, claim, &joined);
-
-    if (err == ASSAY_OK) {
-        err = cli_proof_parts(proof, &joined, &parts);
-    }
-    for (size_t i = 0;
-         err == ASSAY_OK && joint.check_count == 0 && i < parts.count; i++) {
-        err = cli_proof_joined(proof, &parts.list[i]->id, &joined);
-        if (err == ASSAY_OK) {
-            err = assay_proof_joint_up_to_date(proof, &joined, &joint);
-        }
-    }
-    *has_out = joint.check_count > 0;
-    return err;
 }

@@ -44,11 +44,6 @@ void cli_proof_traces(const struct assay_proof *proof,
                       const struct assay_record *source,
                       struct cli_proof_roots *bases);
 
-/* Lists a source, and then all that it rests on, the nearest first. */
-void cli_proof_bases(const struct assay_proof *proof,
-                     const struct assay_record *source,
-                     struct cli_proof_roots *bases);
-
 /* Lists the parts of joined claims, at all depths, in their current wordings.
  */
 ASSAY_MUST_CHECK
@@ -62,15 +57,6 @@ ASSAY_MUST_CHECK
 enum assay_err cli_proof_joined(const struct assay_proof *proof,
                                 const struct assay_id *claim,
                                 struct assay_joined *joined_out);
-
-bool cli_proof_roots_have(const struct cli_proof_roots *roots,
-                          const struct assay_record *record);
-
-/* Whether a part of a claim, at any depth, has a rating. ASSAY_E_NOMEM. */
-ASSAY_MUST_CHECK
-enum assay_err cli_proof_has_rated_parts(const struct assay_proof *proof,
-                                         const struct assay_id *claim,
-                                         bool *has_out);
 
 /* Whether the desk of a source may have entered it again. */
 bool cli_proof_has_later_version(const struct assay_proof *proof,

@@ -7,7 +7,7 @@
 #include <stdio.h>
 
 struct tally {
-    const struct store_chain *chain; /* NULL: any claim counts. */
+    const struct store_check *check; /* NULL: any claim counts. */
     struct cli_undecided undecided;
 };
 
@@ -18,8 +18,8 @@ static void count(void *context, const struct store_undecided *found)
     char missing[ASSAY_ID_TEXT_MAX];
     char claim[ASSAY_ID_TEXT_MAX];
 
-    if ((tally->chain != NULL &&
-         !store_chain_has(tally->chain, &found->claim)) ||
+    if ((tally->check != NULL &&
+         !store_check_has(tally->check, &found->claim)) ||
         undecided->count++ > 0) {
         return;
     }
@@ -35,7 +35,7 @@ static void count(void *context, const struct store_undecided *found)
 enum assay_err cli_undecided_find(struct store_ledger *ledger,
                                   struct cli_undecided *undecided_out)
 {
-    struct tally tally = {.chain = NULL};
+    struct tally tally = {.check = NULL};
     struct store_view *view = NULL;
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
@@ -58,9 +58,9 @@ void cli_undecided_warn(const struct cli_undecided *undecided)
 }
 
 void cli_undecided_warn_of(struct store_view *view,
-                           const struct store_chain *chain)
+                           const struct store_check *check)
 {
-    struct tally tally = {.chain = chain};
+    struct tally tally = {.check = check};
 
     if (store_undecided_each(view, count, &tally) == ASSAY_OK) {
         cli_undecided_warn(&tally.undecided);

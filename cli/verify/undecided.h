@@ -6,7 +6,7 @@
 #ifndef ASSAY_CLI_VERIFY_UNDECIDED_H
 #define ASSAY_CLI_VERIFY_UNDECIDED_H
 
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 #include "store/teams/undecided.h"
 
 #define CLI_UNDECIDED_SIZE 512
@@ -28,6 +28,6 @@ void cli_undecided_warn(const struct cli_undecided *undecided);
 
 /* The same for the claims of a chain. */
 void cli_undecided_warn_of(struct store_view *view,
-                           const struct store_chain *chain);
+                           const struct store_check *check);
 
 #endif

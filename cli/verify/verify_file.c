@@ -10,8 +10,6 @@
 #include "present/json/check.h"
 #include "receipts.h"
 #include "scratch.h"
-#include "store/chain/chain.h"
-#include "store/fact_check/state.h"
 #include "store/lists.h"
 #include "store/presented/read.h"
 #include "store/transfer/transfer.h"
@@ -168,76 +166,57 @@ static enum assay_err find_teams(struct store_view *view,
 
 /* The chain is that of the wording to which the claim leads. */
 static void write_standing(struct cli_term *term, const struct assay_id *claim,
-                           const struct store_chain *chain)
+                           const struct store_check *check)
 {
     cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, claim->hash, 0);
-    if (!assay_id_equal(claim, &chain->item.id)) {
+    if (!assay_id_equal(claim, &check->item->id)) {
         cli_put(term, CLI_PLAIN, ", now ");
-        cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, chain->item.id.hash, 0);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, check->item->id.hash, 0);
     }
     cli_put(term, CLI_PLAIN, ": ");
-    cli_check_state_words(term, CLI_BOLD, chain);
-    if (chain->joined_count > 0) {
+    cli_check_state_words(term, CLI_BOLD, check);
+    if (check->statement_count > 1) {
         cli_putf(term, CLI_PLAIN, ", over %zu joined claims",
-                 chain->joined_count + 1);
+                 check->statement_count);
     }
-    if (chain->claim.text.data != NULL) {
+    if (check->claim->text.data != NULL) {
         cli_put(term, CLI_PLAIN, ". The claim: ");
         cli_claim_put(
-            term, &(struct cli_claim_words){.words.text = chain->claim.text});
+            term, &(struct cli_claim_words){.words.text = check->claim->text});
     }
     cli_end(term);
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_verdict *verdict = &chain->verdicts[i];
+    for (size_t i = 0; i < check->current.count; i++) {
+        const struct store_item *verdict = &check->current.list[i]->item;
 
-        if (verdict->is_latest) {
-            cli_node_begin(term, i + 1 == chain->standing.current_count);
-            cli_put(term, CLI_BOLD, assay_rating_name(verdict->verdict.rating));
-            cli_rating_word(term, verdict->item.rating, verdict->item.word);
-            cli_review_mark(term, &verdict->item.review);
-            cli_put(term, CLI_PLAIN, " by ");
-            cli_put_text(term, CLI_PLAIN, verdict->item.team_name, CLI_LINE);
-            cli_end(term);
-            cli_node_end(term);
-        }
+        cli_node_begin(term, i + 1 == check->current.count);
+        cli_put(term, CLI_BOLD, assay_rating_name(verdict->rating));
+        cli_rating_word(term, verdict->rating, verdict->word);
+        cli_review_mark(term, &verdict->review);
+        cli_put(term, CLI_PLAIN, " by ");
+        cli_put_team(term, CLI_PLAIN, verdict);
+        cli_node_end(term);
     }
 }
 
-static void add_standing(struct output *output, const struct store_chain *chain,
-                         const struct store_chain *shown)
+static void add_standing(struct output *output, const struct store_check *check,
+                         const struct store_check *shown)
 {
     struct fmt_doc *doc = &output->doc;
     json_t *object = fmt_doc_object(doc);
 
-    fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, chain->item.id.hash);
-    fmt_doc_put_text(doc, object, "text", chain->claim.text);
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, check->item->id.hash);
+    fmt_doc_put_text(doc, object, "text", check->claim->text);
     fmt_doc_put(doc, object, "standing",
-                present_standing_json(doc, &chain->standing));
+                present_standing_json(doc, &check->statements->standing));
     fmt_doc_put(doc, object, "joint_standing",
-                chain->has_too_many_joined
+                check->has_too_many_joined
                     ? json_null()
-                    : present_joint_json(doc, &chain->joint));
+                    : present_joint_json(doc, &check->joint));
     fmt_doc_put_word(doc, object, "check_state",
-                     store_state_name(chain->state));
-    fmt_doc_put(doc, object, "lead", present_lead_json(doc, chain->check));
-    present_check_put(doc, object, chain->check, shown->check);
+                     store_state_name(check->state));
+    fmt_doc_put(doc, object, "lead", present_lead_json(doc, check));
+    present_check_put(doc, object, check, shown);
     fmt_doc_add(doc, output->claims, object);
-}
-
-static enum assay_err present_chain(struct store_view *view,
-                                    struct store_ledger *ledger,
-                                    const struct assay_id *claim,
-                                    const struct store_check_options *options,
-                                    struct store_chain **chain_out)
-{
-    struct store_check *check = NULL;
-    const enum assay_err err =
-        store_chain_walk(view, ledger, claim, options, chain_out);
-
-    return err == ASSAY_OK
-               ? store_check_of_chain(*chain_out, store_chain_arena(*chain_out),
-                                      &check)
-               : err;
 }
 
 static enum assay_err tell_claim(struct output *output,
@@ -246,23 +225,29 @@ static enum assay_err tell_claim(struct output *output,
                                  const struct store_check_options *options,
                                  const struct assay_id *claim)
 {
-    struct store_chain *chain = NULL;
-    struct store_chain *later = NULL;
-    enum assay_err err = present_chain(view, ledger, claim, options, &chain);
+    const struct store_viewer examiner = {.view = view,
+                                          .desk = options->desk,
+                                          .teams = options->own_teams,
+                                          .team_count = options->own_team_count,
+                                          .ledger = ledger,
+                                          .is_examiner = true};
+    struct store_check *check = NULL;
+    struct store_check *later = NULL;
+    enum assay_err err = store_check_read(&examiner, claim, options, &check);
 
-    if (err == ASSAY_OK && store_state_leads_to(chain) != chain) {
-        err = present_chain(view, ledger, &store_state_leads_to(chain)->item.id,
-                            options, &later);
+    if (err == ASSAY_OK && check->leads_to != check->statements) {
+        err = store_check_read(&examiner, &check->leads_to->item->id, options,
+                               &later);
     }
-    const struct store_chain *shown = later != NULL ? later : chain;
+    const struct store_check *shown = later != NULL ? later : check;
 
     if (err == ASSAY_OK && output->document == NULL) {
         write_standing(&output->term, claim, shown);
     } else if (err == ASSAY_OK) {
-        add_standing(output, chain, shown);
+        add_standing(output, check, shown);
     }
-    store_chain_free(later);
-    store_chain_free(chain);
+    store_check_free(later);
+    store_check_free(check);
     return err;
 }
 

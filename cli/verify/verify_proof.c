@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "../chain/chain.h"
 #include "../interrupt.h"
-#include "../render/brief.h"
 #include "../render/json.h"
 #include "../report.h"
 #include "ask.h"
@@ -18,9 +18,7 @@
 #include "present/json/chain.h"
 #include "present/json/check.h"
 #include "present/json/fields.h"
-#include "proof_chain.h"
-#include "proof_roots.h"
-#include "store/fact_check/state.h"
+#include "proof_text.h"
 #include "store/transfer/transfer.h"
 #include "system/files.h"
 #include "verify.h"
@@ -166,114 +164,113 @@ static void write_limits(struct cli_term *term, const struct assay_proof *proof)
     cli_end(term);
 }
 
-static enum cli_exit tell_people(struct checking *checking)
+static void write_full(struct cli_term *term, struct checking *checking,
+                       const struct cli_bodiless *bodiless,
+                       const struct cli_proof_reader *reader,
+                       const struct store_check *check)
 {
     const struct assay_proof *proof = checking->proof;
-    struct cli_bodiless bodiless;
-    struct cli_term term;
-    enum assay_err err = cli_bodiless_of_proof(proof, &bodiless);
 
-    if (err != ASSAY_OK) {
-        return cli_report_err("the proof", err, NULL);
-    }
-    cli_term_open(&term, stdout, NULL);
-    cli_passages_write_changed(&term, proof, &checking->passages);
-    write_counts(&term, proof, &bodiless);
+    cli_passages_write_changed(term, proof, &checking->passages);
+    write_counts(term, proof, bodiless);
     if (checking->opinion.omissions.len > 0) {
-        cli_verify_mark(&term, CLI_STEP_BAD);
-        cli_put(&term, CLI_BAD,
+        cli_verify_mark(term, CLI_STEP_BAD);
+        cli_put(term, CLI_BAD,
                 "Other rooms have records that it lacks. What follows is "
                 "judged with all records together.");
-        cli_end(&term);
-        cli_gap_line(&term);
+        cli_end(term);
+        cli_gap_line(term);
     }
-    err = cli_proof_tell(&term, judged(checking), &checking->passages,
-                         checking->folder);
-    cli_receipts_write(&checking->receipts, &term);
+    cli_proof_write(term, reader, check);
+    cli_receipts_write(&checking->receipts, term);
     if (checking->folder >= 0 || checking->is_fetched ||
         checking->receipts.entries.len > 0) {
-        write_teams(&term, proof);
+        write_teams(term, proof);
     }
     if (checking->folder >= 0) {
-        write_folder(&term, checking);
+        write_folder(term, checking);
     }
     if (cli_verify_asks(checking->args)) {
-        cli_opinion_write(&checking->opinion, &checking->receipts, &term);
+        cli_opinion_write(&checking->opinion, &checking->receipts, term);
     } else {
-        write_limits(&term, proof);
+        write_limits(term, proof);
     }
-    cli_term_close(&term);
-    return err == ASSAY_OK ? cli_report_output()
-                           : cli_report_err("the proof", err, NULL);
 }
 
-static enum assay_err write_brief(const struct store_chain *chain)
+static void write_brief(struct cli_term *term, const struct store_check *check)
 {
-    struct cli_term term;
-
-    cli_term_open(&term, stdout, NULL);
-    const enum assay_err err = cli_brief_write(&term, chain, ASSAY_BYTES_NONE);
-
-    cli_put(&term, CLI_WARN, "\u25cb ");
+    cli_chain_write(
+        term, check,
+        &(struct cli_chain_form){.is_brief = true, .is_of_proof = true});
+    cli_put(term, CLI_WARN, "\u25cb ");
     cli_put(
-        &term, CLI_PLAIN,
+        term, CLI_PLAIN,
         "This is one room's proof. It may lack newer records (--ask asks "
         "others), and desks choose their own names (--full has their ids).");
-    cli_term_close(&term);
-    return err;
 }
 
 /* What the short chain has no words for is told in full. */
-static enum cli_exit tell_briefly(struct checking *checking)
+static bool fits_brief(const struct checking *checking,
+                       const struct cli_proof_reader *reader)
 {
-    struct system_arena arena;
-    struct cli_proof_reader reader = {.proof = checking->proof,
-                                      .passages = &checking->passages,
-                                      .arena = &arena};
-    struct store_chain chain;
-
-    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
-    enum assay_err err = cli_proof_chain(&reader, &chain);
-    const bool fits = !reader.has_more && !has_fault(checking) &&
+    const bool fits = !reader->needs_full && !reader->is_summary &&
+                      !has_fault(checking) &&
                       !cli_receipts_have_late(&checking->receipts);
 
-    if (err == ASSAY_OK && fits) {
-        err = write_brief(&chain);
+    if (!fits) {
+        cli_note("The short chain can't show all of this proof, so here it is "
+                 "in full.");
+    }
+    return fits;
+}
+
+static enum cli_exit tell_people(struct checking *checking)
+{
+    struct system_arena arena;
+    struct cli_proof_reader reader = {
+        .proof = judged(checking),
+        .passages = &checking->passages,
+        .arena = &arena,
+        .folder = checking->folder >= 0 ? &checking->folder : NULL};
+    struct store_check *check = NULL;
+    struct cli_bodiless bodiless;
+    struct cli_term term;
+    enum assay_err err = cli_bodiless_of_proof(checking->proof, &bodiless);
+
+    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
+    if (err == ASSAY_OK) {
+        err = cli_proof_shown(&reader, &check);
+    }
+    if (err == ASSAY_OK) {
+        cli_term_open(&term, stdout, NULL);
+        if (checking->is_brief && fits_brief(checking, &reader)) {
+            write_brief(&term, check);
+        } else {
+            write_full(&term, checking, &bodiless, &reader, check);
+        }
+        cli_term_close(&term);
     }
     system_arena_clear(&arena);
-    if (err != ASSAY_OK) {
-        return cli_report_err("the proof", err, NULL);
-    }
-    if (fits) {
-        return cli_report_output();
-    }
-    cli_note(
-        "The short chain can't show all of this proof, so here it is in full.");
-    return tell_people(checking);
+    return err == ASSAY_OK ? cli_report_output()
+                           : cli_report_err("the proof", err, NULL);
 }
 
 static enum assay_err put_check(struct fmt_doc *doc, json_t *object,
                                 struct cli_proof_reader *reader)
 {
-    const struct assay_id *claim = &assay_proof_claim(reader->proof)->id;
-    struct store_chain chain;
-    struct store_chain shown;
-    bool has_rated_parts = false;
+    struct store_check *check = NULL;
+    struct store_check *shown = NULL;
     enum assay_err err =
-        cli_proof_has_rated_parts(reader->proof, claim, &has_rated_parts);
+        cli_proof_check(reader, &assay_proof_claim(reader->proof)->id, &check);
 
     if (err == ASSAY_OK) {
-        err = cli_proof_summary(reader, claim, has_rated_parts, &chain);
-    }
-    if (err == ASSAY_OK) {
-        err = cli_proof_summary(reader, &store_state_leads_to(&chain)->item.id,
-                                has_rated_parts, &shown);
+        err = cli_proof_check(reader, &check->leads_to->item->id, &shown);
     }
     if (err == ASSAY_OK) {
         fmt_doc_put_word(doc, object, "check_state",
-                         store_state_name(chain.state));
-        fmt_doc_put(doc, object, "lead", present_lead_json(doc, chain.check));
-        present_check_put(doc, object, chain.check, shown.check);
+                         store_state_name(check->state));
+        fmt_doc_put(doc, object, "lead", present_lead_json(doc, check));
+        present_check_put(doc, object, check, shown);
     }
     return err;
 }
@@ -312,7 +309,8 @@ static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
     struct assay_proof_verdict *verdicts = NULL;
     struct assay_standing_result standing;
     struct system_arena arena;
-    struct cli_proof_reader reader = {.proof = proof, .arena = &arena};
+    struct cli_proof_reader reader = {
+        .proof = proof, .arena = &arena, .is_summary = true};
     struct assay_joined joined;
     struct assay_joint joint;
     size_t count = 0;
@@ -463,8 +461,7 @@ static enum cli_exit tell_sound(struct checking *checking, bool is_json)
     if (code == CLI_DONE && is_json) {
         code = print_json(checking, &(struct assay_fault){0, ""}, ASSAY_OK);
     } else if (code == CLI_DONE) {
-        code =
-            checking->is_brief ? tell_briefly(checking) : tell_people(checking);
+        code = tell_people(checking);
     }
     if (code != CLI_DONE) {
         return code;

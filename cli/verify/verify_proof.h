@@ -31,12 +31,4 @@ enum cli_exit cli_verify_page(const struct fmt_claim_page *page,
 /* Whether a second opinion is wanted. */
 bool cli_verify_asks(const struct cli_args *args);
 
-/* What it proves, for people. folder has its saved files, or is -1.
- * ASSAY_E_NOMEM is the only error. */
-ASSAY_MUST_CHECK
-enum assay_err cli_proof_tell(struct cli_term *term,
-                              const struct assay_proof *proof,
-                              const struct assay_passages *passages,
-                              int folder);
-
 #endif

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../render/record_text.h"
-#include "../render/render_tree.h"
+#include "../render/state.h"
 #include "../report.h"
 #include "formats/text/display.h"
 #include "present/json/record.h"
 #include "protocol/key.h"
 #include "protocol/kinds/body.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/chain/version.h"
 #include "store/log.h"
 #include "system/message.h"
@@ -365,7 +365,7 @@ static enum assay_err verify_for_people(struct verifier *verifier,
     cli_end(term);
     err = check_all(verifier, item);
     if (err == ASSAY_OK) {
-        cli_render_state(term, item, 0);
+        cli_render_state(term, item);
         cli_record_current(term, verifier->view, item);
     }
     cli_term_close(term);

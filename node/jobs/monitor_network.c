@@ -4,7 +4,7 @@
 #include "formats/text/shell.h"
 #include "formats/url/split.h"
 #include "present/desk/follows.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/dialled.h"
 #include "store/teams/hosted.h"
 #include "store/teams/known_nodes.h"

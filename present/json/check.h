@@ -7,7 +7,7 @@
 #define ASSAY_PRESENT_JSON_CHECK_H
 
 #include "formats/text/json_writer.h"
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 /* An entry of "verdicts". The item's author is known. */
 json_t *present_check_verdict(struct fmt_doc *doc,

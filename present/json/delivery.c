@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "delivery.h"
 
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 
 static json_t *json_of_desk(struct fmt_doc *doc, struct store_view *view,
                             const struct store_desk_delivery *desk)

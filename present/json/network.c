@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "network.h"
 
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/keys/node_key.h"
 #include "store/log.h"
 #include "store/teams/known_nodes.h"

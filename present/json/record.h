@@ -7,7 +7,7 @@
 #define ASSAY_PRESENT_JSON_RECORD_H
 
 #include "formats/text/json_stream.h"
-#include "store/chain/chain.h"
+#include "store/chain/evidence.h"
 
 /* A record in brief: what it is, who signed it, and what was found out about
  * it. Its id alone where it is not held. */

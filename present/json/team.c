@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "team.h"
 
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/grants.h"
 #include "store/teams/profile.h"
 #include "store/teams/texts.h"

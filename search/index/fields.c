@@ -5,7 +5,7 @@
 #include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/markup.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 
 /* A thick book. Each hit on a page reads its text again. */
 #define PAGE_TEXT_MAX ((size_t)4 * 1024 * 1024)

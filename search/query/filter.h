@@ -56,7 +56,7 @@ bool search_filter_has_date(const struct search_filter *filter,
                             uint64_t date_s);
 
 /* Walks a claim's chain, whatever the filters. Leaves NULL for a claim that the
- * asker doesn't get. The errors of store_chain_walk. */
+ * asker doesn't get. The errors of store_check_read. */
 ASSAY_MUST_CHECK
 enum assay_err search_filter_walk(struct search_filter *filter,
                                   const struct assay_id *claim,
@@ -77,7 +77,7 @@ uint64_t search_filter_pass(const struct search_filter *filter,
                             struct search_hit *hit);
 
 /* Makes a hit of a claim that a search has listed; clear it in any case.
- * ASSAY_E_NOT_FOUND, and the errors of store_chain_walk. */
+ * ASSAY_E_NOT_FOUND, and the errors of store_check_read. */
 ASSAY_MUST_CHECK
 enum assay_err search_hit_read(struct store_view *view,
                                const struct search_asker *asker,

@@ -112,6 +112,7 @@ struct store_event {
     const struct store_version *version; /* NULL unless it is a verdict's. */
     /* Of a presented notice: the verdict whose rating it took; or NULL. */
     const struct store_item *was;
+    bool is_uncounted; /* In a presented history: its team doesn't count. */
 };
 
 /* Where a verdict stands in a presented check. */
@@ -167,7 +168,8 @@ struct store_verdict {
     /* In a presented check: */
     const struct store_statement *on;
     enum store_section section;
-    bool is_current; /* Its desk has not replaced it or taken it back. */
+    bool is_past; /* Its desk has replaced or retracted it, on any wording. */
+    bool is_current; /* It is the latest, and not past. */
     bool counts;     /* In the joint standing. */
     bool is_beside;  /* It is given with the check's words, counted or not. */
     bool is_related; /* It counts, but is given only with its own statement. */
@@ -195,6 +197,13 @@ static inline bool store_verdict_is_repeat(const struct store_verdict *verdict)
     return verdict->part == ASSAY_PART_REPEAT;
 }
 
+/* Whether it would count if readers could get it. */
+static inline bool
+store_verdict_is_withheld(const struct store_verdict *verdict)
+{
+    return verdict->part == ASSAY_PART_WITHHELD;
+}
+
 /* The version whose author and approvers have the credit for a verdict. */
 static inline const struct store_verdict *
 store_verdict_credit(const struct store_verdict *verdict)
@@ -209,8 +218,10 @@ struct store_link {
     struct store_item other; /* The other claim. */
     struct assay_bytes other_text;
     struct assay_bytes note;
-    /* In a presented check: it holds, and leads to no part or joined claim. */
-    bool is_listed;
+
+    /* In a presented check: */
+    bool leads_to_part;
+    bool is_listed; /* It holds, and leads to no part or joined claim. */
 };
 
 /* A field that the claim's desk has changed in its newest wording. */

@@ -152,6 +152,8 @@ struct store_pdf_check {
     const char *problem; /* Static; why it has not. */
 };
 
+struct assay_passage;
+
 /* A place with what was found there. */
 struct store_place {
     struct assay_place place;
@@ -171,6 +173,9 @@ struct store_place {
     /* What the source shows, if the signed words lack its markup. */
     struct assay_bytes page_words;
     bool is_across_rows; /* The quote joins different rows of a PDF's table. */
+
+    /* Of a proof: the text around the quote, which it may lack. */
+    const struct assay_passage *passage;
 
     struct assay_bytes own_title; /* What a source calls it; may be none. */
 };

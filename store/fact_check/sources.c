@@ -86,9 +86,6 @@ bool store_source_next(struct store_source_walk *walk)
         if (!next_of_any_stance(walk)) {
             walk->stance_index++;
         } else if (walk->source->source.stance == stances[walk->stance_index] &&
-                   (walk->citing == NULL ||
-                    assay_record_names(walk->citing, ASSAY_REL_CITES,
-                                       &walk->source->item.id)) &&
                    !came_before(walk) && !is_outdated_copy(walk)) {
             return true;
         }

@@ -8,10 +8,9 @@
 #include "../chain/chain.h"
 
 /* Goes through the sources of joined claims by stance, each once. Begin with
- * whole, citing and zeros. */
+ * whole and zeros. */
 struct store_source_walk {
     const struct store_chain *whole;
-    const struct assay_record *citing; /* Only its sources; NULL for all. */
     const struct store_source *source;
     size_t stance_index;
     size_t chain_index;

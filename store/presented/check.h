@@ -267,6 +267,9 @@ struct store_check {
 /* "replaced", "withdrawn", "rated" and so on; static and stable. */
 const char *store_state_name(enum store_state state);
 
+/* Why no rating is given, in English; NULL where the standing says enough. */
+const char *store_state_reason(enum store_state state);
+
 /* Whether a claim is the check's own or a joined one. */
 bool store_check_has(const struct store_check *check,
                      const struct assay_id *claim);

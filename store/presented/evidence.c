@@ -174,13 +174,13 @@ static struct store_sources sources_of(struct store_presenting *it)
     return keep_sources(it, &list);
 }
 
-static bool is_listed(const struct store_chain *whole,
-                      const struct store_link *link)
+static void judge_link(const struct store_chain *whole, struct store_link *link)
 {
-    return store_item_is_live(&link->item) && link->other_text.len > 0 &&
-           link->relation != ASSAY_REL_APART &&
-           !store_chain_links_part(whole, link) &&
-           !store_chain_has(whole, &link->other.id);
+    link->leads_to_part = store_chain_links_part(whole, link);
+    link->is_listed =
+        store_item_is_live(&link->item) && link->other_text.len > 0 &&
+        link->relation != ASSAY_REL_APART && !link->leads_to_part &&
+        !store_chain_has(whole, &link->other.id);
 }
 
 void store_present_evidence(struct store_presenting *it)
@@ -207,6 +207,6 @@ void store_present_evidence(struct store_presenting *it)
         take_of_source(it, whole->traced[i]);
     }
     for (size_t i = 0; i < whole->link_count; i++) {
-        whole->links[i].is_listed = is_listed(whole, &whole->links[i]);
+        judge_link(whole, &whole->links[i]);
     }
 }

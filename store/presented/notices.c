@@ -7,7 +7,11 @@
 
 static void add_event(void *history, const struct store_event *event)
 {
-    SYSTEM_ARRAY_ADD(history, *event);
+    struct store_event ours = *event;
+
+    ours.is_uncounted =
+        event->version != nullptr && !event->version->verdict->is_accepted;
+    SYSTEM_ARRAY_ADD(history, ours);
 }
 
 static struct store_event event_of(const struct store_version *version)
@@ -37,8 +41,8 @@ static void take_changes(struct store_presenting *it)
 
         if (event->kind >= STORE_EVENT_CHANGED &&
             event->kind <= STORE_EVENT_RETRACTED &&
-            event->version->is_of_check &&
-            event->version->verdict->is_accepted && is_listed(it, event)) {
+            event->version->is_of_check && !event->is_uncounted &&
+            is_listed(it, event)) {
             SYSTEM_ARRAY_ADD(&changes, *event);
             last_s = event->time_s > last_s ? event->time_s : last_s;
         }

@@ -92,6 +92,10 @@ static enum assay_err walk(const struct store_viewer *viewer,
                            const struct store_check_options *options,
                            struct store_chain **chain_out)
 {
+    if (viewer->is_examiner) {
+        return store_chain_walk(viewer->view, viewer->ledger, claim, options,
+                                chain_out);
+    }
     if (viewer->is_export) {
         return store_own_chain(viewer->view, claim, viewer->desk, chain_out);
     }

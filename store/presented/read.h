@@ -36,6 +36,9 @@ struct store_viewer {
     /* In place of either: whoever reads what the desk exports. They get its own
      * check as a list has it, without drafts and other desks' verdicts. */
     bool is_export;
+    /* In place of any: somebody who examines a file of records. Takedowns keep
+     * nothing from them. */
+    bool is_examiner;
 };
 
 /*

@@ -170,16 +170,6 @@ void store_present_statements(struct store_presenting *it)
     take_state(whole, check);
 }
 
-const char *store_state_name(enum store_state state)
-{
-    static const char *const names[] = {
-        "replaced",      "withdrawn", "rated",      "reworded",
-        "basis-changed", "retracted", "taken-down", "erased",
-        "in-parts",      "elsewhere", "none"};
-
-    return names[state];
-}
-
 bool store_check_has(const struct store_check *check,
                      const struct assay_id *claim)
 {

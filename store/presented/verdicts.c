@@ -58,14 +58,14 @@ static bool is_taken_back(const struct store_chain *whole,
            !store_history_is_copied(whole, &verdict->item);
 }
 
-/* A verdict that has no part has given way to one on a later wording. */
-static bool is_current(const struct store_verdict *verdict)
+/* A latest verdict without a part has given way to one on a later wording. */
+static bool is_past(const struct store_verdict *verdict)
 {
     const enum store_version_state state = verdict->item.version;
 
-    return verdict->is_latest && verdict->part != ASSAY_PART_NONE &&
-           state != STORE_VERSION_RETRACTED &&
-           state != STORE_VERSION_SUPERSEDED && state != STORE_VERSION_OUTDATED;
+    return (verdict->is_latest && verdict->part == ASSAY_PART_NONE) ||
+           state == STORE_VERSION_RETRACTED ||
+           state == STORE_VERSION_SUPERSEDED || state == STORE_VERSION_OUTDATED;
 }
 
 static void judge(const struct store_presenting *it,
@@ -79,7 +79,8 @@ static void judge(const struct store_presenting *it,
     verdict->on = on;
     verdict->counts =
         verdict->part == ASSAY_PART_CHECK || verdict->part == ASSAY_PART_REPEAT;
-    verdict->is_current = is_current(verdict);
+    verdict->is_past = is_past(verdict);
+    verdict->is_current = verdict->is_latest && !verdict->is_past;
     verdict->is_beside = is_beside(it->check, verdict);
     verdict->is_related = is_related(it->whole, claim, verdict);
     verdict->is_taken_back = is_taken_back(it->whole, verdict);
@@ -137,11 +138,10 @@ static void compare_concurrent(const struct store_check *check,
     verdict->concurrent_count = count > 1 ? count : 0;
 }
 
-static bool has_later_version(const struct store_check *check,
-                              const struct store_verdict *verdict)
+static bool has_counted_version(const struct store_check *check,
+                                const struct store_verdict *verdict)
 {
-    for (size_t i = 0; verdict->item.is_retracted && i < check->verdicts.count;
-         i++) {
+    for (size_t i = 0; i < check->verdicts.count; i++) {
         const struct store_verdict *other = check->verdicts.list[i];
 
         if (other->counts &&
@@ -149,7 +149,28 @@ static bool has_later_version(const struct store_check *check,
             return true;
         }
     }
-    return verdict->is_superseded || verdict->next != nullptr;
+    return false;
+}
+
+static bool has_later_version(const struct store_check *check,
+                              const struct store_verdict *verdict)
+{
+    return verdict->is_superseded || verdict->next != nullptr ||
+           (verdict->item.is_retracted && has_counted_version(check, verdict));
+}
+
+/* A version may give way although no later one names it. */
+static enum store_version_state version_of(const struct store_check *check,
+                                           const struct store_verdict *verdict)
+{
+    const enum store_version_state state = verdict->item.version;
+
+    if (!verdict->is_past ||
+        (state != STORE_VERSION_NONE && state != STORE_VERSION_CURRENT)) {
+        return state;
+    }
+    return has_counted_version(check, verdict) ? STORE_VERSION_SUPERSEDED
+                                               : STORE_VERSION_OUTDATED;
 }
 
 static enum store_section section_of(const struct store_check *check,
@@ -284,6 +305,7 @@ void store_present_verdicts(struct store_presenting *it)
             struct store_verdict *verdict = &check->statements[at].verdicts[i];
 
             compare_concurrent(check, verdict);
+            verdict->item.version = version_of(check, verdict);
             verdict->section = section_of(check, verdict);
             verdict->difference = it->options->is_for_list
                                       ? (struct store_difference){}

@@ -97,6 +97,11 @@ in_source "a child of one's own" cli 'x = fork();' \
     'fork(): children are run by system/process.h'
 in_source "a library that uses a program" workflow '#include "cli/report.h"' \
     'workflow/ must not include from cli/'
+chooses='only the store chooses verdicts and notices; format store/presented/check.h'
+in_source "an output that reads a chain" cli 'const struct store_chain *chain;' \
+    "store_chain: $chooses"
+in_source "an output that chooses a verdict" cli 'x = y == ASSAY_PART_CHECK;' \
+    "ASSAY_PART_CHECK: $chooses"
 in_source "a banned function" store 'int x = (int)strlen("a") + atoi (y);' \
     'atoi(): cannot tell an error from zero'
 in_source "plain assert" store 'assert(x > 0);' \

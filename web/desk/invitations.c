@@ -2,7 +2,7 @@
 #include "invitations.h"
 
 #include "session.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/desk_peers.h"
 #include "store/teams/hosted.h"
 #include "workflow/partners/joining.h"

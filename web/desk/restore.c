@@ -4,7 +4,7 @@
 #include "../query.h"
 #include "protocol/rules/holding.h"
 #include "quota.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/desk/files.h"
 #include "store/teams/counted.h"
 #include "store/teams/invitation.h"

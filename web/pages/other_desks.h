@@ -7,7 +7,7 @@
 #define ASSAY_WEB_PAGES_OTHER_DESKS_H
 
 #include "../html/layout.h"
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 /* Writes a notice for each desk whose claim, verdict or source the page uses,
  * if its change is awaited or it can't be asked. */

@@ -2,7 +2,7 @@
 #include "desk_room.h"
 
 #include "../query.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/choices.h"
 #include "store/teams/counted.h"
 #include "store/teams/own_teams_cache.h"

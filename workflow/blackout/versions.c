@@ -2,7 +2,7 @@
 #include "versions.h"
 
 #include "body.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/fact_check/parts.h"
 #include "store/public/cover.h"
 

@@ -5,7 +5,7 @@
 #include "guard.h"
 #include "notes.h"
 #include "protocol/rules/article.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/desk/schedule.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"

@@ -4,7 +4,7 @@
 #include "formats/warc/content_coding.h"
 
 #include "protocol/hash.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/lists.h"
 
 #include <stdio.h>

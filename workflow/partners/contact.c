@@ -2,7 +2,7 @@
 #include "contact.h"
 
 #include "protocol/rules/holding.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/teams/contact_nodes.h"
 #include "store/teams/hosted.h"
 #include "store/teams/ties.h"

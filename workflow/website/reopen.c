@@ -2,7 +2,7 @@
 #include "reopen.h"
 
 #include "../signed_article.h"
-#include "store/chain/chain.h"
+#include "store/chain/item.h"
 #include "store/desk/imports.h"
 #include "store/lists.h"
 

@@ -211,11 +211,13 @@ def other_desks_are_heard(folder, start):
     valley.add_verdict(claim, "true", "The express does.")
     desk.run("import", valley.export())
     says(brief(desk, claim), "○ Valley, which is not counted here, found it TRUE.")
-    valley.run("challenge", verdict, "--reason", "You took the slow boat.")
+    objection = valley.run("challenge", verdict, "--reason", "You took the slow boat.")
     desk.trust(valley.team).run("import", valley.export())
+    desk.run("carry", objection, "--note", "There is no other.")
     serve(start, desk)
     both_say(desk, claim, "! Overall: the ratings contradict each other", "TRUE · Valley",
-             "The express does.", "! Valley objects to the rating FALSE: You took the slow boat.")
+             "The express does.", "! Valley objects to the rating FALSE: You took the slow boat. "
+             "Harbor answers: There is no other.")
 
 
 def no_rating_is_lent(folder, _):
@@ -236,7 +238,7 @@ def no_rating_is_lent(folder, _):
     namesake.run("import", valley.export())
     namesake.add_verdict(theirs, "true", "It has paid.")
     desk.run("import", namesake.export())
-    says(desk.run("verify", desk.export("prove", part)), "What desks found: no verdict counts yet")
+    says(desk.run("verify", desk.export("prove", part)), "Overall: no verdict counts yet")
     for text in brief(desk, theirs), brief(desk, part), desk.run("search", "town"):
         says(text, f"Valley ({valley.team[:12]}", f"Valley ({team[:12]}")
 

@@ -57,7 +57,7 @@ def sources_lead_to_one_origin_and_circles_end(folder, _):
     it.desk.refuses("to itself", "link", it.blog, "rests-on", it.blog, code=3)
     it.desk.run("link", it.study, "rests-on", it.blog)
     same([len(each) for each in it.origins().values()], [2])
-    check("same origin" in it.desk.run("verify", it.desk.export("prove", it.claim)), "the proof")
+    check("sources have one origin" in it.desk.run("verify", it.desk.export("prove", it.claim)), "the proof")
     retract(it.desk, it.trace)
     same(it.origins(), {it.paper: {it.blog, it.study}})
 

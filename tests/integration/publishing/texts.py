@@ -66,7 +66,8 @@ def a_rating_that_was_retracted_on_a_later_wording_is_not_current(folder, _):
     same((section(text, "Overall"), section(text, "Current verdicts")), ([], []))
     check("penwidth=2" not in desk.run("chain", claim, "--dot"), "a verdict counts")
     text = desk.run("verify", desk.export("prove", claim))
-    check(re.search(r"do not count now\n└─ FALSE", text), text)
+    same((section(text, "Current verdicts"), section(text, "Earlier verdicts")), ([], ["TRUE"]))
+    check("Overall: the verdict was retracted" in text, text)
 
 
 def a_verdict_that_is_taken_down_is_not_current(folder, _):

@@ -106,6 +106,7 @@ static void make_claim(struct sample *sample)
 {
     struct store_chain *chain = &sample->chain;
 
+    system_arena_init(&sample->arena, 4096);
     chain->as_of_s = STORE_NOW;
     chain->item = item_by(sample, ASSAY_KIND_CLAIM, HARBOR_BEN);
     chain->claim.text =
@@ -346,8 +347,10 @@ struct sample *sample_new_claim(struct assay_bytes claim_text)
 }
 
 /* Each verdict is a first version. */
-static void present(struct store_chain *chain, struct system_arena *arena)
+const struct store_check *sample_present(struct sample *sample)
 {
+    struct store_chain *chain = &sample->chain;
+    struct system_arena *arena = &sample->arena;
     struct store_version *versions = system_arena_alloc_array(
         arena, chain->verdict_count, sizeof(*versions));
     struct store_check *check = NULL;
@@ -360,23 +363,26 @@ static void present(struct store_chain *chain, struct system_arena *arena)
         chain->verdicts[i].entry = &versions[i];
     }
     assert_int_equal(store_check_of_chain(chain, arena, &check), ASSAY_OK);
+    return check;
 }
 
-char *sample_text(enum assay_err (*write)(const struct store_chain *chain,
+char *sample_text(enum assay_err (*write)(const struct store_check *check,
                                           FILE *out),
-                  struct store_chain *chain)
+                  struct sample *sample)
 {
-    struct system_arena arena;
     char *bytes = NULL;
     size_t len = 0;
     FILE *out = open_memstream(&bytes, &len);
 
     assert_non_null(out);
-    system_arena_init(&arena, 4096);
-    present(chain, &arena);
-    assert_int_equal(write(chain, out), ASSAY_OK);
-    system_arena_clear(&arena);
+    assert_int_equal(write(sample_present(sample), out), ASSAY_OK);
     assert_int_equal(fclose(out), 0);
     assert_int_equal(strlen(bytes), len);
     return bytes;
+}
+
+void sample_free(struct sample *sample)
+{
+    system_arena_clear(&sample->arena);
+    free(sample);
 }

@@ -7,6 +7,7 @@
 #define ASSAY_TESTS_UNIT_CLI_SAMPLE_CHAIN_H
 
 #include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 #include <stdio.h>
 
@@ -15,6 +16,7 @@
 
 struct sample {
     struct store_chain chain;
+    struct system_arena arena;
     struct store_row rows[SAMPLE_ROWS_MAX];
     size_t row_count;
     struct assay_authority authorities[4];
@@ -30,7 +32,7 @@ struct sample {
     struct assay_id missing[2];
 };
 
-/* A new sample with everything in it; free with free(). */
+/* A new sample with everything in it. */
 struct sample *sample_new(void);
 
 /* A new sample with a claim alone, of this text. */
@@ -39,9 +41,14 @@ struct sample *sample_new_claim(struct assay_bytes text);
 /* A held record of a kind, spoken by a member: standing, its body held. */
 struct store_item sample_item(struct sample *sample, uint64_t kind);
 
+/* The chain as it is now. The check lasts as long as the sample. */
+const struct store_check *sample_present(struct sample *sample);
+
+void sample_free(struct sample *sample);
+
 /* What write writes, as text that is ended by a zero; free it. */
-char *sample_text(enum assay_err (*write)(const struct store_chain *chain,
+char *sample_text(enum assay_err (*write)(const struct store_check *check,
                                           FILE *out),
-                  struct store_chain *chain);
+                  struct sample *sample);
 
 #endif

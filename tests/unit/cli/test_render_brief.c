@@ -1,34 +1,33 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The short chain of records that no ledger would take in. */
-#include "cli/render/brief.h"
+#include "cli/chain/chain.h"
 
 #include "sample_chain.h"
 #include "testing.h"
 
 #include <stdlib.h>
 
-static enum assay_err write_brief(const struct store_chain *chain, FILE *out)
+static enum assay_err write_brief(const struct store_check *check, FILE *out)
 {
     struct cli_term term;
 
     cli_term_open(&term, out, &(struct cli_look){.width = 80, .is_utf8 = true});
-    const enum assay_err err = cli_brief_write(&term, chain, ASSAY_BYTES_NONE);
-
+    cli_chain_write(&term, check, &(struct cli_chain_form){.is_brief = true});
     cli_term_close(&term);
-    return err;
+    return ASSAY_OK;
 }
 
 static void a_bad_signature_and_a_missing_record_are_told(void **state)
 {
     (void)state;
     struct sample *sample = sample_new();
-    char *text = sample_text(write_brief, &sample->chain);
+    char *text = sample_text(write_brief, sample);
 
     assert_non_null(strstr(text, " is BAD"));
     assert_non_null(strstr(text, "A record is missing here (and 1 more)"));
     assert_null(strstr(text, "All signatures hold"));
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 int main(void)

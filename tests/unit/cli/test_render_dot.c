@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/render/render_dot.h"
+#include "cli/chain/dot.h"
 
 #include "sample_chain.h"
 #include "testing.h"
@@ -20,7 +20,7 @@ static size_t count(const char *text, const char *part)
 static void every_record_has_a_box(void **state)
 {
     struct sample *sample = sample_new();
-    char *text = sample_text(cli_render_dot, &sample->chain);
+    char *text = sample_text(cli_render_dot, sample);
     (void)state;
 
     assert_int_equal(count(text, "[label=\"CLAIM\\l"), 1);
@@ -33,7 +33,7 @@ static void every_record_has_a_box(void **state)
     assert_int_equal(count(text, "[label=\"quote NOT FOUND\""), 1);
     assert_int_equal(count(text, "[label=\"refutes\""), 2);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* What a desk makes of somebody's words must not pass for a quote. */
@@ -46,14 +46,14 @@ static void only_words_of_a_page_are_quoted(void **state)
     sample->sources[1].place.place.exact = assay_bytes_of("Seen there.");
     sample->sources[1].place.state = STORE_PLACE_FOUND;
     sample->sources[2].place.place.exact = assay_bytes_of("Not seen.");
-    text = sample_text(cli_render_dot, &sample->chain);
+    text = sample_text(cli_render_dot, sample);
     assert_int_equal(count(text, "\u201c"), 1);
     assert_int_equal(count(text, "\u201cSeen there.\u201d\\l"), 1);
     assert_int_equal(count(text, "claimed quote: Not seen.\\l"), 1);
     assert_int_equal(count(text, "entered by Harbor Desk (sample); said by"),
                      1);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* In lines of a label an address could be neither followed nor searched for,
@@ -68,14 +68,14 @@ static void a_box_leads_to_its_address(void **state)
         assay_bytes_of("https://a.example/a-long-way-to-go-until-the-end-of-it"
                        "?a=\"]\\&b=\xc3\xa9");
     sample->sources[2].place.place.url = assay_bytes_of("javascript:alert(1)");
-    text = sample_text(cli_render_dot, &sample->chain);
+    text = sample_text(cli_render_dot, sample);
     assert_int_equal(
         count(text, ", URL=\"https://a.example/a-long-way-to-go-until-the-end-"
                     "of-it?a=%22]%5C&amp;b=%C3%A9\"];\n"),
         1);
     assert_int_equal(count(text, "URL=\"javascript"), 0);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void a_page_without_address_says_so(void **state)
@@ -85,11 +85,11 @@ static void a_page_without_address_says_so(void **state)
     (void)state;
 
     sample->verdicts[7].item.body = STORE_BODY_ERASED;
-    text = sample_text(cli_render_dot, &sample->chain);
+    text = sample_text(cli_render_dot, sample);
     assert_int_equal(count(text, "\u25cb no web address\\l"), 2);
     assert_int_equal(count(text, "VERDICT: erased\\l"), 1);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* Text must not end its label, begin an attribute or be read as HTML. */
@@ -98,7 +98,7 @@ static void text_cannot_leave_its_label(void **state)
     struct sample *sample = sample_new_claim(assay_bytes_of(
         "x\", color=\"red\"]; evil -> node [label=\"\\N &#x202E; \033[2J "
         "\xe2\x80\xae end\\"));
-    char *text = sample_text(cli_render_dot, &sample->chain);
+    char *text = sample_text(cli_render_dot, sample);
     (void)state;
 
     assert_int_equal(count(text, "x\\\", color=\\\"red\\\"];"), 1);
@@ -108,7 +108,7 @@ static void text_cannot_leave_its_label(void **state)
     assert_int_equal(count(text, "\xe2\x80\xae"), 0);
     assert_int_equal(count(text, "end\\\\"), 1);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void long_text_is_cut_at_a_character(void **state)
@@ -123,11 +123,11 @@ static void long_text_is_cut_at_a_character(void **state)
     }
     chinese[3000] = '\0';
     sample = sample_new_claim(assay_bytes_of(chinese));
-    text = sample_text(cli_render_dot, &sample->chain);
+    text = sample_text(cli_render_dot, sample);
     assert_int_equal(count(text, "\u2026"), 1);
     assert_int_equal(count(text, "0x"), 0);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* A claim linked to itself is one box with a loop. */
@@ -138,11 +138,11 @@ static void a_link_to_itself_is_a_loop(void **state)
     (void)state;
 
     sample->links[0].other = sample->chain.item;
-    text = sample_text(cli_render_dot, &sample->chain);
+    text = sample_text(cli_render_dot, sample);
     assert_int_equal(count(text, "[label=\"CLAIM\\l"), 1);
     assert_int_equal(count(text, "[label=\"LINKED CLAIM\\l"), 1);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 int main(void)

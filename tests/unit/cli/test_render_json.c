@@ -8,27 +8,27 @@
 #include <jansson.h>
 #include <stdlib.h>
 
-static enum assay_err write_json(const struct store_chain *chain, FILE *out)
+static enum assay_err write_json(const struct store_check *check, FILE *out)
 {
     struct fmt_doc doc = {false};
 
-    return fmt_doc_write(&doc, present_chain_json(&doc, chain->check), out);
+    return fmt_doc_write(&doc, present_chain_json(&doc, check), out);
 }
 
-static enum assay_err write_text(const struct store_chain *chain, FILE *out)
+static enum assay_err write_text(const struct store_check *check, FILE *out)
 {
     struct assay_buffer text = {0};
 
-    present_chain_dump(chain->check, &text);
+    present_chain_dump(check, &text);
     assert_int_equal(fwrite(text.data, 1, text.len, out), text.len);
     assay_buffer_clear(&text);
     return ASSAY_OK;
 }
 
-static void assert_text_equals_tree(struct store_chain *chain, json_t *tree)
+static void assert_text_equals_tree(struct sample *sample, json_t *tree)
 {
     struct assay_buffer expected = {0};
-    char *text = sample_text(write_text, chain);
+    char *text = sample_text(write_text, sample);
 
     fmt_json_dump(tree, FMT_JSON_COMPACT, &expected);
     assert_int_equal(strlen(text), expected.len);
@@ -37,13 +37,13 @@ static void assert_text_equals_tree(struct store_chain *chain, json_t *tree)
     free(text);
 }
 
-static json_t *parse(struct store_chain *chain)
+static json_t *parse(struct sample *sample)
 {
-    char *text = sample_text(write_json, chain);
+    char *text = sample_text(write_json, sample);
     json_t *document = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
 
     assert_non_null(document);
-    assert_text_equals_tree(chain, document);
+    assert_text_equals_tree(sample, document);
     free(text);
     return document;
 }
@@ -60,7 +60,7 @@ static const char *word(const json_t *object, const char *key)
 static void the_whole_chain_is_in_the_document(void **state)
 {
     struct sample *sample = sample_new();
-    json_t *document = parse(&sample->chain);
+    json_t *document = parse(sample);
     json_t *claim = json_object_get(document, "claim");
     (void)state;
 
@@ -75,13 +75,13 @@ static void the_whole_chain_is_in_the_document(void **state)
                      1);
     assert_int_equal(json_array_size(json_object_get(document, "missing")), 2);
     json_decref(document);
-    free(sample);
+    sample_free(sample);
 }
 
 static void ids_are_whole_and_in_both_spellings(void **state)
 {
     struct sample *sample = sample_new();
-    json_t *document = parse(&sample->chain);
+    json_t *document = parse(sample);
     json_t *record =
         json_object_get(json_object_get(document, "claim"), "record");
     json_t *missing = json_object_get(document, "missing");
@@ -96,13 +96,13 @@ static void ids_are_whole_and_in_both_spellings(void **state)
     assert_string_equal(json_string_value(json_array_get(missing, 1)), text);
     assert_int_equal(json_array_size(missing_hex), json_array_size(missing));
     json_decref(document);
-    free(sample);
+    sample_free(sample);
 }
 
 static void states_have_stable_names(void **state)
 {
     struct sample *sample = sample_new();
-    json_t *document = parse(&sample->chain);
+    json_t *document = parse(sample);
     json_t *verdicts = json_object_get(document, "verdicts");
     json_t *states[8];
     json_t *source = json_array_get(json_object_get(document, "sources"), 1);
@@ -124,7 +124,7 @@ static void states_have_stable_names(void **state)
     assert_true(
         json_is_null(json_object_get(json_array_get(verdicts, 7), "rating")));
     json_decref(document);
-    free(sample);
+    sample_free(sample);
 }
 
 /* RFC 3339 has four digits for a year; a record may state any second. */
@@ -135,22 +135,22 @@ static void times_are_rfc_3339_while_the_year_allows(void **state)
     (void)state;
 
     sample->chain.as_of_s = 1760277780;
-    document = parse(&sample->chain);
+    document = parse(sample);
     assert_string_equal(word(document, "as_of"), "2025-10-12T14:03:00Z");
     json_decref(document);
     sample->chain.as_of_s = 253402300800;
-    document = parse(&sample->chain);
+    document = parse(sample);
     assert_int_equal(json_integer_value(json_object_get(document, "as_of")),
                      253402300800);
     json_decref(document);
-    free(sample);
+    sample_free(sample);
 }
 
 /* A record that is not held has an id and no more; it is known by that. */
 static void what_is_not_held_is_an_id(void **state)
 {
     struct sample *sample = sample_new();
-    json_t *document = parse(&sample->chain);
+    json_t *document = parse(sample);
     json_t *sources = json_object_get(document, "sources");
     json_t *place = json_object_get(json_array_get(sources, 4), "place");
     json_t *record =
@@ -161,7 +161,7 @@ static void what_is_not_held_is_an_id(void **state)
     assert_true(json_is_false(json_object_get(record, "is_held")));
     assert_string_equal(word(record, "id_hex"), word(place, "capture_hex"));
     json_decref(document);
-    free(sample);
+    sample_free(sample);
 }
 
 /* The text arrives as it is, but no terminal on the way sees it raw. */
@@ -170,8 +170,8 @@ static void hostile_text_is_escaped_and_kept(void **state)
     static const char hostile[] = "\xe2\x80\xae"
                                   "olleh \"quoted\" \\ \xe7\xa8\x80\ttab\n";
     struct sample *sample = sample_new_claim(assay_bytes_of(hostile));
-    char *text = sample_text(write_json, &sample->chain);
-    json_t *document = parse(&sample->chain);
+    char *text = sample_text(write_json, sample);
+    json_t *document = parse(sample);
     (void)state;
 
     for (const char *at = text; *at != '\0'; at++) {
@@ -181,7 +181,7 @@ static void hostile_text_is_escaped_and_kept(void **state)
                         hostile);
     json_decref(document);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void the_next_page_is_named(void **state)
@@ -191,11 +191,11 @@ static void the_next_page_is_named(void **state)
     (void)state;
 
     sample->chain.source_more.next_lsn = 51;
-    document = parse(&sample->chain);
+    document = parse(sample);
     assert_int_equal(
         json_integer_value(json_object_get(document, "sources_next")), 51);
     json_decref(document);
-    free(sample);
+    sample_free(sample);
 }
 
 int main(void)

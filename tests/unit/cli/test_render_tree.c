@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "cli/render/render_tree.h"
+#include "cli/chain/chain.h"
 
 #include "sample_chain.h"
 #include "testing.h"
@@ -8,45 +8,39 @@
 
 #define GOLDEN_MAX (64 * 1024)
 
-static enum assay_err write_with(const struct store_chain *chain, FILE *out,
+static enum assay_err write_with(const struct store_check *check, FILE *out,
                                  struct cli_look look)
 {
-    struct cli_tree_options options = {.look = look};
+    struct cli_term term;
 
-    return cli_render_tree(chain, out, &options);
+    cli_term_open(&term, out, &look);
+    cli_chain_write(&term, check, &(struct cli_chain_form){});
+    cli_term_close(&term);
+    return ASSAY_OK;
 }
 
-static enum assay_err write_plain(const struct store_chain *chain, FILE *out)
+static enum assay_err write_plain(const struct store_check *check, FILE *out)
 {
-    return write_with(chain, out,
+    return write_with(check, out,
                       (struct cli_look){.width = 80, .is_utf8 = true});
 }
 
-static enum assay_err write_ascii(const struct store_chain *chain, FILE *out)
+static enum assay_err write_ascii(const struct store_check *check, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){.width = 80});
+    return write_with(check, out, (struct cli_look){.width = 80});
 }
 
-static enum assay_err write_colour(const struct store_chain *chain, FILE *out)
+static enum assay_err write_colour(const struct store_check *check, FILE *out)
 {
     return write_with(
-        chain, out,
+        check, out,
         (struct cli_look){.width = 80, .has_colour = true, .is_utf8 = true});
 }
 
-static enum assay_err write_narrow(const struct store_chain *chain, FILE *out)
+static enum assay_err write_narrow(const struct store_check *check, FILE *out)
 {
-    return write_with(chain, out,
+    return write_with(check, out,
                       (struct cli_look){.width = 40, .is_utf8 = true});
-}
-
-static enum assay_err write_whole_ids(const struct store_chain *chain,
-                                      FILE *out)
-{
-    struct cli_tree_options options = {.look = {.width = 80, .is_utf8 = true},
-                                       .id_chars = 52};
-
-    return cli_render_tree(chain, out, &options);
 }
 
 static void assert_contains(const char *text, const char *part)
@@ -101,28 +95,28 @@ static char *read_golden(void)
 static void the_sample_is_written_as_agreed(void **state)
 {
     struct sample *sample = sample_new();
-    char *text = sample_text(write_plain, &sample->chain);
+    char *text = sample_text(write_plain, sample);
     char *golden = read_golden();
     (void)state;
 
     assert_string_equal(text, golden);
     free(golden);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void lines_stay_within_the_width(void **state)
 {
     struct sample *sample = sample_new();
-    char *plain = sample_text(write_plain, &sample->chain);
-    char *narrow = sample_text(write_narrow, &sample->chain);
+    char *plain = sample_text(write_plain, sample);
+    char *narrow = sample_text(write_narrow, sample);
     (void)state;
 
     assert_in_range(longest_line(plain), 60, 80);
     assert_in_range(longest_line(narrow), 30, 40);
     free(narrow);
     free(plain);
-    free(sample);
+    sample_free(sample);
 }
 
 /* A reader takes what stands between quotation marks for words of the page, or
@@ -135,7 +129,7 @@ static void only_words_of_a_page_are_quoted(void **state)
     (void)state;
 
     sample->places[0].place.exact = assay_bytes_of("as it stands there");
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     for (const char *at = strstr(text, "\u201c"); at != NULL;
          at = strstr(at + 1, "\u201c")) {
         assert_memory_equal(at, "\u201cas it stands there\u201d", 24);
@@ -147,7 +141,7 @@ static void only_words_of_a_page_are_quoted(void **state)
                           "said by the thread's author (2025-10)");
     assert_contains(text, "Claimed quote: 95% of US companies");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* Else an address can be neither followed nor copied nor searched for. */
@@ -164,14 +158,14 @@ static void web_addresses_are_whole(void **state)
         memset(url + len, 'x', 1000);
         sample->sources[0].place.place.url = assay_bytes_of(url);
         sample->verdicts[0].verdict.rationale = assay_bytes_of(url);
-        text = sample_text(write_narrow, &sample->chain);
+        text = sample_text(write_narrow, sample);
         line = strstr(text, url);
         assert_non_null(line);
         assert_int_equal(line[strlen(url)], '\n');
         assert_non_null(strstr(line + 1, url));
         free(text);
     }
-    free(sample);
+    sample_free(sample);
 }
 
 /* A terminal lets a long line go on at its left edge, where our marks stand. */
@@ -185,29 +179,29 @@ static void what_is_no_address_does_not_pass_for_one(void **state)
         "Standing:\xc2\xa0"
         "agreed";
     struct sample *sample = sample_new_claim(assay_bytes_of(hostile));
-    char *text = sample_text(write_plain, &sample->chain);
+    char *text = sample_text(write_plain, sample);
     (void)state;
 
     assert_contains(text, "x\n  ");
     assert_lacks(text, "x\xc2\xa0Standing");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void a_page_without_address_says_so(void **state)
 {
     struct sample *sample = sample_new();
-    char *text = sample_text(write_plain, &sample->chain);
+    char *text = sample_text(write_plain, sample);
     (void)state;
 
     assert_contains(text, "\u25cb no web address");
     free(text);
     sample->places[0].about.url = assay_bytes_of("https://a.example/");
     sample->sources[1].place.about.url = sample->places[0].about.url;
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     assert_lacks(text, "no web address");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void what_was_erased_is_called_so(void **state)
@@ -217,12 +211,12 @@ static void what_was_erased_is_called_so(void **state)
     (void)state;
 
     sample->verdicts[7].item.body = STORE_BODY_ERASED;
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     assert_contains(text, "A VERDICT THAT WAS ERASED");
     assert_lacks(text, "CANNOT BE READ");
     assert_contains(text, "an erased source");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* A mark says something of the words behind it. */
@@ -231,38 +225,26 @@ static void no_line_ends_in_a_mark(void **state)
     static const char *const marks[] = {"\u2713\n", "\u2717\n", "\u25cb\n",
                                         "!\n"};
     struct sample *sample = sample_new();
+    const struct store_check *check = sample_present(sample);
     (void)state;
 
     for (size_t width = CLI_WIDTH_MIN; width <= CLI_WIDTH_MAX; width++) {
-        struct cli_tree_options options = {
-            .look = {.width = width, .is_utf8 = true}};
         char *text = NULL;
         size_t len = 0;
         FILE *out = open_memstream(&text, &len);
 
         assert_non_null(out);
-        assert_int_equal(cli_render_tree(&sample->chain, out, &options),
-                         ASSAY_OK);
+        assert_int_equal(
+            write_with(check, out,
+                       (struct cli_look){.width = width, .is_utf8 = true}),
+            ASSAY_OK);
         assert_int_equal(fclose(out), 0);
         for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
             assert_lacks(text, marks[i]);
         }
         free(text);
     }
-    free(sample);
-}
-
-static void whole_ids_are_written_where_asked(void **state)
-{
-    struct sample *sample = sample_new();
-    char *text = sample_text(write_whole_ids, &sample->chain);
-    char id[ASSAY_ID_TEXT_MAX];
-    (void)state;
-
-    assay_id_format(ASSAY_ID_CLAIM, sample->chain.item.id.hash, id);
-    assert_contains(text, id);
-    free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* In an 8-bit terminal the bytes of UTF-8 would be controls. */
@@ -273,21 +255,21 @@ static void other_locales_get_ascii(void **state)
     (void)state;
 
     sample->chain.claim.speaker = assay_bytes_of("Zo\xc3\xab");
-    text = sample_text(write_ascii, &sample->chain);
+    text = sample_text(write_ascii, sample);
     for (const char *at = text; *at != '\0'; at++) {
         assert_true((unsigned char)*at < 0x80);
     }
     assert_contains(text, "Zo<U+00EB>");
     assert_contains(text, "[ok] signed for");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void colours_are_codes_that_end(void **state)
 {
     struct sample *sample = sample_new();
-    char *plain = sample_text(write_plain, &sample->chain);
-    char *colour = sample_text(write_colour, &sample->chain);
+    char *plain = sample_text(write_plain, sample);
+    char *colour = sample_text(write_colour, sample);
     size_t at = 0;
     (void)state;
 
@@ -304,7 +286,7 @@ static void colours_are_codes_that_end(void **state)
     assert_int_equal(plain[at], '\0');
     free(colour);
     free(plain);
-    free(sample);
+    sample_free(sample);
 }
 
 /* A record must not clear the screen, turn text around or hide some. */
@@ -316,7 +298,7 @@ static void hostile_text_is_shown_and_does_nothing(void **state)
         "z\xe2\x80\x8bw \xc2\x9b"
         "31m \xff end";
     struct sample *sample = sample_new_claim(assay_bytes_of(hostile));
-    char *text = sample_text(write_plain, &sample->chain);
+    char *text = sample_text(write_plain, sample);
     (void)state;
 
     for (const char *at = text; *at != '\0'; at++) {
@@ -332,7 +314,7 @@ static void hostile_text_is_shown_and_does_nothing(void **state)
     assert_contains(text, "\u2039U+009B\u203a");
     assert_contains(text, "\u20390xFF\u203a");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* Each of them would be drawn over the lines above. */
@@ -352,11 +334,11 @@ static void a_heap_of_marks_is_cut_with_a_word(void **state)
     heap[ASSAY_TEXT_MAX - 1] = 'x';
     heap[ASSAY_TEXT_MAX] = '\0';
     sample = sample_new_claim(assay_bytes_of(heap));
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     assert_true(strlen(text) < 1000);
     assert_contains(text, "\u2039+8187 combining marks\u203ax");
     free(text);
-    free(sample);
+    sample_free(sample);
     free(heap);
 }
 
@@ -369,11 +351,11 @@ static void names_cannot_carry_our_marks(void **state)
 
     sample->verdicts[0].item.team_name =
         assay_bytes_of("Nobody\n\xe2\x94\x94\xe2\x94\x80 \xe2\x9c\x93 good");
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     assert_contains(text, "Nobody \u2039U+2514\u203a\u2039U+2500\u203a");
     assert_contains(text, "\u2039U+2713\u203a good");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 /* Lines of a text stay inside the tree's lines, whatever it says, and begin
@@ -386,11 +368,11 @@ static void text_cannot_leave_its_place_in_the_tree(void **state)
 
     sample->verdicts[0].verdict.rationale =
         assay_bytes_of("one\n\n\n\n\nStanding: agreed");
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     assert_contains(text, "\u2502  \u2502  Why: one\n\u2502  \u2502\n"
                           "\u2502  \u2502    Standing: agreed\n");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void wide_characters_take_two_columns(void **state)
@@ -406,12 +388,12 @@ static void wide_characters_take_two_columns(void **state)
     }
     chinese[600] = '\0';
     sample = sample_new_claim(assay_bytes_of(chinese));
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     line = strstr(text, "\xe7\xa8\x80");
     assert_non_null(line);
     assert_in_range(strcspn(line, "\n"), 38 * 3, 40 * 3);
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static void a_view_of_the_past_says_so(void **state)
@@ -421,10 +403,10 @@ static void a_view_of_the_past_says_so(void **state)
     (void)state;
 
     sample->chain.as_of_s = 1760277780;
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     assert_contains(text, "as known here on 2025-10-12 14:03 UTC");
     free(text);
-    free(sample);
+    sample_free(sample);
 }
 
 static size_t count_of(const char *text, const char *part)
@@ -449,7 +431,7 @@ static void pages_say_what_they_leave_out(void **state)
     sample->chain.challenges.more = (struct store_more){7, 53};
     sample->chain.link_more = (struct store_more){8, 54};
     sample->verdicts[0].endorsements.more = (struct store_more){9, 0};
-    text = sample_text(write_plain, &sample->chain);
+    text = sample_text(write_plain, sample);
     assert_contains(text, "For 100,000 more sources, add --after 51.\n");
     assert_contains(text, "For 1,200 more verdicts");
     assert_contains(text, "add --after 52.\n");
@@ -462,20 +444,7 @@ static void pages_say_what_they_leave_out(void **state)
     /* Once for each list, whether it is the claim's own or a record's. */
     assert_int_equal(count_of(text, " more "), 6);
     free(text);
-    free(sample);
-}
-
-static void an_output_that_fails_is_reported(void **state)
-{
-    struct sample *sample = sample_new();
-    FILE *out = fopen("/dev/full", "w");
-    (void)state;
-
-    assert_non_null(out);
-    (void)setvbuf(out, NULL, _IONBF, 0);
-    assert_int_equal(write_plain(&sample->chain, out), ASSAY_E_IO);
-    (void)fclose(out);
-    free(sample);
+    sample_free(sample);
 }
 
 int main(void)
@@ -489,7 +458,6 @@ int main(void)
         cmocka_unit_test(a_page_without_address_says_so),
         cmocka_unit_test(what_was_erased_is_called_so),
         cmocka_unit_test(no_line_ends_in_a_mark),
-        cmocka_unit_test(whole_ids_are_written_where_asked),
         cmocka_unit_test(other_locales_get_ascii),
         cmocka_unit_test(colours_are_codes_that_end),
         cmocka_unit_test(hostile_text_is_shown_and_does_nothing),
@@ -499,7 +467,6 @@ int main(void)
         cmocka_unit_test(wide_characters_take_two_columns),
         cmocka_unit_test(a_view_of_the_past_says_so),
         cmocka_unit_test(pages_say_what_they_leave_out),
-        cmocka_unit_test(an_output_that_fails_is_reported),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

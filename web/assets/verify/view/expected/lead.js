@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The verdict that leads on a desk's own site, as in web/html/lead.c. A page
-// chooses its desk, but must then name it, and the desks that disagree.
+// The verdict that leads on a desk's own site, as in store/presented/finding.c.
+// A page chooses its desk, but must then name it, and the desks that disagree.
 import { byId } from "../../collections.js";
 import { RATING_SIDES } from "../../kinds.js";
 import { formatId } from "../../id.js";
@@ -76,7 +76,7 @@ export function possibleLeads(rules, joint, desk) {
 
 /**
  * Which of the verdicts that count a page tells as an article, as in
- * web/pages/article.c.
+ * store/presented/finding.c.
  * @param {import("./page.js").Page} page
  */
 export function articleOf({ rules, joint, current, lead, setting }) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // How the versions of a check on its page relate to each other, as in
-// web/pages/versions.c. Only those that the page has are compared: a proof also
-// has versions that its room hides, and a missing one fails by itself.
+// store/presented/verdicts.c. Only those that the page has are compared: a
+// proof also has versions that its room hides, and a missing one fails by
+// itself.
 import { byId } from "../../collections.js";
 import { RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";

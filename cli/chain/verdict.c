@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "render_tree_parts.h"
-#include "witness_words.h"
+#include "../render/witness_words.h"
+#include "tree.h"
 
-#include "chain_words.h"
-#include "origin_words.h"
-#include "present/json/chain.h"
+#include "../render/chain_words.h"
+#include "../render/origin_words.h"
 
 #include <inttypes.h>
 
@@ -13,20 +12,19 @@ static void put_rating(struct cli_tree *tree,
                        const struct store_verdict *verdict)
 {
     if (verdict->item.body != STORE_BODY_HELD) {
-        cli_put(&tree->term, CLI_WARN,
+        cli_put(tree->term, CLI_WARN,
                 verdict->item.body == STORE_BODY_ERASED
                     ? "A VERDICT THAT WAS ERASED"
                     : "A VERDICT THAT CANNOT BE READ");
         return;
     }
-    cli_rating_heading(&tree->term, verdict->verdict.rating,
-                       verdict->item.word);
+    cli_rating_heading(tree->term, verdict->verdict.rating, verdict->item.word);
 }
 
 static void put_signoffs(struct cli_tree *tree,
                          const struct store_verdict *verdict)
 {
-    struct cli_term *term = &tree->term;
+    struct cli_term *term = tree->term;
 
     if (verdict->is_published) {
         cli_put(term, CLI_GOOD, "\u2713 ");
@@ -54,7 +52,7 @@ static void put_signoffs(struct cli_tree *tree,
 static void write_status(struct cli_tree *tree,
                          const struct store_verdict *verdict)
 {
-    struct cli_term *term = &tree->term;
+    struct cli_term *term = tree->term;
 
     if (verdict->item.version == STORE_VERSION_OVERTAKEN &&
         !verdict->item.is_waiting) {
@@ -71,14 +69,10 @@ static void write_status(struct cli_tree *tree,
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "not counted here");
-    } else if (verdict->is_latest && !cli_verdict_is_past(verdict) &&
-               !verdict->counts) {
+    } else if (verdict->is_current && !verdict->counts) {
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
-        cli_put(term, CLI_PLAIN,
-                verdict->part != ASSAY_PART_NONE
-                    ? "not counted overall"
-                    : "its team has a verdict on the corrected wording");
+        cli_put(term, CLI_PLAIN, "not counted overall");
     }
     cli_end(term);
 }
@@ -92,7 +86,7 @@ static void write_state(struct cli_tree *tree,
     if (item.version == STORE_VERSION_SUPERSEDED && verdict->is_superseded) {
         item.version = STORE_VERSION_NONE;
     }
-    cli_render_state(&tree->term, &item, tree->id_chars);
+    cli_render_state(tree->term, &item);
 }
 
 static void write_basis(struct cli_tree *tree, const struct store_item *item)
@@ -100,15 +94,15 @@ static void write_basis(struct cli_tree *tree, const struct store_item *item)
     if (item->basis.state == ASSAY_BASIS_NONE) {
         return;
     }
-    cli_put(&tree->term, CLI_DIM, "Rests on: ");
+    cli_put(tree->term, CLI_DIM, "Rests on: ");
     cli_tree_named(tree, ASSAY_ID_VERDICT, &item->basis.id);
     if (item->basis.state == ASSAY_BASIS_UNKNOWN) {
-        cli_put(&tree->term, CLI_WARN, " (missing here)");
+        cli_put(tree->term, CLI_WARN, " (missing here)");
     } else if (item->basis_team_name.data != NULL) {
-        cli_put(&tree->term, CLI_PLAIN, " by ");
-        cli_put_text(&tree->term, CLI_PLAIN, item->basis_team_name, CLI_LINE);
+        cli_put(tree->term, CLI_PLAIN, " by ");
+        cli_put_text(tree->term, CLI_PLAIN, item->basis_team_name, CLI_LINE);
     }
-    cli_end(&tree->term);
+    cli_end(tree->term);
 }
 
 static void write_credit(struct cli_term *term,
@@ -129,6 +123,11 @@ static void write_credit(struct cli_term *term,
             before = " and ";
         }
     }
+    if (origin->endorsements.count == 0 && origin->signoffs_count > 0) {
+        cli_putf(term, CLI_PLAIN, "%s%" PRIu32 " editor%s", before,
+                 origin->signoffs_count,
+                 origin->signoffs_count == 1 ? "" : "s");
+    }
     cli_end(term);
 }
 
@@ -142,11 +141,13 @@ static void write_children(struct cli_tree *tree,
         has_challenges || endorsements->count + endorsements->more.count > 0;
 
     for (size_t i = 0; i < verdict->cite_count; i++) {
-        size_t index = cli_tree_find_source(tree->chain, &verdict->cites[i]);
+        for (size_t at = 0; at < verdict->on->source_count; at++) {
+            const struct store_source *source = &verdict->on->sources[at];
 
-        if (index < tree->chain->source_count) {
-            cli_tree_source(tree, index,
-                            !has_replies && i + 1 == verdict->cite_count);
+            if (assay_id_equal(&source->item.id, &verdict->cites[i])) {
+                cli_tree_source(tree, source,
+                                !has_replies && i + 1 == verdict->cite_count);
+            }
         }
     }
     cli_tree_replies(tree, endorsements, "endorsement", !has_challenges);
@@ -156,25 +157,26 @@ static void write_children(struct cli_tree *tree,
 void cli_tree_verdict(struct cli_tree *tree,
                       const struct store_verdict *verdict, bool is_last)
 {
-    struct cli_term *term = &tree->term;
+    struct cli_term *term = tree->term;
 
+    tree->claim = verdict->on;
     cli_node_begin(term, is_last);
     put_rating(tree, verdict);
     cli_review_mark(term, &verdict->item.review);
     cli_dot(term);
-    cli_tree_team(tree, CLI_BOLD, &verdict->item);
+    cli_put_team(tree->term, CLI_BOLD, &verdict->item);
     cli_dot(term);
-    cli_tree_id(tree, &verdict->item);
+    cli_put_item_id(tree->term, &verdict->item);
     cli_end(term);
-    cli_tree_says(tree, CLI_PLAIN, cli_change_label(&verdict->verdict.change),
-                  verdict->verdict.change.what);
+    cli_says(tree->term, CLI_PLAIN, cli_change_label(&verdict->verdict.change),
+             verdict->verdict.change.what);
     cli_reasons_write(term, CLI_BOLD, &verdict->verdict, verdict->original);
     if (verdict->verdict.review_url.data != NULL) {
         cli_put(term, CLI_PLAIN, "Review: ");
         cli_put_text(term, CLI_PLAIN, verdict->verdict.review_url, CLI_LINE);
         cli_end(term);
     }
-    cli_tree_says(tree, CLI_PLAIN, "Published: ", verdict->verdict.published);
+    cli_says(tree->term, CLI_PLAIN, "Published: ", verdict->verdict.published);
     if (verdict->verdict.published.len == 0 &&
         verdict->item.publication.was_public &&
         !assay_id_equal(&verdict->item.publication.by, &verdict->item.id)) {
@@ -202,12 +204,11 @@ void cli_tree_verdict(struct cli_tree *tree,
     }
     write_basis(tree, &verdict->item);
     write_status(tree, verdict);
-    cli_stale_words(term, verdict->stale_source, tree->id_chars);
+    cli_stale_words(term, verdict->stale_source);
     write_state(tree, verdict);
     cli_tree_witnesses(tree, &verdict->item);
     if (verdict->other_history != NULL) {
-        cli_histories_write(term, &verdict->other_history->item.id,
-                            tree->id_chars);
+        cli_histories_write(term, &verdict->other_history->item.id);
     }
     write_children(tree, verdict);
     cli_node_end(term);

@@ -1,76 +1,35 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "render_tree_parts.h"
+#include "tree.h"
 
-#include "chain_words.h"
-#include "claim_words.h"
+#include "../render/chain_words.h"
+#include "../render/claim_words.h"
+#include "../render/origin_words.h"
+#include "../render/post_notes.h"
+#include "../render/witness_words.h"
 #include "formats/quote/cut.h"
-#include "origin_words.h"
-#include "post_notes.h"
-#include "present/item_id.h"
+#include "formats/text/display.h"
+#include "passage.h"
 #include "protocol/kind_row.h"
-#include "witness_words.h"
+#include "system/array.h"
 
 #include <inttypes.h>
 
 void cli_tree_named(struct cli_tree *tree, enum assay_id_type type,
                     const struct assay_id *id)
 {
-    cli_put_id(&tree->term, CLI_DIM, type, id->hash, tree->id_chars);
-}
-
-void cli_tree_id(struct cli_tree *tree, const struct store_item *item)
-{
-    char text[ASSAY_ID_TEXT_MAX];
-
-    present_item_id(item, tree->id_chars, text);
-    cli_put(&tree->term, CLI_DIM, text);
-}
-
-void cli_tree_team(struct cli_tree *tree, enum cli_style style,
-                   const struct store_item *item)
-{
-    if (item->team_name.data != NULL) {
-        cli_put_text(&tree->term, style, item->team_name, CLI_LINE);
-    } else if (item->validity.authority != NULL) {
-        cli_tree_named(tree, ASSAY_ID_TEAM, &item->validity.authority->team);
-    } else {
-        cli_put(&tree->term, style, "a team not known here");
-    }
-}
-
-void cli_tree_says(struct cli_tree *tree, enum cli_style style,
-                   const char *label, struct assay_bytes text)
-{
-    if (text.data == NULL) {
-        return;
-    }
-    cli_put(&tree->term, CLI_DIM, label);
-    cli_put_text(&tree->term, style, text, CLI_PROSE);
-    cli_end(&tree->term);
+    cli_put_id(tree->term, CLI_DIM, type, id->hash, 0);
 }
 
 void cli_tree_claim(struct cli_tree *tree, enum cli_style style,
-                    const struct store_chain *chain)
+                    const struct assay_claim *claim)
 {
-    if (chain->claim.text.data != NULL) {
-        cli_claim_put(&tree->term,
-                      &(struct cli_claim_words){.words.text = chain->claim.text,
+    if (claim->text.data != NULL) {
+        cli_claim_put(tree->term,
+                      &(struct cli_claim_words){.words.text = claim->text,
                                                 .style = style,
                                                 .keeps_lines = true});
-        cli_end(&tree->term);
+        cli_end(tree->term);
     }
-}
-
-size_t cli_tree_find_source(const struct store_chain *chain,
-                            const struct assay_id *id)
-{
-    size_t index = 0;
-
-    while (index < chain->source_count &&
-           !assay_id_equal(&chain->sources[index].item.id, id)) {
-        index++;
-    }
-    return index;
 }
 
 void cli_tree_where(struct cli_tree *tree, const struct store_place *place)
@@ -79,13 +38,13 @@ void cli_tree_where(struct cli_tree *tree, const struct store_place *place)
     const struct assay_bytes url = store_place_url(place);
 
     if (title.data != NULL) {
-        cli_put_text(&tree->term, CLI_PLAIN, title, CLI_LINE);
-        cli_dot(&tree->term);
+        cli_put_text(tree->term, CLI_PLAIN, title, CLI_LINE);
+        cli_dot(tree->term);
     }
     if (url.data != NULL) {
-        cli_put_text(&tree->term, CLI_PLAIN, url, CLI_LINE);
+        cli_put_text(tree->term, CLI_PLAIN, url, CLI_LINE);
     } else if (title.data == NULL) {
-        cli_put(&tree->term, CLI_PLAIN, "a saved page");
+        cli_put(tree->term, CLI_PLAIN, "a saved page");
     }
 }
 
@@ -93,7 +52,7 @@ void cli_tree_where(struct cli_tree *tree, const struct store_place *place)
 static void write_capture(struct cli_tree *tree,
                           const struct store_place *place)
 {
-    struct cli_term *term = &tree->term;
+    struct cli_term *term = tree->term;
     char number[FMT_NUMBER_MAX];
 
     if (place->capture == NULL) {
@@ -132,13 +91,13 @@ static void write_capture(struct cli_tree *tree,
 static void write_quote(struct cli_tree *tree, const struct store_place *from)
 {
     struct assay_text_quote quote = cli_place_words(&from->place);
-    struct cli_term *term = &tree->term;
+    struct cli_term *term = tree->term;
 
     if (quote.exact.data == NULL) {
         return;
     }
     if (!cli_place_is_quoted(from)) {
-        cli_tree_says(tree, CLI_PLAIN, "Claimed quote: ", quote.exact);
+        cli_says(tree->term, CLI_PLAIN, "Claimed quote: ", quote.exact);
         return;
     }
     if (quote.prefix.data != NULL && from->sight == ASSAY_SEEN) {
@@ -224,7 +183,7 @@ static void write_place_state(struct cli_tree *tree,
 
     if (cli_place_markup(place) == NULL &&
         (place->pdf.problem != NULL || place->pdf.reader[0] != '\0')) {
-        write_pdf_state(&tree->term, &place->pdf);
+        write_pdf_state(tree->term, &place->pdf);
         return;
     }
     if (place->sight == ASSAY_UNSEEN) {
@@ -236,18 +195,18 @@ static void write_place_state(struct cli_tree *tree,
         words = (struct place_words){
             CLI_WARN, "! ", "quote found, but it cuts a word or number in two"};
     }
-    cli_put(&tree->term, words.style, words.mark);
-    cli_put(&tree->term, words.style == CLI_BAD ? CLI_BAD : CLI_PLAIN,
+    cli_put(tree->term, words.style, words.mark);
+    cli_put(tree->term, words.style == CLI_BAD ? CLI_BAD : CLI_PLAIN,
             words.words);
     if (place->state == STORE_PLACE_FOUND && place->place.exact.data != NULL) {
         fmt_number(place->quote_offset, number);
-        cli_putf(&tree->term, CLI_PLAIN, ", at byte %s", number);
+        cli_putf(tree->term, CLI_PLAIN, ", at byte %s", number);
     }
     if (place->page_words.len > 0) {
-        cli_put(&tree->term, CLI_PLAIN, ". It has: ");
-        cli_put_text(&tree->term, CLI_PLAIN, place->page_words, CLI_LINE);
+        cli_put(tree->term, CLI_PLAIN, ". It has: ");
+        cli_put_text(tree->term, CLI_PLAIN, place->page_words, CLI_LINE);
     }
-    cli_end(&tree->term);
+    cli_end(tree->term);
 }
 
 /* Whether anything is to be said of a record beyond that it is there. */
@@ -262,11 +221,11 @@ static bool is_in_trouble(const struct store_item *item)
 void cli_tree_witnesses(struct cli_tree *tree, const struct store_item *item)
 {
     for (size_t i = 0; i < item->witness_count; i++) {
-        cli_witness_put(&tree->term, &item->witnesses[i]);
-        cli_end(&tree->term);
+        cli_witness_put(tree->term, &item->witnesses[i]);
+        cli_end(tree->term);
     }
     if (item->witness_count > 0) {
-        cli_dating_write(&tree->term, item->dating, &item->row->record);
+        cli_dating_write(tree->term, item->dating, &item->row->record);
     }
 }
 
@@ -274,45 +233,48 @@ void cli_tree_place(struct cli_tree *tree, const struct store_place *place)
 {
     write_capture(tree, place);
     if (place->has_picture) {
-        cli_put(&tree->term, CLI_PLAIN, "picture: ");
-        cli_put_glued(&tree->term, CLI_PLAIN, "assay capture --open ");
+        cli_put(tree->term, CLI_PLAIN, "picture: ");
+        cli_put_glued(tree->term, CLI_PLAIN, "assay capture --open ");
         cli_tree_named(tree, ASSAY_ID_CAPTURE, &place->picture);
-        cli_end(&tree->term);
+        cli_end(tree->term);
     }
-    cli_place_details(&tree->term, &place->place);
-    write_quote(tree, place);
-    write_place_state(tree, place);
-    (void)cli_post_notes_line(&tree->term, "the post", &place->about,
+    cli_place_details(tree->term, &place->place);
+    if (tree->form->is_of_proof && place->place.has_capture) {
+        cli_passage_write(tree->term, place);
+    } else {
+        write_quote(tree, place);
+        write_place_state(tree, place);
+    }
+    (void)cli_post_notes_line(tree->term, "the post", &place->about,
                               store_place_url(place));
     if (cli_place_lacks_url(place)) {
-        cli_put(&tree->term, CLI_WARN, "\u25cb ");
-        cli_put(&tree->term, CLI_PLAIN,
+        cli_put(tree->term, CLI_WARN, "\u25cb ");
+        cli_put(tree->term, CLI_PLAIN,
                 "no web address was given; only the saved copy shows it");
-        cli_end(&tree->term);
+        cli_end(tree->term);
     }
     if (place->capture != NULL) {
         cli_tree_witnesses(tree, place->capture);
     }
     if (place->capture != NULL && is_in_trouble(place->capture)) {
-        cli_put(&tree->term, CLI_PLAIN, "The capture's record:");
-        cli_end(&tree->term);
-        cli_render_state(&tree->term, place->capture, tree->id_chars);
+        cli_put(tree->term, CLI_PLAIN, "The capture's record:");
+        cli_end(tree->term);
+        cli_render_state(tree->term, place->capture);
     }
 }
 
 /* One source that a challenge rests on, or a verdict for the second time. */
-static void write_source_again(struct cli_tree *tree, size_t index)
+static void write_source_again(struct cli_tree *tree,
+                               const struct store_source *source)
 {
-    const struct store_source *source = &tree->chain->sources[index];
-
-    cli_put(&tree->term, CLI_PLAIN, assay_stance_name(source->source.stance));
-    cli_dot(&tree->term);
-    cli_tree_id(tree, &source->item);
-    cli_dot(&tree->term);
-    cli_put(&tree->term, CLI_DIM, "shown above");
-    cli_end(&tree->term);
+    cli_put(tree->term, CLI_PLAIN, assay_stance_name(source->source.stance));
+    cli_dot(tree->term);
+    cli_put_item_id(tree->term, &source->item);
+    cli_dot(tree->term);
+    cli_put(tree->term, CLI_DIM, "shown above");
+    cli_end(tree->term);
     cli_tree_where(tree, &source->place);
-    cli_end(&tree->term);
+    cli_end(tree->term);
 }
 
 static enum cli_style stance_style(enum assay_stance stance)
@@ -373,13 +335,13 @@ static struct assay_bytes note_of(const struct assay_source *source)
 static void write_source(struct cli_tree *tree,
                          const struct store_source *source)
 {
-    struct cli_term *term = &tree->term;
+    struct cli_term *term = tree->term;
 
     if (source->item.body != STORE_BODY_HELD ||
         source->source.stance == (enum assay_stance)0) {
         cli_put(term, CLI_WARN, unread_words(&source->item));
         cli_dot(term);
-        cli_tree_id(tree, &source->item);
+        cli_put_item_id(tree->term, &source->item);
         cli_end(term);
         if (source->place.capture != NULL) {
             cli_tree_where(tree, &source->place);
@@ -391,12 +353,12 @@ static void write_source(struct cli_tree *tree,
     cli_put(term, stance_style(source->source.stance),
             assay_stance_name(source->source.stance));
     cli_dot(term);
-    cli_tree_id(tree, &source->item);
+    cli_put_item_id(tree->term, &source->item);
     cli_end(term);
     cli_check_words(term, &source->source.check);
     cli_tree_where(tree, &source->place);
     cli_end(term);
-    cli_tree_says(tree, CLI_PLAIN, "Note: ", note_of(&source->source));
+    cli_says(tree->term, CLI_PLAIN, "Note: ", note_of(&source->source));
     cli_tree_place(tree, &source->place);
 }
 
@@ -405,76 +367,80 @@ void cli_tree_brief_source(struct cli_tree *tree,
 {
     if (source->item.body == STORE_BODY_HELD) {
         cli_tree_where(tree, &source->place);
-        cli_dot(&tree->term);
+        cli_dot(tree->term);
     }
-    cli_tree_id(tree, &source->item);
-    cli_put(&tree->term, CLI_WARN,
+    cli_put_item_id(tree->term, &source->item);
+    cli_put(tree->term, CLI_WARN,
             source->doubt == STORE_DOUBT_WITHDRAWN ? " (withdrawn)" : "");
-    cli_end(&tree->term);
+    cli_end(tree->term);
 }
 
 static void write_traces(struct cli_tree *tree, const struct store_trace *trace)
 {
     for (; trace != NULL; trace = trace->next) {
-        cli_put(&tree->term, CLI_BOLD, "Rests on: ");
+        cli_put(tree->term, CLI_BOLD, "Rests on: ");
         cli_tree_brief_source(tree, trace->basis);
-        cli_put(&tree->term, CLI_DIM, "traced by ");
-        cli_tree_team(tree, CLI_DIM, &trace->item);
-        cli_put(&tree->term, CLI_WARN,
-                trace->item.is_waiting ? " (draft)" : "");
-        cli_dot(&tree->term);
-        cli_tree_id(tree, &trace->item);
-        cli_tree_says(tree, CLI_PLAIN, ": ", trace->note);
-        cli_end(&tree->term);
+        cli_put(tree->term, CLI_DIM, "traced by ");
+        cli_put_team(tree->term, CLI_DIM, &trace->item);
+        cli_put(tree->term, CLI_WARN, trace->item.is_waiting ? " (draft)" : "");
+        cli_dot(tree->term);
+        cli_put_item_id(tree->term, &trace->item);
+        cli_says(tree->term, CLI_PLAIN, ": ", trace->note);
+        cli_end(tree->term);
         if (trace->item.signature == STORE_SIGNATURE_BAD) {
-            cli_render_state(&tree->term, &trace->item, tree->id_chars);
+            cli_render_state(tree->term, &trace->item);
         }
     }
 }
 
-void cli_tree_source(struct cli_tree *tree, size_t index, bool is_last)
+/* Notes it as shown, too. */
+static bool was_shown(struct cli_tree *tree, const struct store_source *source)
 {
-    const struct store_source *source = &tree->chain->sources[index];
+    const struct store_source **shown = system_array_items(&tree->shown);
 
-    if (tree->is_shown[index] && source->item.body == STORE_BODY_HELD) {
-        cli_node_begin(&tree->term, is_last);
-        write_source_again(tree, index);
-        cli_node_end(&tree->term);
-        return;
+    for (size_t i = 0; i < tree->shown.len / sizeof(source); i++) {
+        if (shown[i] == source) {
+            return true;
+        }
     }
-    tree->is_shown[index] = true;
-    cli_tree_full_source(tree, source, is_last);
+    SYSTEM_ARRAY_ADD(&tree->shown, source);
+    return false;
 }
 
-void cli_tree_full_source(struct cli_tree *tree,
-                          const struct store_source *source, bool is_last)
+void cli_tree_source(struct cli_tree *tree, const struct store_source *source,
+                     bool is_last)
 {
     const struct store_item *item = &source->item;
 
-    cli_node_begin(&tree->term, is_last);
+    cli_node_begin(tree->term, is_last);
+    if (item->body == STORE_BODY_HELD && was_shown(tree, source)) {
+        write_source_again(tree, source);
+        cli_node_end(tree->term);
+        return;
+    }
     write_source(tree, source);
-    cli_doubt_words(&tree->term, source, tree->id_chars);
-    cli_render_state(&tree->term, item, tree->id_chars);
+    cli_doubt_words(tree->term, source);
+    cli_render_state(tree->term, item);
     write_traces(tree, source->traces);
     if (item->is_held && item->row != NULL) {
         const struct assay_id *on =
             assay_record_about(&item->row->record, ASSAY_REL_ON);
 
-        if (on != NULL && !assay_id_equal(on, &tree->chain->item.id)) {
-            cli_put(&tree->term, CLI_PLAIN, "attached to another claim: ");
+        if (on != NULL && !assay_id_equal(on, &tree->claim->item->id)) {
+            cli_put(tree->term, CLI_PLAIN, "attached to another claim: ");
             cli_tree_named(tree, ASSAY_ID_CLAIM, on);
-            cli_end(&tree->term);
+            cli_end(tree->term);
         }
     }
     cli_tree_replies(tree, &source->challenges, "challenge", true);
-    cli_node_end(&tree->term);
+    cli_node_end(tree->term);
 }
 
 /* Who challenges, or what an endorsement does. */
-static void put_answer(struct cli_tree *tree, const struct store_reply *reply,
-                       const char *challenge)
+static void put_reply(struct cli_tree *tree, const struct store_reply *reply,
+                      const char *challenge)
 {
-    struct cli_term *term = &tree->term;
+    struct cli_term *term = tree->term;
 
     if (challenge != NULL) {
         const bool is_mark = assay_record_about(&reply->item.row->record,
@@ -482,7 +448,7 @@ static void put_answer(struct cli_tree *tree, const struct store_reply *reply,
 
         cli_put(term, CLI_WARN, is_mark ? "Review requested" : challenge);
         cli_put(term, CLI_PLAIN, " by ");
-        cli_tree_team(tree, CLI_BOLD, &reply->item);
+        cli_put_team(tree->term, CLI_BOLD, &reply->item);
         cli_put(term, CLI_PLAIN,
                 reply->is_accepted ? "" : " (not counted here)");
     } else if (reply->counts) {
@@ -499,12 +465,12 @@ static void write_cites(struct cli_tree *tree, const struct store_reply *reply)
     for (size_t i = 0; i < reply->cite_count; i++) {
         const struct store_item *cite = &reply->cites[i];
 
-        cli_node_begin(&tree->term, i + 1 == reply->cite_count);
-        cli_put(&tree->term, CLI_PLAIN, "cites ");
-        cli_tree_id(tree, cite);
-        cli_end(&tree->term);
-        cli_render_state(&tree->term, cite, tree->id_chars);
-        cli_node_end(&tree->term);
+        cli_node_begin(tree->term, i + 1 == reply->cite_count);
+        cli_put(tree->term, CLI_PLAIN, "cites ");
+        cli_put_item_id(tree->term, cite);
+        cli_end(tree->term);
+        cli_render_state(tree->term, cite);
+        cli_node_end(tree->term);
     }
 }
 
@@ -517,22 +483,22 @@ static void write_more(struct cli_tree *tree, const struct store_more *more,
         return;
     }
     fmt_number(more->count, number);
-    cli_node_begin(&tree->term, is_last);
-    cli_putf(&tree->term, CLI_DIM, "\u2026 and %s more %s%s: ", number, what,
+    cli_node_begin(tree->term, is_last);
+    cli_putf(tree->term, CLI_DIM, "\u2026 and %s more %s%s: ", number, what,
              more->count == 1 ? "" : "s");
     if (more->next_lsn > 0) {
-        cli_putf(&tree->term, CLI_DIM, "add --after %" PRIu64, more->next_lsn);
+        cli_putf(tree->term, CLI_DIM, "add --after %" PRIu64, more->next_lsn);
     } else {
-        cli_put(&tree->term, CLI_DIM, "use a smaller --limit to see them");
+        cli_put(tree->term, CLI_DIM, "use a smaller --limit to see them");
     }
-    cli_node_end(&tree->term);
+    cli_node_end(tree->term);
 }
 
 void cli_tree_replies(struct cli_tree *tree,
                       const struct store_replies *replies, const char *what,
                       bool is_last)
 {
-    struct cli_term *term = &tree->term;
+    struct cli_term *term = tree->term;
 
     for (size_t i = 0; i < replies->count; i++) {
         const struct store_reply *reply = &replies->list[i];
@@ -541,13 +507,14 @@ void cli_tree_replies(struct cli_tree *tree,
 
         cli_node_begin(term, is_last && i + 1 == replies->count &&
                                  replies->more.count == 0);
-        put_answer(tree, reply, challenge);
+        put_reply(tree, reply, challenge);
         cli_dot(term);
-        cli_tree_id(tree, &reply->item);
+        cli_put_item_id(tree->term, &reply->item);
         cli_end(term);
-        cli_tree_says(tree, CLI_PLAIN,
-                      challenge != NULL ? "Why: " : "Note: ", reply->text);
-        cli_render_state(term, &reply->item, tree->id_chars);
+        cli_says(tree->term, CLI_PLAIN,
+                 challenge != NULL ? "Why: " : "Note: ", reply->text);
+        cli_render_state(term, &reply->item);
+        cli_says(term, CLI_PLAIN, "Answer: ", reply->answer_text);
         write_cites(tree, reply);
         cli_node_end(term);
     }

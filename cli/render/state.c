@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "render_tree.h"
+#include "state.h"
 
 #include "chain_words.h"
 #include "store/chain/version.h"
@@ -35,19 +35,7 @@ static void put_signature(struct cli_term *term,
     }
 }
 
-static void put_team(struct cli_term *term, const struct store_item *item,
-                     size_t id_chars)
-{
-    if (item->team_name.data != NULL) {
-        cli_put_text(term, CLI_PLAIN, item->team_name, CLI_LINE);
-    } else {
-        cli_put_id(term, CLI_PLAIN, ASSAY_ID_TEAM,
-                   item->validity.authority->team.hash, id_chars);
-    }
-}
-
-static void put_speaker(struct cli_term *term, const struct store_item *item,
-                        size_t id_chars)
+static void put_speaker(struct cli_term *term, const struct store_item *item)
 {
     const struct assay_authority *authority = item->validity.authority;
 
@@ -58,7 +46,7 @@ static void put_speaker(struct cli_term *term, const struct store_item *item,
         return;
     }
     cli_put(term, CLI_PLAIN, " for ");
-    put_team(term, item, id_chars);
+    cli_put_team(term, CLI_PLAIN, item);
     if (authority->is_root) {
         cli_put(term, CLI_PLAIN, " (root key)");
     } else {
@@ -76,8 +64,7 @@ static void put_marked(struct cli_term *term, enum cli_style style,
     cli_put(term, style, words);
 }
 
-static void put_validity(struct cli_term *term, const struct store_item *item,
-                         size_t id_chars)
+static void put_validity(struct cli_term *term, const struct store_item *item)
 {
     if (item->validity.state == ASSAY_STANDS) {
         return;
@@ -87,7 +74,7 @@ static void put_validity(struct cli_term *term, const struct store_item *item,
     if (is_set(&item->validity.cut_by)) {
         cli_put(term, CLI_PLAIN, " (");
         cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, item->validity.cut_by.hash,
-                   id_chars);
+                   0);
         cli_put(term, CLI_PLAIN, ")");
     }
 }
@@ -100,8 +87,7 @@ static void put_reason(struct cli_term *term, struct assay_bytes reason)
     }
 }
 
-static void put_retraction(struct cli_term *term, const struct store_item *item,
-                           size_t id_chars)
+static void put_retraction(struct cli_term *term, const struct store_item *item)
 {
     if (!item->is_retracted) {
         return;
@@ -111,8 +97,7 @@ static void put_retraction(struct cli_term *term, const struct store_item *item,
     cli_put(term, CLI_PLAIN, " ");
     cli_put_time(term, CLI_PLAIN, item->retracted_s);
     cli_put(term, CLI_PLAIN, " (");
-    cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, item->retracted_by.hash,
-               id_chars);
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, item->retracted_by.hash, 0);
     cli_put(term, CLI_PLAIN, ")");
     put_reason(term, item->retract_reason);
 }
@@ -144,8 +129,7 @@ static void put_review(struct cli_term *term, const struct assay_review *review)
     }
 }
 
-static void put_erasure(struct cli_term *term, const struct store_item *item,
-                        size_t id_chars)
+static void put_erasure(struct cli_term *term, const struct store_item *item)
 {
     put_marked(term, CLI_WARN, "\u25cb ", "its text was erased here");
     if (item->erasure.at_s > 0) {
@@ -154,15 +138,13 @@ static void put_erasure(struct cli_term *term, const struct store_item *item,
     }
     if (item->erasure.has_by) {
         cli_put(term, CLI_PLAIN, ", as ");
-        cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, item->erasure.by.hash,
-                   id_chars);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_RECORD, item->erasure.by.hash, 0);
         cli_put(term, CLI_PLAIN, " requested");
     }
     put_reason(term, store_order_terms_read(item->erasure.reason).reason);
 }
 
-static void put_body(struct cli_term *term, const struct store_item *item,
-                     size_t id_chars)
+static void put_body(struct cli_term *term, const struct store_item *item)
 {
     if (item->is_waiting && item->body != STORE_BODY_ERASED) {
         put_marked(term, CLI_WARN, "\u25cb ",
@@ -184,7 +166,7 @@ static void put_body(struct cli_term *term, const struct store_item *item,
         }
         break;
     case STORE_BODY_ERASED:
-        put_erasure(term, item, id_chars);
+        put_erasure(term, item);
         break;
     case STORE_BODY_MISSING:
         put_marked(term, CLI_WARN, "\u25cb ", "its text is missing here");
@@ -224,30 +206,25 @@ void cli_render_member(struct cli_term *term,
     }
 }
 
-void cli_render_faults(struct cli_term *term, const struct store_item *item,
-                       size_t id_chars)
+void cli_render_faults(struct cli_term *term, const struct store_item *item)
 {
-    put_validity(term, item, id_chars);
-    put_retraction(term, item, id_chars);
+    put_validity(term, item);
+    put_retraction(term, item);
     put_version(term, item);
     put_review(term, &item->review);
     if (assay_basis_has_changed(&item->basis)) {
         put_marked(term, CLI_WARN, "! ", cli_basis_trouble(&item->basis));
     }
-    put_body(term, item, id_chars);
+    put_body(term, item);
     put_forks(term, item);
     cli_end(term);
 }
 
 void cli_render_wording(struct cli_term *term, const struct store_item *item,
-                        const struct assay_claim *claim, size_t id_chars)
+                        const struct assay_claim *claim)
 {
     cli_put(term, CLI_PLAIN, "entered by ");
-    if (item->validity.authority != NULL) {
-        put_team(term, item, id_chars);
-    } else {
-        cli_put(term, CLI_PLAIN, "a team not known here");
-    }
+    cli_put_team(term, CLI_PLAIN, item);
     if (claim->speaker.data == NULL && claim->said.data == NULL) {
         return;
     }
@@ -263,8 +240,7 @@ void cli_render_wording(struct cli_term *term, const struct store_item *item,
     }
 }
 
-void cli_render_state(struct cli_term *term, const struct store_item *item,
-                      size_t id_chars)
+void cli_render_state(struct cli_term *term, const struct store_item *item)
 {
     if (!item->is_held) {
         cli_put(term, CLI_WARN, "\u25cb ");
@@ -273,9 +249,9 @@ void cli_render_state(struct cli_term *term, const struct store_item *item,
         return;
     }
     put_signature(term, item->signature);
-    put_speaker(term, item, id_chars);
+    put_speaker(term, item);
     cli_dot(term);
     cli_put_time(term, CLI_PLAIN, item->row->record.payload.time_s);
     cli_end(term);
-    cli_render_faults(term, item, id_chars);
+    cli_render_faults(term, item);
 }

@@ -8,15 +8,12 @@
 #include "formats/quote/cut.h"
 #include "protocol/kind_row.h"
 #include "protocol/rules/trace.h"
-#include "store/fact_check/history.h"
-#include "store/fact_check/source_tree.h"
-#include "store/fact_check/state.h"
 
 struct survey {
     struct cli_problems *problems;
     const struct cli_told *told;
-    const struct store_chain *asked;
-    const struct store_chain *whole; /* The claim, or the part at hand. */
+    const struct store_check *asked;
+    const struct store_check *check; /* The claim, or the part at hand. */
     bool is_of_part;
 };
 
@@ -110,8 +107,10 @@ static void look_at_replies(const struct survey *survey,
             add(survey,
                 reply->is_accepted ? CLI_PROBLEM_OBJECTION
                                    : CLI_PROBLEM_UNCOUNTED_OBJECTION,
-                (struct cli_problem){
-                    .item = &reply->item, .text = reply->text, .target = on});
+                (struct cli_problem){.item = &reply->item,
+                                     .text = reply->text,
+                                     .target = on,
+                                     .answer = reply->answer_text});
         }
     }
     add_if(survey, replies->more.count > 0, CLI_PROBLEM_CUT, NULL);
@@ -129,16 +128,16 @@ static bool is_in_copy(const struct store_place *place,
            assay_id_equal(&place->capture->id, &capture->id);
 }
 
-static bool has_copy(const struct store_chain *chain,
+static bool has_copy(const struct store_statement *claim,
                      const struct store_item *capture)
 {
     bool has = false;
 
-    for (size_t i = 0; i < chain->place_count; i++) {
-        has |= is_in_copy(&chain->places[i], capture);
+    for (size_t i = 0; i < claim->place_count; i++) {
+        has |= is_in_copy(&claim->places[i], capture);
     }
-    for (size_t i = 0; i < chain->source_count && !has; i++) {
-        has = is_in_copy(&chain->sources[i].place, capture);
+    for (size_t i = 0; i < claim->source_count && !has; i++) {
+        has = is_in_copy(&claim->sources[i].place, capture);
     }
     return has;
 }
@@ -177,7 +176,7 @@ static void look_at_place(const struct survey *survey,
     if (survey->is_of_part) {
         add_if(survey,
                place->capture != NULL &&
-                   !has_copy(survey->asked, place->capture),
+                   !has_copy(survey->asked->statements, place->capture),
                CLI_PROBLEM_UNCHECKED, item);
         return;
     }
@@ -232,7 +231,6 @@ static void look_at_source(const struct survey *survey,
 /* Why a verdict that its desk stands by is not among the findings;
  * CLI_PROBLEM_COUNT if there is nothing to say. */
 static enum cli_problem_kind why_left_out(const struct survey *survey,
-                                          const struct store_chain *claim,
                                           const struct store_verdict *verdict)
 {
     if (!verdict->is_accepted) {
@@ -248,20 +246,19 @@ static enum cli_problem_kind why_left_out(const struct survey *survey,
     if (verdict->original != NULL) {
         return CLI_PROBLEM_BASIS;
     }
-    return claim != survey->whole && claim->is_outdated &&
-                   claim->state == STORE_STATE_REPLACED &&
-                   verdict->part != ASSAY_PART_NONE &&
-                   !store_state_shows(survey->whole, claim, verdict)
+    return verdict->on != survey->check->statements &&
+                   verdict->on->is_outdated &&
+                   verdict->on->state == STORE_STATE_REPLACED &&
+                   verdict->is_current && !verdict->is_beside
                ? CLI_PROBLEM_EARLIER
                : CLI_PROBLEM_COUNT;
 }
 
 static void look_at_verdict(const struct survey *survey,
-                            const struct store_chain *claim,
                             const struct store_verdict *verdict)
 {
     const struct store_item *item = &verdict->item;
-    const enum cli_problem_kind kind = why_left_out(survey, claim, verdict);
+    const enum cli_problem_kind kind = why_left_out(survey, verdict);
 
     (void)look_at_record(survey, item);
     if (kind != CLI_PROBLEM_COUNT && item->validity.state == ASSAY_STANDS &&
@@ -278,12 +275,12 @@ static void look_at_verdict(const struct survey *survey,
 }
 
 /* A new wording repeats the places of the one before it. */
-static bool is_repeated(const struct store_chain *claim,
+static bool is_repeated(const struct store_statement *claim,
                         const struct assay_place *place)
 {
-    for (size_t i = 0;
-         claim->current != claim && i < claim->current->place_count; i++) {
-        const struct assay_place *later = &claim->current->places[i].place;
+    for (size_t i = 0; claim->newest != claim && i < claim->newest->place_count;
+         i++) {
+        const struct assay_place *later = &claim->newest->places[i].place;
 
         if (place->has_capture && later->has_capture &&
             assay_id_equal(&place->capture, &later->capture) &&
@@ -296,7 +293,7 @@ static bool is_repeated(const struct store_chain *claim,
 }
 
 /* Whether a version on other words counts beside the first claim's. */
-static bool has_concurrent(const struct store_chain *claim)
+static bool has_concurrent(const struct store_statement *claim)
 {
     for (size_t i = 0; claim->is_replaced && i < claim->verdict_count; i++) {
         if (claim->verdicts[i].item.is_concurrent) {
@@ -307,41 +304,34 @@ static bool has_concurrent(const struct store_chain *claim)
 }
 
 static void look_at_claim(const struct survey *survey,
-                          const struct store_chain *claim)
+                          const struct store_statement *claim)
 {
-    look_at_item(survey, &claim->item);
+    look_at_item(survey, claim->item);
     for (size_t i = 0; i < claim->place_count; i++) {
-        if (claim != survey->whole &&
+        if (claim != survey->check->statements &&
             is_repeated(claim, &claim->places[i].place)) {
             continue;
         }
-        look_at_place(survey, &claim->item, &claim->places[i], true);
+        look_at_place(survey, claim->item, &claim->places[i], true);
         add_if(survey,
                claim->places[i].state == STORE_PLACE_URL_ONLY &&
-                   claim == survey->whole && !survey->is_of_part,
+                   claim == survey->check->statements && !survey->is_of_part,
                CLI_PROBLEM_UNSAVED, NULL);
     }
     for (size_t i = 0; i < claim->verdict_count; i++) {
-        look_at_verdict(survey, claim, &claim->verdicts[i]);
+        look_at_verdict(survey, &claim->verdicts[i]);
     }
     for (size_t i = 0; i < claim->source_count; i++) {
         look_at_source(survey, &claim->sources[i]);
     }
-    for (size_t i = 0; i < claim->link_count; i++) {
-        add_if(survey, claim->links[i].item.signature == STORE_SIGNATURE_BAD,
-               CLI_PROBLEM_SIGNATURE, &claim->links[i].item);
-    }
-    look_at_replies(survey, &claim->item, &claim->challenges);
+    look_at_replies(survey, claim->item, &claim->challenges);
     add_if(survey, claim->standing.is_unsettled || has_concurrent(claim),
            CLI_PROBLEM_UNSETTLED, NULL);
-    add_if(survey,
-           claim->verdict_more.count + claim->source_more.count +
-                   claim->link_more.count >
-               0,
+    add_if(survey, claim->verdict_more.count + claim->source_more.count > 0,
            CLI_PROBLEM_CUT, NULL);
 }
 
-static void on_event(void *context, const struct store_event *event)
+static void look_at_event(const struct survey *survey, size_t index)
 {
     static const enum cli_problem_kind kinds[] = {
         [STORE_EVENT_REWORDED] = CLI_PROBLEM_REWORDED,
@@ -352,53 +342,56 @@ static void on_event(void *context, const struct store_event *event)
         [STORE_EVENT_RETRACTED] = CLI_PROBLEM_RETRACTED,
         [STORE_EVENT_REVIEW] = CLI_PROBLEM_REVIEW,
         [STORE_EVENT_BLACKED_OUT] = CLI_PROBLEM_BLACKED_OUT};
-    const struct survey *survey = context;
-    const bool is_newer_wording =
-        event->kind == STORE_EVENT_WITHDRAWN &&
-        !store_item_is_withdrawn(&survey->whole->shown->item);
+    const struct store_event *event = &survey->check->history.list[index];
+    const struct store_statement *own = survey->check->statements;
+    const bool is_newer_wording = event->kind == STORE_EVENT_WITHDRAWN &&
+                                  !store_item_is_withdrawn(own->shown->item);
 
     /* An earlier wording already says that there is a newer one. */
-    if (event->kind >= STORE_EVENT_REWORDED &&
-        (event->version == NULL || event->version->verdict->is_accepted) &&
-        !(event->kind == STORE_EVENT_REWORDED && survey->whole->is_replaced)) {
+    if (event->kind >= STORE_EVENT_REWORDED && !event->is_uncounted &&
+        !(event->kind == STORE_EVENT_REWORDED && own->is_replaced)) {
         add(survey,
             is_newer_wording ? CLI_PROBLEM_WORDING_WITHDRAWN
                              : kinds[event->kind],
             (struct cli_problem){.item = event->of,
                                  .time_s = event->time_s,
-                                 .order = event->version != NULL
-                                              ? event->version -
-                                                    survey->whole->versions
-                                              : 0,
+                                 .order = index,
                                  .text = event->text});
     }
 }
 
 static void look_at_check(struct survey survey)
 {
-    const struct store_chain *whole = survey.whole;
+    const struct store_check *check = survey.check;
+    const struct store_statement *own = check->statements;
 
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        look_at_claim(&survey, store_chain_at(whole, i));
+    for (size_t i = 0; i < check->statement_count; i++) {
+        look_at_claim(&survey, &check->statements[i]);
     }
-    for (size_t i = 0; i < whole->traced_count; i++) {
-        look_at_source(&survey, whole->traced[i]);
+    for (size_t i = 0; i < check->traced.count; i++) {
+        look_at_source(&survey, check->traced.list[i]);
     }
-    for (size_t i = 0; i < whole->missing_count; i++) {
+    for (size_t i = 0; i < check->link_count; i++) {
+        add_if(&survey, check->links[i].item.signature == STORE_SIGNATURE_BAD,
+               CLI_PROBLEM_SIGNATURE, &check->links[i].item);
+    }
+    for (size_t i = 0; i < check->missing_count; i++) {
         add_if(&survey, true, CLI_PROBLEM_MISSING, NULL);
     }
-    if (whole->is_replaced && !store_item_is_withdrawn(&whole->current->item)) {
+    if (own->is_replaced && !store_item_is_withdrawn(own->newest->item)) {
         add(&survey, CLI_PROBLEM_REPLACED,
-            (struct cli_problem){.item = &whole->item,
-                                 .other = &whole->replaced_by});
+            (struct cli_problem){.item = own->item,
+                                 .other = &own->replaced_by});
     }
     add_if(&survey,
-           whole->has_too_many_joined || whole->has_more_traces ||
-               whole->has_more_parts,
+           check->has_too_many_joined || check->has_more_traces ||
+               check->has_more_parts || check->link_more.count > 0,
            CLI_PROBLEM_CUT, NULL);
-    add_if(&survey, survey.is_of_part && whole->part_count > 0,
+    add_if(&survey, survey.is_of_part && check->part_count > 0,
            CLI_PROBLEM_NESTED, NULL);
-    store_history_each(whole, on_event, &survey);
+    for (size_t i = 0; i < check->history.count; i++) {
+        look_at_event(&survey, i);
+    }
 }
 
 enum cli_problem_kind cli_problem_of_place(const struct store_item *item,
@@ -442,14 +435,14 @@ bool cli_copy_is_withdrawn(const struct store_place *place)
            place->capture->body == STORE_BODY_HELD;
 }
 
-void cli_problems_find(const struct store_chain *whole,
+void cli_problems_find(const struct store_check *check,
                        const struct cli_told *told,
                        struct cli_problems *problems_out)
 {
     *problems_out = (struct cli_problems){.quote_count = 0};
-    look_at_check((struct survey){problems_out, told, whole, whole, false});
-    for (size_t i = 0; i < whole->part_count; i++) {
+    look_at_check((struct survey){problems_out, told, check, check, false});
+    for (size_t i = 0; i < check->part_count; i++) {
         look_at_check(
-            (struct survey){problems_out, told, whole, whole->parts[i], true});
+            (struct survey){problems_out, told, check, check->parts[i], true});
     }
 }

@@ -3,10 +3,10 @@
  * problems.h - everything in a chain that a reader must know before relying on
  * it, counted by kind. It covers the joined claims and the parts.
  */
-#ifndef ASSAY_CLI_RENDER_PROBLEMS_H
-#define ASSAY_CLI_RENDER_PROBLEMS_H
+#ifndef ASSAY_CLI_CHAIN_PROBLEMS_H
+#define ASSAY_CLI_CHAIN_PROBLEMS_H
 
-#include "store/chain/chain.h"
+#include "store/presented/check.h"
 
 /* The worst come first. */
 enum cli_problem_kind {
@@ -68,12 +68,13 @@ struct cli_problem {
     const struct store_item *item;
     bool is_of_part;
     uint64_t time_s;
-    ptrdiff_t order; /* In the list of versions; decides within a second. */
+    size_t order;            /* In the history; decides within a second. */
     struct assay_bytes text; /* The explanation. */
     struct assay_bytes url;
     enum assay_rating rating;
     unsigned ratings;                /* Of all cases, as bits. */
     const struct store_item *target; /* Of an objection. */
+    struct assay_bytes answer;       /* Likewise. */
     const struct assay_id *other;    /* A claim. */
 };
 
@@ -100,7 +101,7 @@ enum cli_problem_kind cli_problem_of_place(const struct store_item *item,
 bool cli_copy_is_withdrawn(const struct store_place *place);
 
 /* Leaves out the cli_problem_of_place of the sources that are told. */
-void cli_problems_find(const struct store_chain *whole,
+void cli_problems_find(const struct store_check *check,
                        const struct cli_told *told,
                        struct cli_problems *problems_out);
 

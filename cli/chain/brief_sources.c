@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "brief_sources.h"
 
-#include "brief_words.h"
-#include "chain_words.h"
+#include "../render/brief_words.h"
+#include "../render/chain_words.h"
+#include "../render/post_notes.h"
 #include "formats/input/date_words.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
-#include "post_notes.h"
 #include "present/item_id.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
-#include "store/fact_check/sources.h"
 
 /* Of " \u00b7 ". */
 #define DOT_WIDTH 3
@@ -259,23 +258,19 @@ static size_t count_shown(const struct cli_term *term,
     return count;
 }
 
-static bool has_sources_in_parts(const struct store_chain *whole)
+static bool has_sources_in_parts(const struct store_check *check)
 {
     bool has = false;
 
-    for (size_t i = 0; i < whole->part_count; i++) {
-        struct store_source_walk walk = {.whole = whole->parts[i]};
-
-        while (!has && store_source_next(&walk)) {
-            has = store_item_is_live(&walk.source->item);
-        }
+    for (size_t i = 0; i < check->part_count; i++) {
+        has |= check->parts[i]->tree.live_count > 0;
     }
     return has;
 }
 
 static void write_heading(struct cli_term *term,
                           const struct store_source_tree *tree,
-                          size_t shown_count, const struct store_chain *whole)
+                          size_t shown_count, const struct store_check *check)
 {
     const bool has_one_origin = store_source_tree_has_one_origin(tree);
     const size_t count = tree->live_count - has_one_origin;
@@ -286,7 +281,7 @@ static void write_heading(struct cli_term *term,
              count == 1 ? "" : "s");
     if (has_one_origin) {
         cli_put(term, CLI_BOLD, ", and all lead to one");
-    } else if (count == 0 && has_sources_in_parts(whole)) {
+    } else if (count == 0 && has_sources_in_parts(check)) {
         cli_put(term, CLI_BOLD, " but those of its parts");
     } else if (count > 0 && tree->entries[0].resting_count > 0) {
         cli_put(term, CLI_PLAIN, "; those on a branch lead to the one above");
@@ -333,10 +328,10 @@ static void write_command(struct cli_term *term, const char *label,
     cli_end(term);
 }
 
-void cli_brief_sources(struct cli_term *term, const struct store_chain *whole,
-                       const struct store_source_tree *tree, size_t shown_max,
-                       struct cli_told *told_out)
+void cli_brief_sources(struct cli_term *term, const struct store_check *check,
+                       size_t shown_max, struct cli_told *told_out)
 {
+    const struct store_source_tree *tree = &check->tree;
     bool has_cited = false;
 
     ASSAY_CHECK(shown_max <= CLI_TOLD_MAX);
@@ -346,7 +341,7 @@ void cli_brief_sources(struct cli_term *term, const struct store_chain *whole,
     const size_t count = count_shown(term, tree, shown_max, has_cited);
 
     told_out->count = 0;
-    write_heading(term, tree, count, whole);
+    write_heading(term, tree, count, check);
     for (size_t i = 0; i < count; i++) {
         const struct store_source_entry *entry = &tree->entries[i];
 
@@ -365,7 +360,7 @@ void cli_brief_sources(struct cli_term *term, const struct store_chain *whole,
 }
 
 void cli_brief_open_command(struct cli_term *term, struct assay_bytes program,
-                            const struct store_chain *chain,
+                            const struct store_check *check,
                             const struct cli_told *told)
 {
     const struct store_place *best = place_to_open(told);
@@ -374,10 +369,10 @@ void cli_brief_open_command(struct cli_term *term, struct assay_bytes program,
         write_command(term, "Open a source's copy: ", program, best->capture);
         return;
     }
-    for (size_t i = 0; i < chain->place_count; i++) {
-        if (can_open(&chain->places[i])) {
+    for (size_t i = 0; i < check->statements->place_count; i++) {
+        if (can_open(&check->statements->places[i])) {
             write_command(term, "Open the claim's copy: ", program,
-                          chain->places[i].capture);
+                          check->statements->places[i].capture);
             return;
         }
     }

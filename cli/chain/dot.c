@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "render_dot.h"
+#include "dot.h"
 
+#include "../render/chain_words.h"
+#include "../render/origin_words.h"
+#include "../render/state.h"
 #include "../terminal/term.h"
-#include "chain_words.h"
 #include "formats/quote/cut.h"
 #include "formats/url/split.h"
-#include "origin_words.h"
 #include "present/item_id.h"
-#include "render_tree.h"
 #include "store/chain/original.h"
-#include "store/fact_check/state.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -28,7 +27,8 @@ struct label {
 
 struct graph {
     FILE *out;
-    const struct store_chain *chain;
+    const struct store_check *check;
+    const struct store_statement *claim; /* The one at hand. */
     bool has_failed;
 };
 
@@ -322,38 +322,39 @@ static void label_quote(struct label *label, const struct store_place *place)
                cli_place_words(&place->place).exact, is_quoted ? "\u201d" : "");
 }
 
-static void label_wording(struct label *label, const struct store_chain *chain)
+static void label_wording(struct label *label,
+                          const struct store_statement *claim)
 {
-    if (label_is_open(label) && chain->claim.text.data != NULL) {
-        cli_render_wording(&label->term, &chain->item, &chain->claim, 0);
+    if (label_is_open(label) && claim->claim->text.data != NULL) {
+        cli_render_wording(&label->term, claim->item, claim->claim);
         cli_end(&label->term);
     }
 }
 
 static void write_claim(struct graph *graph, bool is_joined)
 {
-    const struct store_chain *chain = graph->chain;
-    struct box box = {"box", "#fff3c4", "#8a6d00", is_faint(&chain->item),
+    const struct store_statement *claim = graph->claim;
+    struct box box = {"box", "#fff3c4", "#8a6d00", is_faint(claim->item),
                       ASSAY_BYTES_NONE};
     struct label label;
 
     label_begin(&label);
     label_words(&label, is_joined ? "JOINED CLAIM" : "CLAIM");
-    label_text(&label, "", chain->claim.text, "");
-    label_wording(&label, chain);
+    label_text(&label, "", claim->claim->text, "");
+    label_wording(&label, claim);
     if (!is_joined && label_is_open(&label)) {
         cli_put(&label.term, CLI_PLAIN, "Overall: ");
-        cli_check_state_words(&label.term, CLI_PLAIN, chain);
+        cli_check_state_words(&label.term, CLI_PLAIN, graph->check);
         cli_end(&label.term);
     }
-    if (chain->is_replaced) {
+    if (claim->is_replaced) {
         label_words(&label, "! corrected by its team");
     }
-    label_state(&label, &chain->item);
-    label_id(&label, ASSAY_ID_CLAIM, &chain->item.id);
-    write_node(graph, &chain->item.id, &box, &label);
-    for (size_t i = 0; i < chain->place_count; i++) {
-        write_capture(graph, &chain->item.id, &chain->places[i]);
+    label_state(&label, claim->item);
+    label_id(&label, ASSAY_ID_CLAIM, &claim->item->id);
+    write_node(graph, &claim->item->id, &box, &label);
+    for (size_t i = 0; i < claim->place_count; i++) {
+        write_capture(graph, &claim->item->id, &claim->places[i]);
     }
 }
 
@@ -375,14 +376,14 @@ static const char *rating_fill(enum assay_rating rating)
 /* A box for what a challenge cites, unless it is one of the sources. */
 static void write_cite(struct graph *graph, const struct store_item *cite)
 {
-    const struct store_chain *chain = graph->chain;
+    const struct store_statement *claim = graph->claim;
     struct box box = {"box", "#ffffff", "#9a9a9a", is_faint(cite),
                       ASSAY_BYTES_NONE};
     char id[ASSAY_ID_TEXT_MAX];
     struct label label;
 
-    for (size_t i = 0; i < chain->source_count; i++) {
-        if (assay_id_equal(&chain->sources[i].item.id, &cite->id)) {
+    for (size_t i = 0; i < claim->source_count; i++) {
+        if (assay_id_equal(&claim->sources[i].item.id, &cite->id)) {
             return;
         }
     }
@@ -470,7 +471,7 @@ static void write_verdict(struct graph *graph,
     label_rating(&label, verdict);
     if (verdict->item.is_overtaken) {
         label_words(&label, "\u25cb overtaken");
-    } else if (cli_verdict_is_past(verdict) && !verdict->item.is_retracted) {
+    } else if (verdict->is_past && !verdict->item.is_retracted) {
         label_words(&label, "\u2717 an earlier version");
     }
     label_text(&label, "", verdict->item.word, "");
@@ -485,7 +486,7 @@ static void write_verdict(struct graph *graph,
         label_words(&label, cli_basis_trouble(&verdict->item.basis));
     }
     if (label_is_open(&label)) {
-        cli_stale_words(&label.term, verdict->stale_source, 0);
+        cli_stale_words(&label.term, verdict->stale_source);
     }
     label_signoffs(&label, verdict);
     if (!verdict->is_accepted) {
@@ -494,7 +495,7 @@ static void write_verdict(struct graph *graph,
     label_state(&label, &verdict->item);
     label_id(&label, ASSAY_ID_VERDICT, id);
     write_node(graph, id, &box, &label);
-    write_edge(graph, id, &graph->chain->item.id,
+    write_edge(graph, id, &graph->claim->item->id,
                is_current ? "verdict" : "verdict, not counted",
                is_current ? ", penwidth=2"
                           : ", style=dashed, color=\"#9a9a9a\"");
@@ -536,7 +537,7 @@ static void write_source(struct graph *graph, const struct store_source *source)
     label_words(&label, "SOURCE");
     if (label_is_open(&label)) {
         cli_check_words(&label.term, &source->source.check);
-        cli_doubt_words(&label.term, source, 0);
+        cli_doubt_words(&label.term, source);
     }
     label_text(&label, "", source->source.note, "");
     label_quote(&label, &source->place);
@@ -552,7 +553,7 @@ static void write_source(struct graph *graph, const struct store_source *source)
     if (source->item.is_held) {
         on = assay_record_about(&source->item.row->record, ASSAY_REL_ON);
     }
-    if (on != NULL && assay_id_equal(on, &graph->chain->item.id)) {
+    if (on != NULL && assay_id_equal(on, &graph->claim->item->id)) {
         (void)snprintf(attributes, sizeof(attributes),
                        ", color=\"%s\", fontcolor=\"%s\"", colour, colour);
         write_edge(graph, id, on,
@@ -579,18 +580,7 @@ static void write_origin(struct graph *graph, const struct store_origin *origin)
                   origin->resting_count, origin->resting_count == 1 ? "" : "s");
 }
 
-static void label_ratings(struct label *label, const struct store_chain *chain)
-{
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (cli_verdict_is_current(&chain->verdicts[i]) &&
-            chain->verdicts[i].applies) {
-            label_rating(label, &chain->verdicts[i]);
-            label_team(label, &chain->verdicts[i].item);
-        }
-    }
-}
-
-static void write_part(struct graph *graph, const struct store_chain *part)
+static void write_part(struct graph *graph, const struct store_check *part)
 {
     const struct box box = {"box", "#fffbea", "#8a6d00", false,
                             ASSAY_BYTES_NONE};
@@ -598,23 +588,24 @@ static void write_part(struct graph *graph, const struct store_chain *part)
 
     label_begin(&label);
     label_words(&label, "PART");
-    label_text(&label, "", part->claim.text, "");
+    label_text(&label, "", part->claim->text, "");
     if (label_is_open(&label)) {
         cli_check_state_words(&label.term, CLI_PLAIN, part);
         cli_end(&label.term);
     }
-    for (size_t i = 0; i <= part->joined_count; i++) {
-        label_ratings(&label, store_chain_at(part, i));
+    for (size_t i = 0; i < part->current.count; i++) {
+        label_rating(&label, part->current.list[i]);
+        label_team(&label, &part->current.list[i]->item);
     }
-    label_id(&label, ASSAY_ID_CLAIM, &part->item.id);
-    write_node(graph, &part->item.id, &box, &label);
-    write_edge(graph, &part->item.id, &graph->chain->item.id, "part-of",
+    label_id(&label, ASSAY_ID_CLAIM, &part->item->id);
+    write_node(graph, &part->item->id, &box, &label);
+    write_edge(graph, &part->item->id, &graph->claim->item->id, "part-of",
                ", color=\"#8a6d00\"");
 }
 
 static void write_link(struct graph *graph, const struct store_link *link)
 {
-    const struct assay_id *claim = &graph->chain->item.id;
+    const struct assay_id *claim = &graph->claim->item->id;
     struct box box = {"box", "#fffbea", "#8a6d00", !link->other.is_held,
                       ASSAY_BYTES_NONE};
     const char *attributes =
@@ -623,7 +614,7 @@ static void write_link(struct graph *graph, const struct store_link *link)
             : ", color=\"#9a9a9a\", style=dashed";
     struct label label;
 
-    if (!store_chain_has(graph->chain, &link->other.id)) {
+    if (!store_check_has(graph->check, &link->other.id)) {
         label_begin(&label);
         label_words(&label, "LINKED CLAIM");
         label_text(&label, "", link->other_text, "");
@@ -637,20 +628,21 @@ static void write_link(struct graph *graph, const struct store_link *link)
 }
 
 /* Whether a list below a verdict or source goes on behind what is drawn. */
-static bool is_cut_below(const struct store_chain *chain)
+static bool is_cut_below(const struct store_check *check)
 {
+    const struct store_statement *own = check->statements;
     bool is_cut = false;
 
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        is_cut = is_cut || chain->verdicts[i].challenges.more.count > 0 ||
-                 chain->verdicts[i].endorsements.more.count > 0;
+    for (size_t i = 0; i < own->verdict_count; i++) {
+        is_cut = is_cut || own->verdicts[i].challenges.more.count > 0 ||
+                 own->verdicts[i].endorsements.more.count > 0;
     }
-    for (size_t i = 0; i < chain->source_count; i++) {
-        is_cut = is_cut || chain->sources[i].challenges.more.count > 0;
+    for (size_t i = 0; i < own->source_count; i++) {
+        is_cut = is_cut || own->sources[i].challenges.more.count > 0;
     }
-    for (size_t i = 0; i < chain->joined_count; i++) {
-        is_cut = is_cut || chain->joined[i].verdict_more.count > 0 ||
-                 chain->joined[i].source_more.count > 0;
+    for (size_t i = 1; i < check->statement_count; i++) {
+        is_cut = is_cut || check->statements[i].verdict_more.count > 0 ||
+                 check->statements[i].source_more.count > 0;
     }
     return is_cut;
 }
@@ -662,14 +654,14 @@ static void write_more(struct graph *graph)
     bool has_more = false;
 
     for (size_t i = 0; i < CLI_CHAIN_LISTS; i++) {
-        if (cli_chain_more(graph->chain, i, words)) {
+        if (cli_chain_more(graph->check, graph->claim, i, words)) {
             (void)fprintf(graph->out, "%s\\l%s",
                           has_more ? "" : "  more [label=\"This is a page.",
                           words);
             has_more = true;
         }
     }
-    if (is_cut_below(graph->chain)) {
+    if (is_cut_below(graph->check)) {
         (void)fprintf(
             graph->out,
             "%s\\lSome lists are cut short. To see the rest, leave out --dot.",
@@ -682,25 +674,26 @@ static void write_more(struct graph *graph)
 }
 
 /* Draws the graph's own claim, or one that is joined to it. */
-static void write_evidence(struct graph *graph, const struct store_chain *chain)
+static void write_evidence(struct graph *graph,
+                           const struct store_statement *claim)
 {
-    const struct store_chain *first = graph->chain;
+    const struct store_statement *first = graph->claim;
 
-    graph->chain = chain;
-    write_claim(graph, chain != first);
-    for (size_t i = 0; i < chain->source_count; i++) {
-        write_source(graph, &chain->sources[i]);
+    graph->claim = claim;
+    write_claim(graph, claim != first);
+    for (size_t i = 0; i < claim->source_count; i++) {
+        write_source(graph, &claim->sources[i]);
     }
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        write_verdict(graph, &chain->verdicts[i]);
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        write_verdict(graph, &claim->verdicts[i]);
     }
-    write_challenges(graph, &chain->item.id, &chain->challenges);
-    graph->chain = first;
+    write_challenges(graph, &claim->item->id, &claim->challenges);
+    graph->claim = first;
 }
 
-enum assay_err cli_render_dot(const struct store_chain *chain, FILE *out)
+enum assay_err cli_render_dot(const struct store_check *check, FILE *out)
 {
-    struct graph graph = {out, chain, false};
+    struct graph graph = {out, check, check->statements, false};
 
     (void)fputs("digraph assay_chain {\n"
                 "  charset=\"UTF-8\";\n"
@@ -711,25 +704,25 @@ enum assay_err cli_render_dot(const struct store_chain *chain, FILE *out)
                 "margin=\"0.14,0.09\"];\n"
                 "  edge [fontname=\"DejaVu Sans\", fontsize=9];\n",
                 out);
-    write_evidence(&graph, chain);
-    for (size_t i = 0; i < chain->joined_count; i++) {
-        write_evidence(&graph, &chain->joined[i]);
-        write_edge(&graph, &chain->joined[i].item.id, &chain->item.id, "joined",
-                   ", style=dotted, dir=none");
+    write_evidence(&graph, check->statements);
+    for (size_t i = 1; i < check->statement_count; i++) {
+        write_evidence(&graph, &check->statements[i]);
+        write_edge(&graph, &check->statements[i].item->id, &check->item->id,
+                   "joined", ", style=dotted, dir=none");
     }
-    for (size_t i = 0; i < chain->link_count; i++) {
-        if (!store_chain_links_part(chain, &chain->links[i])) {
-            write_link(&graph, &chain->links[i]);
+    for (size_t i = 0; i < check->link_count; i++) {
+        if (!check->links[i].leads_to_part) {
+            write_link(&graph, &check->links[i]);
         }
     }
-    for (size_t i = 0; i < chain->part_count; i++) {
-        write_part(&graph, chain->parts[i]);
+    for (size_t i = 0; i < check->part_count; i++) {
+        write_part(&graph, check->parts[i]);
     }
-    for (size_t i = 0; i < chain->traced_count; i++) {
-        write_source(&graph, chain->traced[i]);
+    for (size_t i = 0; i < check->traced.count; i++) {
+        write_source(&graph, check->traced.list[i]);
     }
-    for (size_t i = 0; i < chain->origin_count; i++) {
-        write_origin(&graph, &chain->origins[i]);
+    for (size_t i = 0; i < check->origin_count; i++) {
+        write_origin(&graph, &check->origins[i]);
     }
     write_more(&graph);
     (void)fputs("}\n", out);

@@ -4,11 +4,10 @@
  */
 #include "brief_problems.h"
 
-#include "brief_words.h"
-#include "chain_words.h"
+#include "../render/brief_words.h"
+#include "../render/chain_words.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
-#include "store/fact_check/notice.h"
 
 #define TEXT_LINES_MAX 2
 #define NOTE_LINES_MAX 4
@@ -162,11 +161,20 @@ static void put_subject(struct cli_term *term, enum cli_problem_kind kind,
     }
     if (sentences[kind].weight == BAD) {
         cli_dot(term);
-        cli_brief_id(term, problem->item);
+        cli_put_item_id(term, problem->item);
     }
     if (problem->other != NULL) {
         cli_dot(term);
         cli_put_id(term, CLI_DIM, ASSAY_ID_CLAIM, problem->other->hash, 0);
+    }
+}
+
+static void put_whole(struct cli_term *term, struct assay_bytes note)
+{
+    if (cli_brief_shows(term, note, NOTE_LINES_MAX)) {
+        cli_put_text(term, CLI_PLAIN, note, CLI_LINE);
+    } else {
+        cli_put(term, CLI_DIM, CLI_BRIEF_LEFT_OUT);
     }
 }
 
@@ -175,10 +183,8 @@ static void put_note(struct cli_term *term, const struct cli_problem *problem)
 {
     if (problem->target != NULL) {
         cli_brief_text(term, CLI_PLAIN, problem->text, TEXT_LINES_MAX);
-    } else if (cli_brief_shows(term, problem->text, NOTE_LINES_MAX)) {
-        cli_put_text(term, CLI_PLAIN, problem->text, CLI_LINE);
     } else {
-        cli_put(term, CLI_DIM, CLI_BRIEF_LEFT_OUT);
+        put_whole(term, problem->text);
     }
 }
 
@@ -205,24 +211,31 @@ static void write_problem(struct cli_term *term, enum cli_problem_kind kind,
     } else if (sentence->weight != BAD && problem->other == NULL) {
         cli_put(term, CLI_PLAIN, ".");
     }
+    if (problem->answer.len > 0) {
+        cli_next_line(term);
+        cli_brief_team(term, CLI_PLAIN, problem->target);
+        cli_put(term, CLI_PLAIN, " answers: ");
+        put_whole(term, problem->answer);
+    }
     cli_end(term);
 }
 
 /* A later correction must not push the note of an earlier one out of sight. */
 static void write_corrections(struct cli_term *term,
-                              const struct store_chain *whole,
+                              const struct store_check *whole,
                               const struct cli_problem *latest)
 {
     struct cli_problem all[CORRECTIONS_MAX] = {*latest};
     size_t count = 1;
 
     for (size_t i = 0; i <= whole->part_count; i++) {
-        const struct store_chain *check = i == 0 ? whole : whole->parts[i - 1];
-        const struct store_version *at = NULL;
+        const struct store_events *notices =
+            i == 0 ? &whole->notices : &whole->parts[i - 1]->notices;
 
-        while (count < CORRECTIONS_MAX && all[0].count > 1 &&
-               (at = store_notice_next(check, at)) != NULL) {
-            const struct store_event event = store_history_of(at);
+        for (size_t at = 0;
+             count < CORRECTIONS_MAX && all[0].count > 1 && at < notices->count;
+             at++) {
+            const struct store_event event = notices->list[at];
 
             if (event.kind == STORE_EVENT_ERROR && event.text.len > 0 &&
                 !assay_bytes_equal(event.text, latest->text)) {
@@ -235,22 +248,6 @@ static void write_corrections(struct cli_term *term,
     for (size_t i = 0; i < count; i++) {
         write_problem(term, CLI_PROBLEM_CORRECTED, &all[i]);
     }
-}
-
-/* What the desk said of its wording, where no verdict came with it. */
-static struct assay_bytes note_of_rewording(const struct store_chain *chain)
-{
-    for (size_t i = 0; i < chain->link_count; i++) {
-        const struct store_link *link = &chain->links[i];
-
-        if (link->relation == ASSAY_REL_REPLACES && link->is_outward &&
-            store_item_is_live(&link->item) && !link->item.is_waiting &&
-            assay_id_equal(&link->item.validity.authority->team,
-                           &chain->item.validity.authority->team)) {
-            return link->note;
-        }
-    }
-    return ASSAY_BYTES_NONE;
 }
 
 /* Beside a bad signature, a tick could pass for the last word. So could
@@ -281,20 +278,20 @@ static void write_sound(struct cli_term *term,
     cli_end(term);
 }
 
-void cli_brief_problems(struct cli_term *term, const struct store_chain *chain,
+void cli_brief_problems(struct cli_term *term, const struct store_check *check,
                         const struct cli_told *told)
 {
     struct cli_problems problems;
 
-    cli_problems_find(chain, told, &problems);
+    cli_problems_find(check, told, &problems);
     struct cli_problem *reworded = &problems.of[CLI_PROBLEM_REWORDED];
 
-    if (!reworded->is_of_part && store_item_is_live(&chain->item)) {
-        reworded->text = note_of_rewording(chain);
+    if (!reworded->is_of_part) {
+        reworded->text = check->rewording.notes[0];
     }
     for (enum cli_problem_kind kind = 0; kind < CLI_PROBLEM_COUNT; kind++) {
         if (kind == CLI_PROBLEM_CORRECTED && problems.of[kind].count > 0) {
-            write_corrections(term, chain, &problems.of[kind]);
+            write_corrections(term, check, &problems.of[kind]);
         } else if (problems.of[kind].count > 0) {
             write_problem(term, kind, &problems.of[kind]);
         }
