@@ -123,7 +123,7 @@ static bool explains_current(const struct store_chain *whole,
     return false;
 }
 
-/* Without a rating, the page is about the retraction anyway. */
+/* Without a rating, the retraction stands above all notices. */
 static bool leaves_other_rating(const struct store_chain *whole,
                                 const struct store_version *retraction)
 {
@@ -212,6 +212,20 @@ const struct store_verdict *store_notice_was(const struct store_chain *whole,
         }
     }
     return item->rating != 0 ? notice->verdict : NULL;
+}
+
+const struct store_item *store_notice_retracted(const struct store_chain *whole)
+{
+    for (size_t i = whole->version_count;
+         whole->state == STORE_STATE_RETRACTED && i-- > 0;) {
+        const struct store_version *version = &whole->versions[i];
+
+        if (store_version_is_retraction(version) &&
+            is_in_scope(whole, version)) {
+            return &version->verdict->item;
+        }
+    }
+    return nullptr;
 }
 
 const struct store_version *

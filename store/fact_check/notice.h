@@ -31,7 +31,11 @@ const struct store_verdict *
 store_notice_was(const struct store_chain *whole,
                  const struct store_version *notice);
 
-/* The newest of them that is a correction; or NULL. */
+/* The verdict whose retraction has left a check without a rating; or NULL. */
+const struct store_item *
+store_notice_retracted(const struct store_chain *whole);
+
+/* The newest notice that is a correction; or NULL. */
 const struct store_version *
 store_notice_correction(const struct store_chain *whole);
 

@@ -194,7 +194,8 @@ struct store_check {
     bool is_dropped_later; /* Along with an earlier wording, which is listed. */
     bool is_corrected_elsewhere; /* By a desk that the room doesn't show. */
     bool has_withheld;           /* A verdict that the viewer doesn't get. */
-    bool has_lent; /* No verdict applies, but one on a joined claim. */
+    bool has_lent;      /* No verdict applies, but one on a joined claim. */
+    bool has_uncounted; /* A desk that doesn't count has rated its words. */
     bool has_too_many_joined;
 
     struct store_finding finding;
@@ -227,6 +228,8 @@ struct store_check {
 
     /* The one event for which a list has room; zeros if there is none. */
     struct store_event notice;
+    /* The verdict whose retraction has left it without a rating; or NULL. */
+    const struct store_item *retracted;
     struct store_event correction;  /* The newest; or zeros. */
     struct store_event part_notice; /* Of its parts, a correction first. */
     struct store_event blackout;    /* Whole: the last; or zeros. */

@@ -100,6 +100,19 @@ static bool lacks_text(const struct store_check *check)
     return lacks;
 }
 
+static bool has_uncounted(const struct store_check *check)
+{
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
+
+        if (!verdict->is_accepted && verdict->applies &&
+            verdict->item.version == STORE_VERSION_CURRENT) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static enum store_agreement agreement_of(const struct store_verdict *lead,
                                          const struct store_verdict *other)
 {
@@ -269,6 +282,7 @@ void store_present_finding(struct store_presenting *it)
     }
     choose_voice(check);
     check->is_outside = is_outside(check);
+    check->has_uncounted = has_uncounted(check);
     check->article = article_of(check);
     if (check->article != nullptr && lead == nullptr) {
         check->others = others_of(check, check->article);

@@ -128,6 +128,7 @@ void store_present_notices(struct store_presenting *it)
     }
     check->notice = it->viewer->is_export ? exported_notice(it)
                                           : store_notice_of(it->whole, nullptr);
+    check->retracted = store_notice_retracted(it->whole);
     check->correction = event_of(store_notice_correction(it->whole));
     check->part_notice = event_of(store_notice_of_parts(it->whole));
     check->untold = store_notice_untold(it->whole);

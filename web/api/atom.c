@@ -340,7 +340,7 @@ static enum assay_err write_feed(struct web_call *call,
     query->is_corrected = query->with_erased = query->with_withdrawn =
         is_corrected;
     query->is_check_once = is_corrected;
-    query->is_joined_once = !is_corrected;
+    query->is_joined_once = query->is_rated_first = !is_corrected;
     query->is_split_once =
         !is_corrected && query->words.len + query->url.len == 0;
     query->spares_model = true;

@@ -45,6 +45,17 @@ static void put_notes(struct web_desk_call *call,
     }
 }
 
+static void put_findings(struct web_desk_call *call,
+                         const struct store_check *check)
+{
+    const json_t *parts = json_object_get(call->out, "parts");
+
+    web_entry_put_finding(call, call->out, check);
+    for (size_t i = 0; i < json_array_size(parts); i++) {
+        web_entry_put_finding(call, json_array_get(parts, i), check->parts[i]);
+    }
+}
+
 static enum assay_err add_keepable(struct web_desk_call *call,
                                    const struct store_verdict *verdict,
                                    json_t *list)
@@ -226,6 +237,7 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     store_check_find_all_markup(call->view, check);
     json_decref(call->out);
     call->out = present_chain_json(&call->doc, check);
+    put_findings(call, check);
     put_notes(call, check, &wordings);
     web_entries_put_waiting_parts(call, call->out, check);
     err = put_keepable(call, check);

@@ -53,7 +53,8 @@ static void put_verdicts(struct web_desk_call *call, json_t *entry,
     for (size_t i = 0; i < check->verdicts.count; i++) {
         const struct store_verdict *verdict = check->verdicts.list[i];
 
-        if (verdict->is_current && verdict->on->shares_ratings) {
+        if (verdict->is_current &&
+            (verdict->is_beside || verdict->on->shares_ratings)) {
             json_t *one = web_entry(call, verdict->item.row);
 
             fmt_doc_put_bool(&call->doc, one, "applies", verdict->is_beside);
@@ -301,6 +302,29 @@ struct store_viewer web_entries_viewer(const struct web_desk_call *call)
                                  .team_count = call->counted.count};
 }
 
+void web_entry_put_finding(struct web_desk_call *call, json_t *entry,
+                           const struct store_check *check)
+{
+    json_t *finding = fmt_doc_object(&call->doc);
+    json_t *list = web_desk_list(call, finding, "verdicts");
+    const char *state = store_state_name(check->state);
+    const size_t count = check->lead != nullptr ? 1 : check->current.count;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (check->finding.lacks_text) {
+        state = "unavailable";
+    } else if (check->state == STORE_STATE_NONE && check->has_uncounted) {
+        state = "uncounted";
+    }
+    for (size_t i = 0; check->state == STORE_STATE_RATED && i < count; i++) {
+        assay_id_format(ASSAY_ID_VERDICT, check->current.list[i]->item.id.hash,
+                        id);
+        fmt_doc_add(&call->doc, list, json_string(id));
+    }
+    fmt_doc_put_word(&call->doc, finding, "state", state);
+    fmt_doc_put(&call->doc, entry, "finding", finding);
+}
+
 json_t *web_entry_of_check(struct web_desk_call *call,
                            const struct store_check *check)
 {
@@ -318,6 +342,7 @@ json_t *web_entry_of_check(struct web_desk_call *call,
                      store_state_name(check->state));
     fmt_doc_put(&call->doc, entry, "lead",
                 present_lead_json(&call->doc, check));
+    web_entry_put_finding(call, entry, check);
     web_entry_put_hidden(call, entry, &check->item->id);
     put_verdicts(call, entry, check);
     for (size_t i = check->statement_count; i-- > 0;) {

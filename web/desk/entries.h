@@ -23,6 +23,11 @@ json_t *web_entry_of(struct web_desk_call *call, const struct assay_id *id);
 /* The desk's members, for store_check_read. They get no saved files. */
 struct store_viewer web_entries_viewer(const struct web_desk_call *call);
 
+/* Adds what a check is headed with: its state, and the verdicts that rate it.
+ */
+void web_entry_put_finding(struct web_desk_call *call, json_t *entry,
+                           const struct store_check *check);
+
 /* A claim with its standing, its current verdicts and the desk's notes. */
 json_t *web_entry_of_check(struct web_desk_call *call,
                            const struct store_check *check);

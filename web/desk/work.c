@@ -108,7 +108,6 @@ static void note_verdict(struct facts *facts,
     facts->was_public |= item->publication.was_public;
     if (verdict->is_published && !item->is_waiting) {
         facts->is_in[PUBLISHED] |= verdict->is_latest;
-
     } else if (store_stage_of(call->view, item->row, &stage) == ASSAY_OK &&
                !stage.is_dropped) {
         facts->is_in[WAITING] = true;
@@ -165,6 +164,8 @@ static struct facts facts_of(const struct listing *listing,
     for (size_t i = 0; i < check->history.count; i++) {
         note_event(&facts, &check->history.list[i]);
     }
+    is_in[PUBLISHED] |=
+        check->state == STORE_STATE_IN_PARTS && !check->item->is_waiting;
     is_in[WAITING] = is_in[WAITING] && !is_in[SCHEDULED];
     is_in[WITHDRAWN] = facts.was_public && !is_in[PUBLISHED];
     is_in[OPEN] = !is_in[WAITING] && !is_in[SCHEDULED] && !is_in[PUBLISHED] &&

@@ -7,12 +7,12 @@
 #include "taken_down.h"
 
 static void write_withdrawal(struct web_page *page, const char *key,
-                             const struct store_item *claim)
+                             const struct store_item *item)
 {
     WEB_HTML(
         &page->html, "<p class='notice'><b>{}</b> {}</p>\n",
-        WEB_SAY(key, web_item_desk(page, claim), web_day(claim->retracted_s)),
-        web_name(claim->retract_reason));
+        WEB_SAY(key, web_item_desk(page, item), web_day(item->retracted_s)),
+        web_name(item->retract_reason));
 }
 
 /* Another desk has reworded what this one has rated. */
@@ -81,6 +81,9 @@ void web_claim_notices_write_state(struct web_page *page,
     }
     if (store_item_is_withdrawn(item)) {
         write_withdrawal(page, "claim.withdrawn", item);
+    }
+    if (check->retracted != nullptr) {
+        write_withdrawal(page, "claim.retracted", check->retracted);
     }
     if (item->validity.state != ASSAY_STANDS) {
         WEB_HTML(html, "<p class='notice'><b>{claim.invalid}</b></p>\n");

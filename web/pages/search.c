@@ -125,6 +125,7 @@ void web_search_page(struct web_page *page)
                                                                        : NULL,
         .topic = asked(page, "topic"),
         .rating = assay_rating_by_name(asked(page, "rating")),
+        .is_rated_first = true,
         .guesses = true,
         .is_joined_once = true,
         .spares_sources = true,

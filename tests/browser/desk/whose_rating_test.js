@@ -113,6 +113,60 @@ await step("the app keeps an own rating, also if the original is set apart", asy
   assert.deepEqual([taken.rating, taken.rationale, taken.rests_on.id], ["misleading", FOUR, corrected]);
 });
 
+await step("a check is headed with what is true of it, in lists and on its page", async () => {
+  const rowOf = (text) => page.locator(".claims:not(.inbox) > li", { hasText: text });
+  async function write(text) {
+    const claim = claimOf(valley, text);
+    pass(valley, harbor.ledger);
+    await ann.open(`judge=${claim}`);
+    await rate(ann, "false");
+    await ann.fill({ "judge.reasons": "We looked." });
+    return claim;
+  }
+  const scheduled = await write("The pool is heated.");
+  await ann.press("publish.open", "publish.time.later");
+  await ann.fill({ "publish.hour": "2099-01-01T12:00" });
+  await ann.confirm("publish");
+  await ann.sees("unschedule");
+  await ann.open(`claim=${scheduled}`);
+  await ann.sees("check.draft-rating");
+  assert.equal(await page.innerText("h1 .finding"), "False");
+
+  await write("The zoo has otters.");
+  await publish();
+  await ann.press("verdict.remove");
+  await ann.fill({ "withdraw.reason": "Another zoo." });
+  await ann.confirm("withdraw");
+  await ann.sees("finding.retracted");
+  await ann.open("all");
+  assert.match(await rowOf("The pool is heated.").innerText(), /^False[^]*Scheduled/);
+  assert.match(await rowOf("The zoo has otters.").innerText(), /^Verdict retracted[^]*Taken back/);
+
+  const dune = newLedger("dune");
+  dune.newTeam("Dune");
+  const distant = claimOf(dune, "Camels graze on the dyke.");
+  judge(dune, distant, "true", "We saw them.");
+  pass(dune, harbor.ledger);
+  await ann.open(`claim=${distant}`);
+  await ann.reads("We saw them.");
+  assert.equal(await page.innerText("h1 .finding"), ann.t("finding.uncounted"));
+  await ann.open("today");
+  await ann.fill({ intake: "Camels graze on the dyke." });
+  assert.equal(await rowOf("Camels graze").locator(".finding").innerText(), ann.t("finding.uncounted"));
+});
+
+await step("a verdict that has given way to one on a later wording is not shown as today's", async () => {
+  const claim = claimOf(valley, "The toll rose.");
+  judge(valley, claim, "true", "The old reasons.");
+  valley.run("edit", claim, "--text=The toll rose in May.", "--rating=false",
+    "--rationale=The new reasons.", "--correction=We erred.");
+  pass(valley, harbor.ledger);
+  await ann.open(`claim=${claim}`);
+  await ann.reads("The new reasons.");
+  assert.equal(await page.innerText("h1 .finding"), "False");
+  assert.doesNotMatch(await page.innerText("main"), /The old reasons/);
+});
+
 /** Coast borrows Valley's False, which Valley then corrects with `more`. */
 function borrow(rating, reasons, { isApart = false, more = [] } = {}) {
   const theirs = claimOf(valley, `Bus ${++count} is free.`);

@@ -254,6 +254,12 @@ const STORIES = {
   "the desk's retraction": {
     last: (it) => retract(inland, it.verdict),
     result: ["retracted", null],
+    shows: "retracted its verdict on",
+  },
+  "the desk's retraction after a correction": {
+    last: (it) => retract(inland, rate(inland, it.claim, "false", "No.", "--correction=We erred.")),
+    result: ["retracted", null],
+    shows: "retracted its verdict on",
   },
   "a hidden correction on a later wording": {
     ours: ownClaim,

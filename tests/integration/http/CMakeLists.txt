@@ -5,7 +5,7 @@ foreach(name IN ITEMS api following following_mirrors life limits lists server
   assay_script_test(NAME http_${name} COMMAND "${ASSAY_PYTHON3}" -B ${name}.py
     LABELS tsan)
 endforeach()
-foreach(name IN ITEMS filtered_feeds google_client subscribers)
+foreach(name IN ITEMS changed_checks filtered_feeds google_client subscribers)
   assay_script_test(NAME http_${name} COMMAND "${ASSAY_PYTHON3}" -B ${name}.py)
 endforeach()
 assay_label(extra http_google_client)

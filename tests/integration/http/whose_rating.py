@@ -3,10 +3,12 @@
 
 import html
 import json
+import pathlib
 import re
 import time
 
 from clients import serve
+from described import Api
 from driver import check, main, new_desk, same, until
 
 
@@ -96,6 +98,90 @@ def a_desks_feed_has_the_wording_that_it_rated(folder, start):
             check(re.match(words, first), first)
 
 
+def disputed(desks, text):
+    """Harbor's True, and Valley's Mostly false on the same claim."""
+    harbor, valley, _ = desks.all
+    claim, _ = desks.checked(harbor, text, "true", "--headline=Harbor counted")
+    desks.write(valley, "verdict", "add", claim, "--rating=mostly-false", "--rationale=Fewer.",
+                "--headline=Valley counted", "--publish")
+    return claim
+
+
+def live_and_static(room, start):
+    """Two functions that give the markup at an address."""
+    site = pathlib.Path(f"{room}.site")
+    room.run("site", str(site), "--url=https://harbor.example/")
+    serve(room, start)
+    until(lambda: not Api(room).get("claims")["is_behind"], "the index")
+    return (lambda path: raw(room, f"/{path}"),
+            lambda path: (site / re.sub("/$", "/index.html", path)).read_text(encoding="utf-8"))
+
+
+def rows(markup):
+    """The entries of a list or a feed."""
+    found = re.findall(r'(?s)<entry>.*?</entry>|<li><a href="[^"]*claim/.*?</li>', markup)
+    return [words_of(html.unescape(row)) for row in found]
+
+
+def a_correction_leaves_the_other_desks_check(folder, start):
+    desks = Desks(folder)
+    harbor, valley, _ = desks.all
+    changes = {"ferry": "--said=2026-03-02", "tram": "--text=No tram was late.",
+               "bus": "--speaker=Bob Ray"}
+    for word, change in changes.items():
+        desks.write(harbor, "edit", disputed(desks, f"The {word} was late."), change,
+                    "--correction=We erred.", "--publish")
+
+    def are_valleys(found, where):
+        same((where, len(found)), (where, len(changes)))
+        for word in changes:
+            (row,) = (row for row in found if f"The {word} was late." in row)
+            first = re.search("Mostly false|True", row)[0], re.search(r"(\w+) counted", row)[1]
+            same((where, word, first), (where, word, ("Mostly false", "Valley")))
+
+    for get in live_and_static(harbor, start):
+        for path in "", "feed.atom":
+            are_valleys(rows(get(f"team/{valley.team}/{path}")), path)
+    for path in f"/team/{valley.team}/checks/", f"/search/?team={valley.team}":
+        are_valleys(rows(raw(harbor, path)), path)
+    hits = [hit["claim"] for hit in Api(harbor).get("claims", team=valley.team)["hits"]]
+    same(sorted((hit["text"], hit["check_state"], hit["lead"]["rating"]) for hit in hits),
+         sorted((f"The {word} was late.", "rated", "mostly-false") for word in changes))
+
+
+def corrections_have_the_correcting_desks_rating(folder, start):
+    desks = Desks(folder)
+    harbor, valley, coast = desks.all
+    claim = disputed(desks, "The ferry was late.")
+    desks.write(coast, "verdict", "add", claim, "--rating=true", "--rationale=Yes.", "--publish")
+    desks.write(harbor, "edit", claim, "--text=The ferry was late in May.", "--rating=misleading",
+                "--headline=Harbor recounted", "--correction=We erred.", "--publish")
+    for get in live_and_static(valley, start):
+        for path in "corrections/", "corrections/feed.atom":
+            for desk in "", f"team/{harbor.team}/":
+                (row,) = rows(get(desk + path))
+                check("Harbor recounted" in row and "late in May." in row, (desk, path, row))
+                same(re.search("Misleading|Mostly false|True", row)[0], "Misleading")
+            for desk in valley, coast:
+                same(rows(get(f"team/{desk.team}/{path}")), [])
+
+
+def a_filter_looks_at_the_rating_that_leads(folder, start):
+    desks = Desks(folder)
+    harbor, valley, _ = desks.all
+    claim = disputed(desks, "The ferry was late.")
+    theirs, _ = desks.checked(valley, "The tram was late.", "mostly-false")
+    serve(harbor, start)
+    api = Api(harbor)
+    same({hit["id"] for hit in api.get("claims", rating="mostly-false")["hits"]}, {claim, theirs})
+    for query, wanted in (("rating=mostly-false", ["tram"]), ("rating=true", ["ferry"]),
+                          (f"rating=mostly-false&team={valley.team}", ["ferry", "tram"])):
+        for path in "/search/", "/feed.atom":
+            found = [re.search(r"The (\w+) was", row)[1]
+                     for row in rows(raw(harbor, f"{path}?{query}"))]
+            same((path, query, sorted(found)), (path, query, wanted))
+
+
 def an_extended_rating_names_the_speaker_that_was_rated(folder, start):
     desks = Desks(folder)
     harbor, valley, _ = desks.all
@@ -183,6 +269,7 @@ def desks_of_one_name_can_be_told_apart(folder, start):
 
 
 main([the_rated_claim_stands_for_those_joined_to_it, a_desks_feed_has_the_wording_that_it_rated,
-      an_extended_rating_names_the_speaker_that_was_rated,
+      a_correction_leaves_the_other_desks_check, corrections_have_the_correcting_desks_rating,
+      a_filter_looks_at_the_rating_that_leads, an_extended_rating_names_the_speaker_that_was_rated,
       a_filtered_feed_takes_an_extended_rating_back, a_related_check_brings_no_notice,
       an_original_stands_with_its_statement, desks_of_one_name_can_be_told_apart])

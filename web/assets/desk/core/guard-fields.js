@@ -121,7 +121,8 @@ async function openOnBranch(plan) {
 const isOut = (verdict) => verdict.is_published && !waits(verdict.record);
 
 /** @param {Json} verdict Whether it is a draft, or readers get it. */
-const isLatest = (verdict) => !verdict.is_current || verdict.joint_part;
+const isLatest = (verdict) =>
+  !isOut(verdict) || verdict.joint_part || !verdict.rating;
 
 /** @param {Json} verdict Whether readers have it as the desk's rating. */
 const isRating = (verdict) =>

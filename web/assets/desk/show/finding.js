@@ -41,13 +41,21 @@ export function finding(verdicts) {
 }
 
 /**
- * The finding of a check, or the node's reason why it has none.
- * @type {(check: Json, verdicts: Json[]) => HTMLElement}
+ * The verdicts with whose rating the node heads a check.
+ * @type {(check: Json, verdicts?: Json[]) => Json[]}
  */
-export const stateBadge = ({ check_state: state = "rated" }, verdicts) =>
-  state === "rated"
-    ? finding(verdicts)
-    : h("span", "finding", t(`finding.${state}`));
+export const ratersOf = (check, verdicts = check.verdicts) =>
+  verdicts.filter((it) =>
+    check.finding.verdicts.includes((it.record ?? it).id));
+
+/**
+ * The finding of a check, or the node's reason why it has none.
+ * @type {(check: Json, verdicts?: Json[]) => HTMLElement}
+ */
+export const stateBadge = (check, verdicts) =>
+  check.finding.state === "rated"
+    ? finding(ratersOf(check, verdicts))
+    : h("span", "finding", t(`finding.${check.finding.state}`));
 
 /** @param {string | null | undefined} text */
 export function excerpt(text, max = EXCERPT_MAX) {
@@ -111,7 +119,7 @@ export const ratedWords = ({ claim }, beside) =>
 export const applies = (verdict) => verdict.applies !== false;
 
 /** @param {Json} claim An entry with verdicts. @returns {Json[]} */
-export const publishedOn = ({ verdicts = [] }) =>
+const publishedOn = ({ verdicts = [] }) =>
   verdicts.filter(applies)
     .filter((/** @type {Json} */ each) => !each.state.is_waiting);
 
@@ -130,17 +138,20 @@ export const whoIsOn = (claim) =>
     .map(onIt);
 
 /**
- * A claim with who has checked it, and who is on it.
+ * A claim with its finding, other desks' ratings, and who is on it.
  * @type {(claim: Json, ...facts: unknown[]) => unknown[]}
  */
 export function checkedRow(claim, ...facts) {
   const verdicts = publishedOn(claim);
-  const date = verdicts[0]?.body?.published;
+  const raters = ratersOf(claim);
+  const first = raters[0] ?? verdicts[0] ?? claim;
+  const date = first.body?.published;
   const other = verdicts.length === 0 && claim.elsewhere?.body;
   return claimRow(
     claim,
-    stateBadge(claim, verdicts),
+    stateBadge(claim),
     ...facts,
+    raters[0]?.state.is_waiting && t("check.draft-rating"),
     claim.is_taken_down && h("mark", "", t("takedown.mark")),
     claim.is_hidden && h("mark", "", t("check.hidden")),
     claim.is_late && h("mark", "", t("check.late")),
@@ -148,7 +159,9 @@ export function checkedRow(claim, ...facts) {
     verdicts.some(({ rests_on }) => rests_on?.is_stale) &&
       h("mark", "", t("check.stale")),
     ...whoIsOn(claim).map((words) => h("mark", "", words)),
-    ...[...new Set(verdicts.map(deskOf))].map(said),
-    date ? day(date) : when((verdicts[0] ?? claim).public_since ?? claim.time),
+    ...[...new Set(raters.map(deskOf))].map(said),
+    date ? day(date) : when(first.public_since ?? claim.time),
+    ...verdicts.filter((it) => !raters.includes(it) && !it.rests_on?.is_stale)
+      .map((it) => [said(deskOf(it)), " ", finding([it])]),
   );
 }

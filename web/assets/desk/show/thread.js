@@ -216,15 +216,22 @@ const sourceOf = ({ speaker, said: date, checked }) => h(
   checked && ` · ${t("thread.checked")} ${dayOf(checked)}`,
 );
 
+/** @param {Json} claim Of a hit, whose verdicts name only their team. */
+function hitBadge({ check_state: state, lead, verdicts }) {
+  /** @type {Json[]} */
+  const raters = verdicts.filter((/** @type {Json} */ it) =>
+    (lead ? it.id === lead.id : applies(it)));
+  const finding = { state, verdicts: raters.map(({ id }) => id) };
+  return stateBadge({ finding },
+    raters.map((it) => ({ ...it, speaker: { team: it.team } })));
+}
+
 /** Only a mark with a check may show a rating. @param {Json} mark */
 function markRow({ degree, claim, text, check, ...mark }) {
-  const { verdicts: all = [], check_state: state } = check?.claim ?? {};
-  const verdicts = all.filter(applies);
-  const rated = verdicts.map((/** @type {Json} */ { rating, word, team }) =>
-    ({ rating, word, speaker: { team } }));
+  const { verdicts = [], check_state: state } = check?.claim ?? {};
   const label = mark.is_earlier ? "earlier" : degree;
   const name = state === "none" ? "listed" : label;
-  const badge = check?.claim && stateBadge(check.claim, rated);
+  const badge = check?.claim && hitBadge(check.claim);
   const words = quoted(null, excerpt(text));
   return h(
     "li",
@@ -233,7 +240,8 @@ function markRow({ degree, claim, text, check, ...mark }) {
     h("a", { href: `#claim=${claim}` }, badge, " ", words),
     (degree === "same" || mark.is_earlier) &&
       sourceOf({ ...mark, checked: state !== "none" && mark.checked }),
-    verdicts.some((/** @type {Json} */ it) => it.has_stale_source) &&
+    verdicts.filter(applies)
+      .some((/** @type {Json} */ it) => it.has_stale_source) &&
       h("small", "", h("b", "", t("thread.stale"))),
   );
 }

@@ -8,7 +8,7 @@ import { form } from "../page/form.js";
 import { go } from "../page/stage.js";
 import { day, say, t } from "../page/words.js";
 import {
-  applies, authorOf, claimRow, finding, publishedOn, stateBadge, whoIsOn,
+  authorOf, claimRow, ratersOf, stateBadge, whoIsOn,
 } from "../show/finding.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -46,18 +46,15 @@ const filterOf = (people, { person, since, until, ...others }) => ({
   until: Date.parse(until) / 1000 + DAY_S || undefined,
 });
 
-/** @type {(team: Json, claim: Json) => unknown} */
-function row(team, claim) {
-  /** @type {Json[]} */
-  const ours = claim.verdicts.filter(applies).filter(
-    (/** @type {Json} */ { speaker }) => speaker.team === team.id,
-  );
-  const published = publishedOn({ verdicts: ours });
+/** @param {Json} claim A rating by other desks alone is not the desk's work. */
+function row(claim) {
+  const ours = claim.lead ? ratersOf(claim) : [];
   const isDone = claim.states.includes("published");
   const authors = new Set((ours.length > 0 ? ours : [claim]).map(authorOf));
   return claimRow(
     claim,
-    isDone ? stateBadge(claim, published) : ours.length > 0 && finding(ours),
+    (claim.lead || isDone || claim.states.includes("withdrawn")) &&
+      stateBadge(claim),
     ...claim.states.map((/** @type {string} */ state) =>
       h("b", "", t(`all.state.${state}`))),
     claim.is_taken_down && h("mark", "", t("takedown.mark")),
@@ -109,8 +106,7 @@ export async function allScreen({ desk, overview: { team } }, id) {
     filterForm(people, values, claims),
     isBehind && h("p", "notice", t("all.behind")),
     damagedCount > 0 && h("p", "notice", t("all.damaged")),
-    list("claims minor", claims.map((claim) => row(team, claim))) ||
-      say("all.none"),
+    list("claims minor", claims.map(row)) || say("all.none"),
     next && acts(link("all.older", `#${routeOf({ ...values, after: next })}`)),
   ];
 }

@@ -13,17 +13,11 @@ import { isDiscarded, isNewSource } from "./new-sources.js";
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {Awaited<ReturnType<typeof loadCheck>>} Check */
 
-/** @param {Json} verdict One on a newer wording takes its place, too. */
-const isReplaced = ({ is_superseded, is_current, joint_part, version }) =>
-  !version?.is_concurrent && (is_superseded || (is_current && !joint_part));
-
-/** @param {Json} verdict */
+/** @param {Json} verdict Also of a desk that doesn't count. */
 const isPublic = (verdict) =>
-  isLive(verdict) &&
-  verdict.is_published &&
-  !isReplaced(verdict) &&
-  !["overtaken", "outdated"].includes(verdict.version?.state) &&
-  !verdict.record.state.is_waiting;
+  isLive(verdict) && verdict.is_published &&
+  (verdict.is_current || (verdict.version?.state === "current" &&
+    (!verdict.is_accepted || verdict.version.is_concurrent)));
 
 /** @param {Json[]} items A cited source is listed with its verdict, too. */
 const unique = (items) =>
@@ -123,7 +117,7 @@ export async function loadCheck(
   }
   return {
     ...{ id, chain, waiting, sources, reached, isOurs },
-    ...{ ours, published, carried, related },
+    ...{ verdicts, ours, published, carried, related },
     /** @type {boolean} Whether readers ever had a verdict of the desk. */
     wasRated: ours.some((v) => v.is_published && !v.record.state.is_waiting),
     /** @type {string} */

@@ -7,14 +7,14 @@ import { folded, link, quietButton } from "../page/controls.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
 import { watch } from "../page/stage.js";
 import { day, has, section, t } from "../page/words.js";
-import { deskOf, excerpt, headline, stateBadge } from "../show/finding.js";
+import {
+  deskOf, excerpt, headline, ratersOf, stateBadge,
+} from "../show/finding.js";
 import { publicAddress } from "../show/share.js";
 import { aside } from "../show/verdict.js";
 import { leadingEntry, sentBack, undecided, waitsFor } from "./approve.js";
 import { blackoutButton } from "./blackout.js";
-import {
-  isRatingOf, loadCheck, mayReword, publicId, publicWording,
-} from "./check.js";
+import { loadCheck, mayReword, publicId, publicWording } from "./check.js";
 import { deliverySection } from "./delivery.js";
 import { sharedDraft, unsentDrafts } from "./draft.js";
 import { editForm } from "./edit-form.js";
@@ -39,10 +39,6 @@ import { mayWithdraw, removeButton, withdraw } from "./withdraw.js";
 /** @import { Check } from "./check.js" */
 /** @typedef {Awaited<ReturnType<typeof watch<Check>>>} Live */
 /** @typedef {{body: unknown, bar: unknown}} Parts */
-
-/** @param {Json} verdict */
-const counts = ({ is_current, joint_part }) =>
-  is_current && joint_part !== "stale";
 
 /** @param {Check} check What a correction leaves to do elsewhere. */
 function elsewhere({ published, theirs, ours }) {
@@ -121,12 +117,9 @@ function rail(session, check) {
 function heading(session, check) {
   const { claim } = check.chain;
   const { state } = claim.record;
-  const isOnThisText = isRatingOf(check);
-  const own = check.published.filter(isOnThisText);
-  const found =
-    own.length > 0 ? own : check.theirs.filter(counts).filter(isOnThisText);
-  const isAtWork = found.length === 0 && check.chain.check_state === "none";
-  const mark = !isAtWork && stateBadge(check.chain, found);
+  const mark = check.chain.finding.state !== "none" &&
+    stateBadge(check.chain, check.verdicts);
+  const [rater] = ratersOf(check.chain, check.verdicts);
   const page = publicAddress(session.overview, "claim", publicId(check));
   const isInside = state.is_waiting && !check.chain.last_published;
   const { is_hidden: isHidden, is_taken_down: isDown } = check.chain;
@@ -135,7 +128,9 @@ function heading(session, check) {
     claim.speaker && t("check.speaker", { name: claim.speaker }),
     claim.said && day(claim.said),
     ...(claim.topics ?? []).map(said),
-    isInside && t("check.inside"),
+    isInside
+      ? t("check.inside")
+      : rater?.record.state.is_waiting && t("check.draft-rating"),
     isHidden && h("mark", "", t("check.hidden")),
     isDown && h("mark", "", t("takedown.mark")),
     isLate && h("mark", "", t("check.late")),

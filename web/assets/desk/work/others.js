@@ -7,8 +7,7 @@ import { announce, refresh, watch } from "../page/stage.js";
 import { section, t, when } from "../page/words.js";
 import { requireRecovery } from "../people/recovery.js";
 import {
-  claimRow, deskOf, excerpt, finding, publishedOn, ratedWords, spoken,
-  stateBadge,
+  claimRow, deskOf, excerpt, finding, ratedWords, ratersOf, spoken, stateBadge,
 } from "../show/finding.js";
 import { withoutMarks } from "./markdown.js";
 import { orProposal } from "./objections.js";
@@ -43,7 +42,7 @@ export function matchRow(session, { ours, theirs }) {
   }
   const both = [ours, theirs].map((claim) =>
     h("div", "",
-      claimRow(claim, stateBadge(claim, publishedOn(claim)), deskOf(claim)),
+      claimRow(claim, stateBadge(claim), deskOf(ratersOf(claim)[0] ?? claim)),
       h("div", "", spoken(claim))),
   );
   return [

@@ -50,14 +50,14 @@ export const waitingVerdict = ({ waiting }) =>
 
 /**
  * A verdict that waits gives the rating, unless another one counts.
- * @type {(claim: Json, part: Json, verdicts: Json[]) => unknown[]}
+ * @type {(claim: Json, part: Json) => unknown[]}
  */
-export function partRow(claim, part, verdicts) {
+export function partRow(claim, part) {
   const entry = waitingVerdict(part);
-  const isUnrated = entry && verdicts.length === 0;
+  const isUnrated = entry && part.finding.state !== "rated";
   return claimRow(
     claim,
-    isUnrated ? finding([entry]) : stateBadge(part, verdicts),
+    isUnrated ? finding([entry]) : stateBadge(part),
     entry ? waitsFor(entry) : claim.state.is_waiting && t("check.inside"),
   );
 }
@@ -65,7 +65,7 @@ export function partRow(claim, part, verdicts) {
 /** @param {Check} check */
 export function partsSection({ chain }) {
   const rows = chain.parts.map((/** @type {Json} */ part) =>
-    partRow({ ...part.claim.record, body: part.claim }, part, part.verdicts));
+    partRow({ ...part.claim.record, body: part.claim }, part));
   return section("claim.parts", list("claims", rows));
 }
 

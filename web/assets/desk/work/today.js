@@ -15,8 +15,7 @@ import { moveNotice } from "../people/moving.js";
 import { nodeNotice } from "../people/settings.js";
 import { membersOf } from "../session.js";
 import {
-  authorOf, checkedRow, claimRow, deskOf, excerpt, finding, isPublishedBy,
-  publishedOn,
+  authorOf, checkedRow, claimRow, excerpt, finding, isPublishedBy,
 } from "../show/finding.js";
 import { needsDecision, waitsFor } from "./approve.js";
 import { inboxSection, newsSection } from "./inbox.js";
@@ -35,24 +34,10 @@ const waitingRow = (entry) =>
     entry.sent_back ? t("inbox.sent-back") : waitsFor(entry),
   );
 
-/**
- * The desk's own rating leads. Those of others follow, each with its desk.
- * @type {(claim: Json, team: string) => unknown}
- */
-function ownRow(claim, team) {
-  /** @param {Json} verdict */
-  const isOurs = ({ speaker }) => speaker.team === team;
-  const theirs = publishedOn(claim)
-    .filter((verdict) => !isOurs(verdict))
-    .map((verdict) => [said(deskOf(verdict)), " ", finding([verdict])]);
-  const verdicts = publishedOn(claim).filter(isOurs);
-  return checkedRow({ ...claim, verdicts }, ...theirs);
-}
-
 /** @param {Json} [claim] */
 const partList = (claim) =>
   list("parts", (claim?.parts ?? []).map((/** @type {Json} */ part) =>
-    partRow(part, part, publishedOn(part))));
+    partRow(part, part)));
 
 /** @param {Json} claim One that has no rating says no more than its parts. */
 const splitRow = (claim) =>
@@ -141,7 +126,7 @@ function work(overview) {
   const isIdle = open.length + inbox.count === 0;
   const done = claims
     .filter((claim) => isPublishedBy(claim, team.id))
-    .map((claim) => [ownRow(claim, team.id), partList(claim)]);
+    .map((claim) => [checkedRow(claim), partList(claim)]);
   return [
     section("today.open", list("claims", open), isIdle && say("today.empty")),
     newsSection(inbox),

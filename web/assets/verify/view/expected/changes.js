@@ -2,7 +2,7 @@
 //
 // The notices of corrections and updates, as in store/fact_check/notice.c and
 // web/pages/changes.c.
-import { mustBeShown, publishedVerdicts } from "../../headline.js";
+import { headlineOf, mustBeShown, publishedVerdicts } from "../../headline.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
@@ -197,6 +197,21 @@ function noticesOf(page, check) {
 /** @type {(page: Page) => Check} */
 const ownCheck = ({ joint, lead, verdicts }) =>
   ({ joint, lead, isShown: (verdict) => verdicts.includes(verdict) });
+
+/**
+ * The verdict whose retraction has left the check without a rating.
+ * @type {(page: Page) => SignedRecord | undefined}
+ */
+export function retractedVerdict(page) {
+  const check = ownCheck(page);
+  const { standing, isWithdrawn, reasonsForNone } =
+    headlineOf(page.rules, page.joint);
+  if (standing !== "none" || isWithdrawn || reasonsForNone[0] !== "retracted") {
+    return undefined;
+  }
+  return versionsOf(page, check).filter(check.isShown)
+    .flatMap((each) => retractionOf(page, each)).sort(newestFirst)[0]?.verdict;
+}
 
 /** @type {(page: Page, part: SignedRecord) => Change[]} */
 function noticesOfPart(page, part) {

@@ -9,7 +9,7 @@ import {
   isSameButForBlackouts, originalOf, publicTimeOf, unmended, wasPublic,
 } from "../../rules/publication.js";
 import { marked, tidy } from "../shown.js";
-import { NOTICES_MAX, notesAtTop } from "./changes.js";
+import { NOTICES_MAX, notesAtTop, retractedVerdict } from "./changes.js";
 import { join, link, optional, required, signed } from "./page.js";
 
 /** @import { SignedRecord } from "../../record.js" */
@@ -57,12 +57,12 @@ function rewordingNotes(page, wordings, relation) {
 const replacementNotes = (page) =>
   rewordingNotes(page, [page.claim], RELATION.replaces);
 
-/** @type {(page: Page, key: string, claim: SignedRecord) => Item} */
-function withdrawal(page, key, claim) {
+/** @type {(page: Page, key: string, record: SignedRecord) => Item} */
+function withdrawal(page, key, record) {
   const { rules, say } = page;
-  const retraction = rules.retractionOf(claim);
-  const name = page.deskName(claim);
-  return retraction && !rules.isBlackedOut(claim) && join([
+  const retraction = rules.retractionOf(record);
+  const name = page.deskName(record);
+  return retraction && !rules.isBlackedOut(record) && join([
     say(key, { name, date: page.day(retraction.time) }),
     signed(rules.bodyOf(retraction)?.reason),
   ]);
@@ -213,9 +213,11 @@ function otherDesks(page) {
 /** @type {(page: Page) => Item[]} */
 export function stateNotices(page) {
   const { rules, say, claim } = page;
+  const retracted = retractedVerdict(page);
   return [
     fileNotice(page),
     withdrawal(page, "claim.withdrawn", claim),
+    retracted && withdrawal(page, "claim.retracted", retracted),
     rules.stateOf(claim) !== "stands" && say("claim.invalid"),
     ...laterWording(page),
     // The proof has no wording of a team that the room doesn't show.
