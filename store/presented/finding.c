@@ -106,7 +106,8 @@ static bool has_uncounted(const struct store_check *check)
         const struct store_verdict *verdict = check->verdicts.list[i];
 
         if (!verdict->is_accepted && verdict->applies &&
-            verdict->item.version == STORE_VERSION_CURRENT) {
+            verdict->section == STORE_SECTION_PAST &&
+            !verdict->item.is_retracted) {
             return true;
         }
     }

@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 import { newLedger, scratch, until } from "../../driver/index.js";
 import { Person } from "./person.js";
-import { create, current, rate, reasonsOf, startDesk, step } from "./world.js";
+import { create, current, rate, reasonsOf, startCheck, startDesk, step, takeIn } from "./world.js";
 import { launch } from "../harness.js";
 
 const browser = await launch();
@@ -116,19 +116,30 @@ await step("the app keeps an own rating, also if the original is set apart", asy
 await step("a check is headed with what is true of it, in lists and on its page", async () => {
   const rowOf = (text) => page.locator(".claims:not(.inbox) > li", { hasText: text });
   async function write(text) {
-    const claim = claimOf(valley, text);
-    pass(valley, harbor.ledger);
-    await ann.open(`judge=${claim}`);
+    await takeIn(ann, text);
+    const claim = await startCheck(ann);
     await rate(ann, "false");
     await ann.fill({ "judge.reasons": "We looked." });
     return claim;
   }
-  const scheduled = await write("The pool is heated.");
-  await ann.press("publish.open", "publish.time.later");
-  await ann.fill({ "publish.hour": "2099-01-01T12:00" });
-  await ann.confirm("publish");
-  await ann.sees("unschedule");
-  await ann.open(`claim=${scheduled}`);
+  async function schedule(claim) {
+    await ann.press("publish.open", "publish.time.later");
+    await ann.fill({ "publish.hour": "2099-01-01T12:00" });
+    await ann.confirm("publish");
+    await ann.sees("unschedule");
+    await ann.open(`claim=${claim}`);
+  }
+  await schedule(await write("The pool is heated."));
+  await ann.sees("check.inside");
+  assert.equal(await page.innerText("h1 .finding"), "False");
+
+  const theirs = claimOf(valley, "The rink is open.");
+  judge(valley, theirs, "true", "We skated.");
+  pass(valley, harbor.ledger);
+  await ann.open(`judge=${theirs}`);
+  await rate(ann, "false");
+  await ann.fill({ "judge.reasons": "It has melted." });
+  await schedule(theirs);
   await ann.sees("check.draft-rating");
   assert.equal(await page.innerText("h1 .finding"), "False");
 
@@ -138,7 +149,11 @@ await step("a check is headed with what is true of it, in lists and on its page"
   await ann.fill({ "withdraw.reason": "Another zoo." });
   await ann.confirm("withdraw");
   await ann.sees("finding.retracted");
-  await ann.open("all");
+  await until("the index", async () => {
+    await ann.open("today");
+    await ann.open("all");
+    return await rowOf("The zoo has otters.").count() === 1;
+  });
   assert.match(await rowOf("The pool is heated.").innerText(), /^False[^]*Scheduled/);
   assert.match(await rowOf("The zoo has otters.").innerText(), /^Verdict retracted[^]*Taken back/);
 

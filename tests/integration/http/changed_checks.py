@@ -87,7 +87,8 @@ def a_retraction_stands_above_the_corrections(folder, start):
     check(re.search(r"Desk retracted its verdict on [^.]+\. We mixed up two quays\. Fact check "
                     r"Verdict retracted The quay is shut\..*We erred\.", page), page)
     desk.add_verdict(claim, "mixed", "At low tide.", "--publish")
-    check("retracted its verdict" not in words_at(desk, f"/claim/{claim}/"), "it is rated again")
+    page = words_at(desk, f"/claim/{claim}/")
+    check(re.match(r"[^.]*Fact check .*Mixed The quay is shut", page), page)
 
 
 def a_black_out_keeps_the_earlier_rating_unless_it_erases_it(folder, start):
