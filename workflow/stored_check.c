@@ -292,8 +292,8 @@ static bool is_given(const struct store_check *check,
 }
 
 /* Takes the wording and the notice from the presented check. */
-static enum assay_err follow_summary(struct store_view *view,
-                                     struct workflow_check *held)
+static enum assay_err follow_presented(struct store_view *view,
+                                       struct workflow_check *held)
 {
     const struct store_viewer viewer = {
         .view = view, .desk = store_item_team(&held->item), .is_export = true};
@@ -485,7 +485,7 @@ enum assay_err workflow_check_complete(struct store_view *view,
          assay_has_earlier(&held->row.record) ||
          (held->check.is_verdict &&
           may_have_retracted_verdict(view, &held->claim_id)))) {
-        err = follow_summary(view, held);
+        err = follow_presented(view, held);
     }
     /* A rating goes out only with the words that it was given for. */
     if (err == ASSAY_OK && !assay_same_words(checked_text, held->claim.text)) {

@@ -15,7 +15,6 @@
 #include "changes.h"
 #include "proof_form.h"
 #include "proof_read.h"
-#include "wordings.h"
 
 #include <stdlib.h>
 
@@ -422,23 +421,3 @@ enum assay_err assay_proof_joint(const struct assay_proof *proof,
     return err;
 }
 
-enum assay_err assay_proof_joint_up_to_date(const struct assay_proof *proof,
-                                            const struct assay_joined *joined,
-                                            struct assay_joint *joint_out)
-{
-    struct assay_buffer voices = {0};
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t i = 0; err == ASSAY_OK && i < joined->count; i++) {
-        if (!assay_wordings_is_outdated(proof, joined, i)) {
-            err = add_voices(proof, joined, i, &voices);
-        }
-    }
-    if (err == ASSAY_OK) {
-        *joint_out =
-            assay_joint_of((void *)voices.data,
-                           voices.len / sizeof(struct assay_voice), joined);
-    }
-    assay_buffer_clear(&voices);
-    return err;
-}

@@ -113,11 +113,4 @@ enum assay_err assay_proof_joint(const struct assay_proof *proof,
                                  struct assay_joined *joined_out,
                                  struct assay_joint *joint_out);
 
-/* The joint standing of those claims without the verdicts on a text that has
- * been reworded since. ASSAY_E_NOMEM is the only error. */
-ASSAY_MUST_CHECK
-enum assay_err assay_proof_joint_up_to_date(const struct assay_proof *proof,
-                                            const struct assay_joined *joined,
-                                            struct assay_joint *joint_out);
-
 #endif

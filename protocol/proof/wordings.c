@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wordings.h"
 
-#include "../kinds/claim.h"
 #include "../rules/decisions.h"
 #include "../rules/publication.h"
-#include "../rules/same_words.h"
 
 /* A link, seen from one of its claims. */
 struct edge {
@@ -113,37 +111,3 @@ void assay_wordings_find(const struct assay_proof *proof,
     }
 }
 
-static struct assay_bytes text_of(const struct assay_record *record)
-{
-    struct assay_claim claim;
-
-    if (record->body.data == NULL ||
-        assay_claim_read(record->body, &claim, NULL) != ASSAY_OK) {
-        return ASSAY_BYTES_NONE;
-    }
-    return claim.text;
-}
-
-bool assay_wordings_is_outdated(const struct assay_proof *proof,
-                                const struct assay_joined *joined, size_t index)
-{
-    const struct assay_joined_claim *claims = joined->claims;
-    const struct assay_record *current = assay_proof_find(
-        proof, &claims[assay_joining_current(joined, index)].id);
-    const struct assay_record *claim =
-        assay_proof_find(proof, &claims[index].id);
-    const struct assay_id origin = publication_of(proof, claim).origin;
-    const struct assay_bytes text = text_of(current);
-
-    for (size_t i = 0; i < joined->count; i++) {
-        const struct assay_record *copy =
-            assay_proof_find(proof, &claims[i].id);
-        const struct assay_id its_origin = publication_of(proof, copy).origin;
-
-        if (assay_id_equal(&its_origin, &origin) &&
-            (copy == current || assay_same_words(text_of(copy), text))) {
-            return false;
-        }
-    }
-    return true;
-}

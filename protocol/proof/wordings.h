@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * wordings.h - what a proof shows of the wordings of a claim: which of them a
- * takedown covers, and which have an outdated text. Not installed.
+ * wordings.h - which wordings of a claim in a proof a takedown covers. Not
+ * installed.
  */
 #ifndef ASSAY_PROTOCOL_PROOF_WORDINGS_H
 #define ASSAY_PROTOCOL_PROOF_WORDINGS_H
@@ -25,11 +25,5 @@ void assay_wordings_find(const struct assay_proof *proof,
 /* False if id is NULL. */
 bool assay_wordings_have(const struct assay_wordings *wordings,
                          const struct assay_id *id);
-
-/* Whether the current wording of a joined claim has another text, for all that
- * the proof shows. */
-bool assay_wordings_is_outdated(const struct assay_proof *proof,
-                                const struct assay_joined *joined,
-                                size_t index);
 
 #endif

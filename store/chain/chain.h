@@ -72,8 +72,6 @@ struct store_chain {
     bool is_replaced;         /* By a better wording. */
     struct assay_id replaced_by;
     bool is_outdated; /* The current wording is public, and has another text. */
-    bool has_outdated;             /* This claim or a joined one is. If so: */
-    struct assay_joint up_to_date; /* The joint standing without those. */
     /* What became of accepted verdicts that were public, listed or not. */
     bool has_retracted; /* Or one has lost a sign-off. */
     bool has_erased;

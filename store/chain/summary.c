@@ -317,7 +317,6 @@ static void find_wordings(const struct store_weighing *weighing)
         claim->current = chain_at(
             whole, joined != NULL ? assay_joining_current(joined, i) : 0);
         claim->is_outdated = is_outdated(whole, claim);
-        whole->has_outdated |= claim->is_outdated;
     }
     for (size_t i = 0; i <= whole->joined_count; i++) {
         chain_at(whole, i)->shown = shown_of(weighing, chain_at(whole, i));
@@ -443,10 +442,6 @@ static void weigh_shown_words(const struct store_weighing *weighing)
     struct store_applying applying = {.weighing = weighing};
     bool is_left_out[ASSAY_JOINED_ALL_MAX];
 
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        is_left_out[i] = store_chain_at(whole, i)->is_outdated;
-    }
-    whole->up_to_date = weigh_without(weighing, is_left_out, NULL);
     for (size_t i = 0; i <= whole->joined_count; i++) {
         struct store_chain *claim = chain_at(whole, i);
 

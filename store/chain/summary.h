@@ -2,7 +2,7 @@
 /*
  * summary.h - says what a check amounts to: its wording, its state and the
  * verdict that leads. Chains from a ledger and from a proof both end here, and
- * verify/summary.js has the same rules (RECORDS 9.10). Not installed.
+ * the verifier has the same rules (RECORDS 9.10). Not installed.
  */
 #ifndef ASSAY_STORE_CHAIN_SUMMARY_H
 #define ASSAY_STORE_CHAIN_SUMMARY_H
