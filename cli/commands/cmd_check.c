@@ -14,10 +14,10 @@
 #include "../terminal/lines.h"
 #include "../terminal/progress.h"
 #include "store/captures/upload.h"
-#include "store/integrity/damage.h"
-#include "store/integrity/unlisted.h"
 #include "store/desk/files.h"
 #include "store/guard.h"
+#include "store/integrity/damage.h"
+#include "store/integrity/unlisted.h"
 #include "workflow/bucket/owner.h"
 #include "workflow/bucket/survey.h"
 
@@ -153,8 +153,8 @@ static bool show_progress(void *context, uint64_t done, uint64_t total)
     return !cli_interrupt_has_come();
 }
 
-static void summarise(const struct store_integrity_report *report, bool repaired,
-                      const struct store_files_missing *missing)
+static void summarise(const struct store_integrity_report *report,
+                      bool repaired, const struct store_files_missing *missing)
 {
     (void)printf("%" PRIu64 " record%s verified, %" PRIu64
                  " index entr%s %s, %" PRIu64 " capture%s hashed: ",

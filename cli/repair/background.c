@@ -2,8 +2,8 @@
 #include "background.h"
 
 #include "../report.h"
-#include "store/integrity/damage.h"
 #include "store/guard.h"
+#include "store/integrity/damage.h"
 
 #include <inttypes.h>
 #include <poll.h>

@@ -118,7 +118,7 @@ static enum cli_exit report_repair(const char *folder, enum assay_err err,
 static enum cli_exit copy(struct repair *repair)
 {
     const struct store_integrity_hooks hooks = {repair, hold_problem,
-                                            show_progress};
+                                                show_progress};
     const uint64_t latest_s = cli_args_has(repair->node.args, "reset-times")
                                   ? repair->node.context->now_s
                                   : UINT64_MAX;

@@ -10,7 +10,7 @@
 #include "store/integrity/integrity.h"
 
 struct cli_repaired {
-    bool is_in_place;                 /* The ledger has the new database. */
+    bool is_in_place;                     /* The ledger has the new database. */
     struct store_integrity_report report; /* problems: what is still lost. */
     uint64_t recovered; /* Lost records and texts that other nodes had. */
     char old_name[STORE_REPAIR_NAME_MAX];

@@ -57,7 +57,8 @@ static enum assay_err find(struct store_ledger *ledger, check_fn check,
                            struct finding *finding,
                            struct store_integrity_report *report_out)
 {
-    const struct store_integrity_hooks hooks = {finding, on_problem, on_progress};
+    const struct store_integrity_hooks hooks = {finding, on_problem,
+                                                on_progress};
 
     return check(ledger, &hooks, report_out);
 }
@@ -211,9 +212,9 @@ enum assay_err store_damage_check(struct store_ledger *ledger, bool is_sliced,
                                   struct store_integrity_report *report_out)
 {
     struct finding finding = {.hooks = hooks};
-    const enum assay_err err =
-        find(ledger, is_sliced ? store_integrity_in_slices : store_integrity_test, &finding,
-             report_out);
+    const enum assay_err err = find(
+        ledger, is_sliced ? store_integrity_in_slices : store_integrity_test,
+        &finding, report_out);
 
     if (is_damage(err, &finding)) {
         store_damage_note(ledger, finding.first.text);

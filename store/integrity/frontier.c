@@ -69,7 +69,7 @@ static enum assay_err expect_log(struct store_view *view, uint64_t log_lsn,
 }
 
 enum assay_err store_integrity_grants(struct store_inspection *checking,
-                                  const struct store_row *row)
+                                      const struct store_row *row)
 {
     const uint64_t kind = row->record.payload.kind;
     struct store_log log;
@@ -101,7 +101,7 @@ static enum assay_err check_grant(struct store_inspection *checking,
 
     if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
         store_integrity_say(checking, held->log_lsn,
-                        "the grant of its log is missing");
+                            "the grant of its log is missing");
         return ASSAY_OK;
     }
     if (err == ASSAY_OK &&
@@ -110,7 +110,7 @@ static enum assay_err check_grant(struct store_inspection *checking,
          !assay_key_equal(&want.key, &held->key) || want.role != held->role ||
          want.signoffs != held->signoffs || want.is_root != held->is_root)) {
         store_integrity_say(checking, held->log_lsn,
-                        "its log does not match its grant");
+                            "its log does not match its grant");
     }
     return err;
 }
@@ -128,13 +128,14 @@ static enum assay_err check_frontier_row(struct store_inspection *checking,
 
     if (err != ASSAY_OK) {
         store_integrity_say(checking, held->log_lsn,
-                        "the records of its log cannot be read: %s",
-                        assay_err_phrase(err));
+                            "the records of its log cannot be read: %s",
+                            assay_err_phrase(err));
         return err == ASSAY_E_IO || err == ASSAY_E_NOMEM ? err : ASSAY_OK;
     }
     if (!is_same_heads(&walked, held)) {
-        store_integrity_say(checking, held->log_lsn,
-                        "the noted heads of its log do not match its records");
+        store_integrity_say(
+            checking, held->log_lsn,
+            "the noted heads of its log do not match its records");
     }
     return ASSAY_OK;
 }
@@ -149,7 +150,7 @@ enum assay_err store_integrity_frontier(struct store_inspection *checking)
         err = store_log_next(checking->view, &after, &log);
         if (err == ASSAY_E_CORRUPT) {
             store_integrity_say(checking, after + 1,
-                            "a row of the index frontier cannot be read");
+                                "a row of the index frontier cannot be read");
         }
         if (err == ASSAY_OK) {
             checking->counted.logs++;

@@ -31,7 +31,8 @@ void store_integrity_indexes_begin(struct store_inspection *checking)
 
 /* Adds an entry to a sum. The order of adding makes no difference. */
 static void add(const struct store_inspection *checking,
-                const struct store_entry *entry, struct store_integrity_sum *sum)
+                const struct store_entry *entry,
+                struct store_integrity_sum *sum)
 {
     uint8_t bytes[3 + STORE_ENTRY_KEY_MAX + STORE_ENTRY_VALUE_MAX];
     uint8_t hash[crypto_shorthash_siphashx24_BYTES];
@@ -57,8 +58,8 @@ static enum assay_err look_up(struct store_inspection *checking,
 
     if (err == ASSAY_E_NOT_FOUND) {
         store_integrity_say(checking, store_entry_lsn(entry),
-                        "an entry of the index %s is missing",
-                        store_integrity_table_name(entry->table));
+                            "an entry of the index %s is missing",
+                            store_integrity_table_name(entry->table));
     }
     return assay_allow_not_found(err);
 }
@@ -73,8 +74,8 @@ static enum assay_err call_for(void *context, const struct store_entry *entry)
 }
 
 enum assay_err store_integrity_indexes_row(struct store_inspection *checking,
-                                       const struct store_row *row,
-                                       uint64_t team_lsn)
+                                           const struct store_row *row,
+                                           uint64_t team_lsn)
 {
     return store_index_each(checking->view, row, team_lsn, call_for, checking);
 }
@@ -125,8 +126,8 @@ each_held(struct store_inspection *checking, enum store_table table,
             err = visit(checking, &entry);
         } else {
             store_integrity_say(checking, 0,
-                            "an entry of the index %s is malformed",
-                            store_integrity_table_name(table));
+                                "an entry of the index %s is malformed",
+                                store_integrity_table_name(table));
         }
         if (err == ASSAY_OK && !goes_on(checking, ++done)) {
             err = ASSAY_E_STOPPED;
@@ -194,8 +195,8 @@ static enum assay_err justify(struct store_inspection *checking,
 
     if (err == ASSAY_OK && !search.is_found) {
         store_integrity_say(checking, lsn,
-                        "an entry of the index %s belongs to no record",
-                        store_integrity_table_name(entry->table));
+                            "an entry of the index %s belongs to no record",
+                            store_integrity_table_name(entry->table));
     }
     return err;
 }
@@ -248,8 +249,9 @@ static enum assay_err check_index(struct store_inspection *checking,
     }
     /* A sum that differs is told, whatever the second look makes of it. */
     if (err == ASSAY_OK && checking->report.problems == before) {
-        store_integrity_say(checking, 0, "the index %s does not match the records",
-                        store_integrity_table_name(table));
+        store_integrity_say(checking, 0,
+                            "the index %s does not match the records",
+                            store_integrity_table_name(table));
     }
     return err;
 }

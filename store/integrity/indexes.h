@@ -23,8 +23,8 @@ void store_integrity_indexes_begin(struct store_inspection *checking);
  * team_lsn is as store_index_each wants it. */
 ASSAY_MUST_CHECK
 enum assay_err store_integrity_indexes_row(struct store_inspection *checking,
-                                       const struct store_row *row,
-                                       uint64_t team_lsn);
+                                           const struct store_row *row,
+                                           uint64_t team_lsn);
 
 /* Compares with what the indexes hold, and tells what is missing or too many.
  * ASSAY_E_STOPPED, the view's errors. */

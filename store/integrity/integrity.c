@@ -24,7 +24,7 @@
 enum variant { WHOLE, DATABASE_ONLY, IN_SLICES };
 
 void store_integrity_say(struct store_inspection *checking, uint64_t lsn,
-                     const char *format, ...)
+                         const char *format, ...)
 {
     char sentence[SENTENCE_MAX];
     va_list values;
@@ -62,7 +62,8 @@ static enum assay_err tell_progress(const struct store_inspection *checking,
                : ASSAY_E_STOPPED;
 }
 
-enum assay_err store_integrity_pause(struct store_inspection *checking, uint64_t done)
+enum assay_err store_integrity_pause(struct store_inspection *checking,
+                                     uint64_t done)
 {
     if (!checking->is_sliced) {
         return tell_progress(checking, done);
@@ -84,7 +85,7 @@ enum assay_err store_integrity_pause(struct store_inspection *checking, uint64_t
 }
 
 enum assay_err store_integrity_has_note(struct store_view *view, uint64_t lsn,
-                                    bool *has_note_out)
+                                        bool *has_note_out)
 {
     struct store_erasure erasure;
     enum assay_err err = store_view_erasure(view, lsn, &erasure);
@@ -106,7 +107,8 @@ const char *store_integrity_table_name(enum store_table table)
 }
 
 /* Counts a row as a batch would have. */
-static void count(struct store_inspection *checking, const struct store_row *row)
+static void count(struct store_inspection *checking,
+                  const struct store_row *row)
 {
     struct store_stats *stats = &checking->counted;
     uint64_t kind = row->record.payload.kind;
@@ -121,8 +123,8 @@ static void count(struct store_inspection *checking, const struct store_row *row
 }
 
 enum assay_err store_integrity_team(struct store_view *view,
-                                const struct store_row *row,
-                                uint64_t *team_lsn_out)
+                                    const struct store_row *row,
+                                    uint64_t *team_lsn_out)
 {
     struct store_log log;
     enum assay_err err = store_frontier_get(view, row->log_lsn, &log);
@@ -142,14 +144,16 @@ static enum assay_err check_log(struct store_inspection *checking,
     bool is_lost = err == ASSAY_E_NOT_FOUND;
 
     if (err == ASSAY_OK && log_lsn != row->log_lsn) {
-        store_integrity_say(checking, row->lsn, "it is stored in the wrong log");
+        store_integrity_say(checking, row->lsn,
+                            "it is stored in the wrong log");
     }
     if (err == ASSAY_OK || is_lost) {
         err = store_integrity_team(view, row, team_lsn_out);
     }
     if (is_lost || err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
-        store_integrity_say(checking, row->lsn,
-                        "its log or team is missing from the index frontier");
+        store_integrity_say(
+            checking, row->lsn,
+            "its log or team is missing from the index frontier");
         err = ASSAY_OK;
     }
     return err;
@@ -171,9 +175,10 @@ static enum assay_err check_flags(struct store_inspection *checking,
     }
     if (raw.flags != (has_note ? STORE_ROW_ERASED : 0U)) {
         store_integrity_say(checking, row->lsn,
-                        "its flags do not match the note on its erasure");
+                            "its flags do not match the note on its erasure");
     } else if (has_note && row->record.body.data != NULL) {
-        store_integrity_say(checking, row->lsn, "its erased text is still there");
+        store_integrity_say(checking, row->lsn,
+                            "its erased text is still there");
     }
     return ASSAY_OK;
 }
@@ -194,7 +199,7 @@ static enum assay_err check_request(struct store_inspection *checking,
                           (struct assay_bytes){bytes, sizeof(bytes)}, &value);
     if (err == ASSAY_E_NOT_FOUND) {
         store_integrity_say(checking, row->lsn,
-                        "its request to erase another record is not noted");
+                            "its request to erase another record is not noted");
         err = ASSAY_OK;
     }
     return err;
@@ -215,8 +220,9 @@ static enum assay_err check_places(struct store_inspection *checking,
     if (err == ASSAY_OK) {
         err = store_integrity_grants(checking, row);
     }
-    return err == ASSAY_OK ? store_integrity_indexes_row(checking, row, team_lsn)
-                           : err;
+    return err == ASSAY_OK
+               ? store_integrity_indexes_row(checking, row, team_lsn)
+               : err;
 }
 
 static enum assay_err check_row(struct store_inspection *checking,
@@ -271,7 +277,7 @@ static enum assay_err find_last(struct store_inspection *checking)
     }
     if (last > noted) {
         store_integrity_say(checking, last,
-                        "its number is higher than the last one noted");
+                            "its number is higher than the last one noted");
         last = noted;
     }
     checking->last = last;
@@ -353,11 +359,11 @@ static enum assay_err check_requests(struct store_inspection *checking)
         return err;
     }
     if (held != checking->wanted) {
-        store_integrity_say(checking, 0,
-                        "%llu requests to erase are noted, but the retractions "
-                        "contain %llu",
-                        (unsigned long long)held,
-                        (unsigned long long)checking->wanted);
+        store_integrity_say(
+            checking, 0,
+            "%llu requests to erase are noted, but the retractions "
+            "contain %llu",
+            (unsigned long long)held, (unsigned long long)checking->wanted);
     }
     return ASSAY_OK;
 }
@@ -382,10 +388,10 @@ static void check_number(struct store_inspection *checking, const char *name,
 {
     if (held != counted) {
         store_integrity_say(checking, 0,
-                        "the number noted for %s is %llu, but must be "
-                        "%llu",
-                        name, (unsigned long long)held,
-                        (unsigned long long)counted);
+                            "the number noted for %s is %llu, but must be "
+                            "%llu",
+                            name, (unsigned long long)held,
+                            (unsigned long long)counted);
     }
 }
 
@@ -425,8 +431,9 @@ static bool check_capture(void *context, const char *path, enum assay_err state)
     if (state == ASSAY_E_IO || state == ASSAY_E_ACCESS ||
         state == ASSAY_E_NOMEM || state == ASSAY_E_BUSY) {
         checking->unread_err = state;
-        store_integrity_say(checking, 0, "a saved copy cannot be read (%s): %.150s",
-                        assay_err_phrase(state), path);
+        store_integrity_say(checking, 0,
+                            "a saved copy cannot be read (%s): %.150s",
+                            assay_err_phrase(state), path);
     } else if (state != ASSAY_OK) {
         store_integrity_say(
             checking, 0,
@@ -502,22 +509,24 @@ static enum assay_err check(struct store_ledger *ledger, enum variant variant,
 }
 
 enum assay_err store_integrity_test(struct store_ledger *ledger,
-                           const struct store_integrity_hooks *hooks,
-                           struct store_integrity_report *report_out)
+                                    const struct store_integrity_hooks *hooks,
+                                    struct store_integrity_report *report_out)
 {
     return check(ledger, WHOLE, hooks, report_out);
 }
 
-enum assay_err store_integrity_database(struct store_ledger *ledger,
-                                    const struct store_integrity_hooks *hooks,
-                                    struct store_integrity_report *report_out)
+enum assay_err
+store_integrity_database(struct store_ledger *ledger,
+                         const struct store_integrity_hooks *hooks,
+                         struct store_integrity_report *report_out)
 {
     return check(ledger, DATABASE_ONLY, hooks, report_out);
 }
 
-enum assay_err store_integrity_in_slices(struct store_ledger *ledger,
-                                     const struct store_integrity_hooks *hooks,
-                                     struct store_integrity_report *report_out)
+enum assay_err
+store_integrity_in_slices(struct store_ledger *ledger,
+                          const struct store_integrity_hooks *hooks,
+                          struct store_integrity_report *report_out)
 {
     return check(ledger, IN_SLICES, hooks, report_out);
 }

@@ -28,8 +28,8 @@ struct store_integrity_hooks {
  * ASSAY_E_STOPPED, ASSAY_E_BUSY (no thread can be had), ASSAY_E_IO. */
 ASSAY_MUST_CHECK
 enum assay_err store_integrity_test(struct store_ledger *ledger,
-                           const struct store_integrity_hooks *hooks,
-                           struct store_integrity_report *report_out);
+                                    const struct store_integrity_hooks *hooks,
+                                    struct store_integrity_report *report_out);
 
 #define STORE_REPAIR_NAME_MAX 32
 
@@ -41,9 +41,9 @@ struct store_loss {
 };
 
 struct store_repaired {
-    struct store_integrity_report report; /* Of the new database. problems counts
-                                         what the old one has lost. */
-    uint64_t lost;                    /* Records that were not copied. */
+    struct store_integrity_report report; /* Of the new database. problems
+                                         counts what the old one has lost. */
+    uint64_t lost;                        /* Records that were not copied. */
     char old_name[STORE_REPAIR_NAME_MAX]; /* Of the old database, in DIR. */
     struct store_loss *losses; /* Those that are known, by LSN; malloc'ed. */
     size_t loss_count;

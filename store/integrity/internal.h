@@ -45,13 +45,13 @@ struct store_inspection {
 /* Counts a problem and tells it. */
 __attribute__((format(printf, 3, 4))) void
 store_integrity_say(struct store_inspection *checking, uint64_t lsn,
-                const char *format, ...);
+                    const char *format, ...);
 
 /* Tells the progress. A sliced check has a new view afterwards.
  * ASSAY_E_STOPPED, and the codes of store_view_begin. */
 ASSAY_MUST_CHECK
 enum assay_err store_integrity_pause(struct store_inspection *checking,
-                                 uint64_t done);
+                                     uint64_t done);
 
 const char *store_integrity_table_name(enum store_table table);
 
@@ -59,8 +59,8 @@ const char *store_integrity_table_name(enum store_table table);
  * where the index frontier does not lead there. */
 ASSAY_MUST_CHECK
 enum assay_err store_integrity_team(struct store_view *view,
-                                const struct store_row *row,
-                                uint64_t *team_lsn_out);
+                                    const struct store_row *row,
+                                    uint64_t *team_lsn_out);
 
 /* Confirms every log: who speaks in it, its heads, and that each grant has
  * one. Counts the logs. (check_frontier.c) */
@@ -68,11 +68,11 @@ ASSAY_MUST_CHECK
 enum assay_err store_integrity_frontier(struct store_inspection *checking);
 ASSAY_MUST_CHECK
 enum assay_err store_integrity_grants(struct store_inspection *checking,
-                                  const struct store_row *row);
+                                      const struct store_row *row);
 
 /* Whether there is a note that the body of a record was erased here. */
 ASSAY_MUST_CHECK
 enum assay_err store_integrity_has_note(struct store_view *view, uint64_t lsn,
-                                    bool *has_note_out);
+                                        bool *has_note_out);
 
 #endif

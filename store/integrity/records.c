@@ -105,7 +105,7 @@ static void *run_worker(void *context)
 }
 
 enum assay_err store_integrity_pool_new(struct store_inspection *checking,
-                                    struct store_integrity_pool **pool_out)
+                                        struct store_integrity_pool **pool_out)
 {
     struct store_integrity_pool *pool = calloc(1, sizeof(*pool));
     enum assay_err err;
@@ -135,7 +135,7 @@ static void tell(struct store_inspection *checking, const struct store_row *row,
 {
     if (err != ASSAY_OK) {
         store_integrity_say(checking, row->lsn, "it is not valid: %s",
-                        assay_err_phrase(err));
+                            assay_err_phrase(err));
     }
 }
 
@@ -169,7 +169,7 @@ static void hand_over(struct store_integrity_pool *pool)
 }
 
 void store_integrity_pool_add(struct store_integrity_pool *pool,
-                          const struct store_row *row)
+                              const struct store_row *row)
 {
     struct unit *unit = unit_at(pool, pool->filled);
 
@@ -206,7 +206,7 @@ void store_integrity_pool_free(struct store_integrity_pool *pool)
 }
 
 void store_integrity_record(struct store_inspection *checking,
-                        const struct store_row *row)
+                            const struct store_row *row)
 {
     tell(checking, row, assay_record_check(&row->record));
 }

@@ -137,9 +137,10 @@ static enum assay_err copy_note(void *context,
         return ASSAY_OK;
     }
     if (sort == NULL || !is_readable(sort, key, entry->value)) {
-        store_integrity_say(&repair->checking, 0,
-                        "a note on what is trusted, hidden, erased or hosted "
-                        "cannot be read. " SEE_LISTS);
+        store_integrity_say(
+            &repair->checking, 0,
+            "a note on what is trusted, hidden, erased or hosted "
+            "cannot be read. " SEE_LISTS);
         return ASSAY_OK;
     }
     if ((tag == STORE_LOCAL_DROP || tag == STORE_LOCAL_ERASED) !=
@@ -167,10 +168,11 @@ static enum assay_err copy_notes(struct repairing *repair)
         return err;
     }
     if (!repair->takes_late_notes) {
-        store_integrity_say(&repair->checking, 0,
-                        "the lists of trusted teams, partners, hosted desks, "
-                        "and hidden and erased texts may not be complete, so "
-                        "readers may see what was hidden last. " SEE_LISTS);
+        store_integrity_say(
+            &repair->checking, 0,
+            "the lists of trusted teams, partners, hosted desks, "
+            "and hidden and erased texts may not be complete, so "
+            "readers may see what was hidden last. " SEE_LISTS);
     }
     return store_reader_table(repair->reader, STORE_READER_BEFORE, name,
                               &visitor, &is_whole);
@@ -213,14 +215,15 @@ static enum assay_err say_left_out(struct repairing *repair,
                     record->id.hash, text);
     if (err == ASSAY_E_NOT_FOUND) {
         store_integrity_say(&repair->checking, find->lsn, "%s was left out: %s",
-                        text, assay_err_phrase(why));
+                            text, assay_err_phrase(why));
         return ASSAY_OK;
     }
     if (err == ASSAY_OK) {
         assay_id_format(assay_id_type_of_kind(0), lacks.hash, lacks_text);
-        store_integrity_say(&repair->checking, find->lsn,
-                        "%s was left out, since it builds on %s, which is lost",
-                        text, lacks_text);
+        store_integrity_say(
+            &repair->checking, find->lsn,
+            "%s was left out, since it builds on %s, which is lost", text,
+            lacks_text);
     }
     return err;
 }
@@ -383,13 +386,15 @@ static void say_incomplete(struct repairing *repair)
     }
     if (noted > held && noted <= repair->noted.last_lsn) {
         repair->result.lost += noted - held;
-        store_integrity_say(&repair->checking, 0,
-                        "%llu more records were not found in the old database",
-                        (unsigned long long)(noted - held));
+        store_integrity_say(
+            &repair->checking, 0,
+            "%llu more records were not found in the old database",
+            (unsigned long long)(noted - held));
     } else {
-        store_integrity_say(&repair->checking, 0,
-                        "both lists of records are damaged, so some records "
-                        "may be missing, and deleted ones may be back");
+        store_integrity_say(
+            &repair->checking, 0,
+            "both lists of records are damaged, so some records "
+            "may be missing, and deleted ones may be back");
     }
 }
 
@@ -423,8 +428,8 @@ static enum assay_err copy_all(struct repairing *repair)
 static enum assay_err check_new(struct repairing *repair,
                                 struct store_integrity_report *report_out)
 {
-    enum assay_err err =
-        store_integrity_test(repair->ledger, repair->checking.hooks, report_out);
+    enum assay_err err = store_integrity_test(
+        repair->ledger, repair->checking.hooks, report_out);
 
     if (err == ASSAY_OK && report_out->problems > 0) {
         err = ASSAY_E_CORRUPT;

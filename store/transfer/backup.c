@@ -7,11 +7,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "../integrity/integrity.h"
 #include "../contents.h"
 #include "../desk/move.h"
 #include "../erasure/tidy.h"
 #include "../erasure/wipe.h"
+#include "../integrity/integrity.h"
 #include "../internal.h"
 #include "../new_database.h"
 #include "../teams/mirrored.h"

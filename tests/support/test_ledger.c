@@ -173,7 +173,8 @@ void test_ledger_check(struct test_ledger *test)
     const struct store_integrity_hooks hooks = {.problem = on_problem};
     struct store_integrity_report report;
 
-    assert_int_equal(store_integrity_test(test->ledger, &hooks, &report), ASSAY_OK);
+    assert_int_equal(store_integrity_test(test->ledger, &hooks, &report),
+                     ASSAY_OK);
     assert_int_equal(report.problems, 0);
     assert_int_equal(report.records, test_ledger_count(test));
 }

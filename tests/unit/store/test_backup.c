@@ -56,7 +56,8 @@ static uint64_t count_restored(const char *path)
     restored.ledger = NULL;
     assert_int_equal(test_restore(path, restored.dir, NULL), ASSAY_OK);
     test_ledger_reopen(&restored, STORE_WRITE);
-    assert_int_equal(store_integrity_test(restored.ledger, &hooks, &report), ASSAY_OK);
+    assert_int_equal(store_integrity_test(restored.ledger, &hooks, &report),
+                     ASSAY_OK);
     assert_int_equal(report.problems, 0);
     for (size_t index = 0; index < report.records; index++) {
         assert_true(test_ledger_has(&restored, history, index));

@@ -45,11 +45,13 @@ static struct store_integrity_report check(void)
 {
     struct store_integrity_report report;
 
-    assert_int_equal(store_integrity_test(test.ledger, &hooks, &report), ASSAY_OK);
+    assert_int_equal(store_integrity_test(test.ledger, &hooks, &report),
+                     ASSAY_OK);
     return report;
 }
 
-static uint64_t problems_in_slices(const struct store_integrity_hooks *own_hooks)
+static uint64_t
+problems_in_slices(const struct store_integrity_hooks *own_hooks)
 {
     struct store_integrity_report report;
 
@@ -684,7 +686,7 @@ static bool stop_at_once(void *context, uint64_t done, uint64_t total)
 static void a_check_can_be_stopped(void **state)
 {
     struct store_integrity_hooks stopping = {.problem = on_problem,
-                                         .progress = stop_at_once};
+                                             .progress = stop_at_once};
     struct store_integrity_report report = {.records = 77};
     (void)state;
 
@@ -711,7 +713,7 @@ static void writes_between_slices_are_no_damage(void **state)
 {
     uint64_t pauses = 0;
     const struct store_integrity_hooks writing = {&pauses, on_problem,
-                                              write_meanwhile};
+                                                  write_meanwhile};
     (void)state;
 
     fill(42, 400);
