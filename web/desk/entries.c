@@ -32,7 +32,7 @@ struct waiting_list {
     json_t *list;
 };
 
-static json_t *check(struct web_desk_call *call, struct store_row *row)
+static json_t *whole(struct web_desk_call *call, struct store_row *row)
 {
     struct store_item item;
 
@@ -92,7 +92,7 @@ static void add_all_on(struct web_desk_call *call, const struct assay_id *on,
         if (json_array_size(list) >= NOTES_MAX) {
             (void)json_array_remove(list, 0);
         }
-        fmt_doc_add(&call->doc, list, check(call, &row));
+        fmt_doc_add(&call->doc, list, whole(call, &row));
     }
 }
 
@@ -155,7 +155,7 @@ static void add_waiting(void *context, const struct present_waiting *waiting)
     fmt_doc_put(
         &call->doc, entry, "sent_back",
         present_note_find_sent_back(call->view, waiting->item.row, &remark)
-            ? check(call, &remark)
+            ? whole(call, &remark)
             : json_null());
     fmt_doc_add(&call->doc, to->list, entry);
 }
@@ -214,10 +214,10 @@ json_t *web_entry_bytes(struct web_desk_call *call,
 json_t *web_entry(struct web_desk_call *call, struct store_row *row)
 {
     struct store_row claim = *row;
-    json_t *entry = check(call, row);
+    json_t *entry = whole(call, row);
 
     fmt_doc_put(&call->doc, entry, "claim",
-                present_move_to_claim(call->view, &claim) ? check(call, &claim)
+                present_move_to_claim(call->view, &claim) ? whole(call, &claim)
                                                           : json_null());
     return entry;
 }
@@ -402,7 +402,7 @@ void web_entries_add_draft(struct web_desk_call *call,
         }
     }
     if (newest.lsn != 0) {
-        fmt_doc_add(&call->doc, list, check(call, &newest));
+        fmt_doc_add(&call->doc, list, whole(call, &newest));
     }
 }
 
@@ -459,7 +459,7 @@ void web_entries_put_rewordings(struct web_desk_call *call,
                     wordings->all.count &&
                 (present_is_live(call->view, &row) ||
                  still_replaces(call, &row))) {
-                fmt_doc_add(&call->doc, list, check(call, &row));
+                fmt_doc_add(&call->doc, list, whole(call, &row));
             }
         }
         call->doc.has_failed |= assay_allow_not_found(err) != ASSAY_OK;
