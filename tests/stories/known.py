@@ -20,6 +20,10 @@ KNOWN = [
     Known("importing", "A desk that has moved takes its sheet for an old copy, so a rating that "
           "goes back to an earlier one waits.", "the bystander is held up",
           ["edit rating desk.move", "edit rating takedown desk.move"]),
+    Known("importing", "After a desk has moved, a change of a blacked-out check waits.",
+          "waits without a reason", ["blackout desk.move rating"]),
+    Known("importing", "After a desk has moved, a row with a draft, a new speaker and a mended "
+          "claim becomes a second check.", "the check is doubled", ["draft desk.move speaker typo"]),
     Known("importing", "Nobody is told that the source has pulled a check that is taken down.",
           "dropped in silence", ["pull takedown", "takedown pull", "edit rating takedown pull"]),
     Known("importing", "Nobody is told that the source of a blacked-out, withdrawn check is back.",

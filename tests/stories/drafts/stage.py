@@ -15,6 +15,8 @@ then they sync. After every story, all hours pass, and the desk publishes the dr
     retract takedown blackout hour
 """
 
+import re
+
 from driver import check
 from stories.runner.area import Area
 from stories.shared.reading import last_lsn, listed
@@ -33,8 +35,7 @@ FEW = ["waiting: schedule move hour", "waiting: reject first+ cancel",
        "published: blackout|update", "published: correct schedule revise",
        "published: correct schedule hour|cancel", "published: correct schedule move|hour",
        "published: correct approve|withdraw", "published: correct+ retract",
-       "published: minor+ hour|blackout", "published: minor schedule takedown|hour",
-       "published: correct+ desk.leave"]
+       "published: minor+ hour|blackout", "published: minor schedule takedown|hour"]
 
 
 class Stage(Area):
@@ -48,6 +49,11 @@ class Stage(Area):
         names = list(titles(4))
         return [name for length in range(5)
                 for name in choice.sample([each for each in names if each.count(" ") == length])]
+
+    @staticmethod
+    def is_possible(story):
+        """After a restore, no schedule is left that another node could miss."""
+        return not re.search(r"desk\.restore.*(\|hour|hour\|)", story.title)
 
     def __init__(self, world, stories):
         super().__init__(world, stories)

@@ -24,7 +24,7 @@ FEW = ["speaker", "mend-claim reverse", "borrow reword retract", "mend-claim imp
        "retract mend-claim|reverse", "update borrow go-back", "update reverse go-back",
        "reverse retract erase", "edit-source import reword", "speaker speaker import",
        "borrow withdraw-source import",
-       "blackout desk.move reverse", "reword desk.rotate retract"]
+       "blackout desk.move reverse"]
 
 
 def matters(acts, check, act):

@@ -36,7 +36,8 @@ def mixed(area):
 def chosen(options):
     area = load(options.area)
     sets = {**area.sets, "known": known_titles(options.area),
-            "mixed": Choice(options, MIXED_SAMPLE).sample(mixed(area))}
+            "mixed": [title for title in Choice(options, MIXED_SAMPLE).sample(mixed(area))
+                      if area.is_possible(Story(title))]}
     titles = options.only or (sets[options.set] if options.set else [
         *area.titles(Choice(options, area.sample_size)), *sets["mixed"], *sets["known"]])
     return list(dict.fromkeys(titles))
