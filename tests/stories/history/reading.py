@@ -101,14 +101,10 @@ def full_chain(text):
 
 
 def verified_text(text):
-    """The first claim, and what desks found of it."""
-    found = first(r"\nWhat desks found(.*?)(?:\n\n|$)", text) or ""
-    labels = re.findall(rf"(?im)^[├└]─ ({RATING}) · ", found)
-    words = first(r"\n((?:Tilda|█)[^\n]*(?:\n[^\n]+)?)\nSaid by: ", text)
-    seen = {"words": words and " ".join(words.split()),
-            "speaker": first(r"\nSaid by: ([^\n]*)", text), "ratings": set(map(rating_of, labels)),
-            "reasons": reasons(found)}
-    return {**seen, "headline": first(r"Headline: ([^\n]*)", found)} if len(labels) == 1 else seen
+    """It begins with the full chain of today's wording. Those of the parts follow."""
+    seen = full_chain(first(r"\n(CLAIM .*?)(?:\n\n|$)", text) or "")
+    del seen["is_led_on"]
+    return seen
 
 
 def summary(claim):
