@@ -158,7 +158,8 @@ const struct cli_command cli_cmd_room_omit = {
     .positional_max = 1,
     .options = no_options,
     .details = "Claims and sources of the team stay where other desks use "
-               "them. To take those out, too, use assay hide.",
+               "them, and its name where they repeat its checks. To take those "
+               "out, too, use assay hide.",
     .example = "assay room omit team1qxy...",
     .run = run_omit,
 };

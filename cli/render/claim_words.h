@@ -11,7 +11,7 @@
 
 struct cli_claim_words {
     struct search_snippet words; /* Often only its text. */
-    bool is_verbatim;            /* By store/fact_check/verbatim.h. */
+    bool is_verbatim;            /* Its text is the speaker's quote. */
     const char *label;           /* Before the desk's own words; or NULL. */
     enum cli_style style;
     bool keeps_lines;  /* Of a text without marks. */

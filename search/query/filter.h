@@ -71,7 +71,7 @@ struct store_check *search_filter_check(struct search_filter *filter,
 struct store_check *search_filter_brief_check(struct search_filter *filter,
                                               const struct store_row *claim);
 
-/* Whether the claim of hit->chain passes. If so, this fills the hit but for its
+/* Whether the claim of hit->check passes. If so, this fills the hit but for its
  * snippet, and returns the LSN of the record that dates it; else 0. */
 uint64_t search_filter_pass(const struct search_filter *filter,
                             struct search_hit *hit);

@@ -3,6 +3,7 @@
 #include "../chain/answer.h"
 #include "../chain/version_list.h"
 #include "../fact_check/sources.h"
+#include "../public/cover.h"
 #include "presenting.h"
 #include "system/array.h"
 
@@ -27,16 +28,28 @@ static bool is_response(const struct store_check *check,
     return false;
 }
 
+/* Only a room's view masks what is taken down or hidden. */
+static bool is_covered(const struct store_viewer *viewer,
+                       const struct store_row *row)
+{
+    return viewer->room == nullptr && !viewer->is_examiner &&
+           store_cover_is_any(
+               store_cover_of(viewer->view, viewer->desk, &row->record.id));
+}
+
 static void take_answer(struct store_presenting *it, struct store_reply *reply)
 {
+    struct assay_bytes text;
     struct store_row row;
 
     if (it->viewer->view == nullptr || reply->answer != nullptr ||
-        !store_presenting_is_ok(
-            it, store_answer_find(it->viewer->view, &reply->item.row->record,
-                                  &row, &reply->answer_text))) {
+        !store_presenting_is_ok(it, store_answer_find(it->viewer->view,
+                                                      &reply->item.row->record,
+                                                      &row, &text)) ||
+        is_covered(it->viewer, &row)) {
         return;
     }
+    reply->answer_text = text;
     reply->answer = system_arena_copy(it->arena, &row, sizeof(row));
     if (reply->answer == nullptr) {
         it->err = ASSAY_E_NOMEM;

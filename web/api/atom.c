@@ -17,6 +17,7 @@
 
 #include "../html/finding.h"
 #include "../html/look.h"
+#include "../html/rater.h"
 #include "../room/search.h"
 #include "atom_changes.h"
 #include "atom_words.h"
@@ -114,8 +115,10 @@ static void write_entry(struct web_html *xml, struct present_visit *visit,
 
     WEB_HTML(xml, "<entry>\n");
     write_name(xml, visit, entry);
-    WEB_HTML(xml, "<link type='text/html' href='{/}claim/{}/'/>\n",
+    WEB_HTML(xml, "<link type='text/html' href='{/}claim/{}/",
              web_id(ASSAY_ID_CLAIM, &check->statements->shown->item->id));
+    web_rater_write_anchor(xml, visit, check);
+    WEB_HTML(xml, "'/>\n");
     write_time(xml, "published", first_s < last_s ? first_s : last_s);
     write_time(xml, "updated", last_s);
     for (size_t i = 0; i < check->claim->topics.count; i++) {

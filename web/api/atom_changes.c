@@ -130,7 +130,7 @@ enum assay_err web_atom_add_shown(struct web_atom_feed *feed,
     return assay_allow_not_found(err);
 }
 
-/* Takes the chain over. */
+/* Takes the check over. */
 static enum assay_err add_entry(struct web_atom_feed *feed,
                                 struct store_check *check)
 {
@@ -207,7 +207,7 @@ static bool was_alone(struct store_view *view, const struct store_check *part,
     return false;
 }
 
-/* Takes the chain over. The entry of a whole claim has its parts' ratings.
+/* Takes the check over. The entry of a whole claim has its parts' ratings.
  * Subscribers may also have one of the part, from before the whole claim was
  * published, and that must not keep a rating which has changed. */
 static enum assay_err add_check(struct web_atom_feed *feed,

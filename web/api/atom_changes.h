@@ -31,7 +31,7 @@ struct web_atom_feed {
     size_t count;
 };
 
-/* Adds an entry for the wording that readers get in a chain's place, unless the
+/* Adds an entry for the wording that readers get in a check's place, unless the
  * feed has one. The caller frees the new entry's chain. */
 ASSAY_MUST_CHECK
 enum assay_err web_atom_add_shown(struct web_atom_feed *feed,

@@ -83,6 +83,17 @@ struct web_value web_rater_name_of(const struct web_html *html,
         html, web_rater_label(visit, desk, store_team_name(visit->view, desk)));
 }
 
+void web_rater_write_anchor(struct web_html *html, struct present_visit *visit,
+                            const struct store_check *check)
+{
+    const struct store_verdict *lead = check->lead;
+
+    if (lead != nullptr && check->statements->shown->is_replaced &&
+        !present_visit_is_of(visit, store_item_team(&lead->item))) {
+        WEB_HTML(html, "#{}", web_id(ASSAY_ID_VERDICT, &lead->item.id));
+    }
+}
+
 void web_rater_write_speaker(struct web_html *html,
                              const struct assay_claim *claim)
 {

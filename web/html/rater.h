@@ -26,6 +26,11 @@ struct web_value web_rater_name_of(const struct web_html *html,
                                    struct present_visit *visit,
                                    const struct assay_id *desk);
 
+/* Write this after a check's address. Another desk's list keeps a wording that
+ * the page has left behind, so its links lead to that desk's verdict. */
+void web_rater_write_anchor(struct web_html *html, struct present_visit *visit,
+                            const struct store_check *check);
+
 /* Writes "Claimed by Ada Roe · 1 May 2022". */
 void web_rater_write_speaker(struct web_html *html,
                              const struct assay_claim *claim);

@@ -7,7 +7,7 @@
 
 #include "../html/layout.h"
 
-/* Without a chain, the card says that the check is gone. */
+/* Without a check, the card says that it is gone. */
 void web_card_page(struct web_page *page, const struct store_check *check);
 
 #endif

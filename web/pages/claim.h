@@ -7,7 +7,7 @@
 
 #include "../html/layout.h"
 
-/* The chain is one of the page's visit. */
+/* The check is one of the page's visit. */
 void web_claim_page(struct web_page *page, const struct store_check *check);
 
 /* Only the content of its <main>. */

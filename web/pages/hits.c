@@ -6,6 +6,7 @@
 #include "hits.h"
 
 #include "../html/finding.h"
+#include "../html/rater.h"
 #include "../room/search.h"
 #include "basis.h"
 #include "evidence.h"
@@ -53,8 +54,9 @@ static void write_link(struct web_page *page, const struct search_hit *hit,
 {
     struct web_html *html = &page->html;
     const struct store_check *check = hit->check;
-    WEB_HTML(html, "<a href='{~}claim/{}/' dir='auto'>",
-             web_item_address(check->item));
+    WEB_HTML(html, "<a href='{~}claim/{}/", web_item_address(check->item));
+    web_rater_write_anchor(html, page->visit, check);
+    WEB_HTML(html, "' dir='auto'>");
     web_part_what_is_true(page, check);
     if (hit->snippet.field == SEARCH_FIELD_CLAIM &&
         hit->snippet.mark_count > 0) {

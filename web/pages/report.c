@@ -47,14 +47,6 @@ static struct desks desks_of(const struct web_page *page,
     return desks;
 }
 
-static struct web_value name_of(struct web_page *page,
-                                const struct assay_id *team)
-{
-    return web_desk_name(
-        page, web_rater_label(page->visit, team,
-                              store_team_name(page->visit->view, team)));
-}
-
 static struct assay_bytes posted(const struct web_page *page, const char *name)
 {
     return assay_bytes_of(web_pairs_get(page->request->form, name));
@@ -64,8 +56,9 @@ static void write_contacts(struct web_page *page, const struct desks *desks)
 {
     for (size_t i = 0; i < desks->count; i++) {
         if (!present_reports_reach(page->visit, desks->teams[i])) {
-            WEB_HTML(&page->html, "<li><small>{}</small>",
-                     name_of(page, desks->teams[i]));
+            WEB_HTML(
+                &page->html, "<li><small>{}</small>",
+                web_rater_name_of(&page->html, page->visit, desks->teams[i]));
             web_part_contact(page, desks->teams[i]);
             WEB_HTML(&page->html, "</li>\n");
         }
@@ -82,7 +75,8 @@ static size_t write_choices(struct web_page *page, const struct desks *desks)
         const struct assay_id *team = desks->teams[i];
         if (present_reports_reach(page->visit, team)) {
             web_part_option(&page->html, web_id(ASSAY_ID_TEAM, team),
-                            assay_id_equal(&chosen, team), name_of(page, team));
+                            assay_id_equal(&chosen, team),
+                            web_rater_name_of(&page->html, page->visit, team));
             count++;
         }
     }

@@ -52,6 +52,11 @@ def a_challenge_has_its_answer(folder, start):
     answer = desk.run("carry", objection, "--note=Those were other boats.")
     same([(each["id"], each["note"], each["time"]) for each in answers()],
          [(answer, "Those were other boats.", desk.json("show", answer)["time"])] * 2)
+    desk.run("takedown", answer, "--reason=A lawyer wrote.")
+    same(answers(), [None, None])
+    for form in "--brief", "--full":
+        text = desk.run("chain", claim, form)
+        check("two sinkings" in text and "other boats" not in text, text)
 
 
 def a_card_tells_of_a_corrected_part(folder, start):

@@ -141,7 +141,12 @@ def a_correction_leaves_the_other_desks_check(folder, start):
 
     for get in live_and_static(harbor, start):
         for path in "", "feed.atom":
-            are_valleys(rows(get(f"team/{valley.team}/{path}")), path)
+            markup = get(f"team/{valley.team}/{path}")
+            are_valleys(rows(markup), path)
+            links = set(re.findall(r'(claim/\w+/)#(verdict\w+)"', markup))
+            same(len(links), len(changes))
+            for page, verdict in links:
+                check(f'id="{verdict}"' in get(page), (page, verdict))
     for path in f"/team/{valley.team}/checks/", f"/search/?team={valley.team}":
         are_valleys(rows(raw(harbor, path)), path)
     hits = [hit["claim"] for hit in Api(harbor).get("claims", team=valley.team)["hits"]]
