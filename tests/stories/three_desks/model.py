@@ -14,13 +14,14 @@ FIRST_RATING = {"harbor": "false", "valley": "true", "coast": "mostly-true"}
 NEXT_RATING = {"false": "true", "true": "mostly-false", "mostly-false": "mostly-true",
                "mostly-true": "false"}
 SPEAKERS = ["Ann Quill", "Bo Finch", "Cy Marsh", "Di Thorn", "Ed Larch"]
-REWORDINGS = ["mend", "speaker", "number", "blackout"]
+REWORDINGS = ["mend", "speaker", "number", "date", "blackout"]
+CORRECTIONS = ["speaker", "number", "date", "reasons", "rating"]
 CONNECTIONS = ["rate", "borrow", "join", "translate"]
 VERBS = [*CONNECTIONS, "apart", *REWORDINGS, "reasons", "rating", "retract", "takedown"]
 
 
 class Statement(typing.NamedTuple):
-    """A black-out leaves it the same."""
+    """A black-out and another date leave it the same."""
     verb: str
     number: int
     noun: str
@@ -53,6 +54,7 @@ class Verdict:
     basis_rating: str = None  # When it was borrowed.
     end: str = None  # "retract" or "takedown"
     is_blacked_out: bool = False
+    is_corrected: bool = False
 
     def origin(self):
         """The verdict that this one repeats, or itself."""
@@ -74,6 +76,7 @@ class World:
                        "b": Claim("valley", "2025-11-01", [("add", other)], "a")}
         self.verdicts, self.links = [], []
         self.authors = []  # The verdict for which each text was written.
+        self.changers = set()  # The desks that have done more than rate and link.
         self.turn = 0
         self.rate("harbor", "a")
         self.rate("valley", "b")
@@ -127,6 +130,8 @@ class World:
         self.turn += 1
         claim, held = self.claims[name], self.held(desk, name)
         statement = claim.wordings[-1][1]
+        if verb not in (*CONNECTIONS, "apart"):
+            self.changers.add(desk)
         if verb == "rate":
             self.rate(desk, name)
         elif verb == "borrow":
@@ -156,6 +161,7 @@ class World:
             return
         held.wording = claim.now()
         held.is_blacked_out |= verb == "blackout"
+        held.is_corrected |= verb in CORRECTIONS
         if verb == "rating":
             held.rating = NEXT_RATING[held.rating]
         if verb in ("rating", "reasons"):
@@ -222,9 +228,9 @@ class World:
         return (self.is_firm(basis) and basis.rating == verdict.basis_rating
                 and not (is_copy and basis.is_blacked_out))
 
-    def is_listed(self, verdict, room):
-        """Lists have today's wordings, and those that the room's desk keeps. A desk's list finds
-        no verdict whose wording another desk has blacked out."""
+    def is_exported(self, verdict, room):
+        """Exports have today's wordings, and those that the room's desk keeps, but no verdict
+        whose wording another desk has blacked out."""
         later = {made for made, _ in self.claims[verdict.claim].wordings[verdict.wording + 1:]}
         return "blackout" not in later and (verdict.desk == room or later <= {"mend"})
 

@@ -100,6 +100,7 @@ class Desks(area.Area):
                 "number": ["edit", claim, "--text", story.words(name), *correction],
                 "speaker": ["edit", claim, "--speaker", world.claims[name].wordings[-1][1].speaker,
                             *correction],
+                "date": ["edit", claim, "--said", f"2020-01-0{world.turn}", *correction],
                 "retract": ["retract", verdict, "--versions", "--reason", "We mixed up boats."],
                 "takedown": ["takedown", claim if world.claims[name].is_down else verdict,
                              "--reason", "A lawyer wrote."]}[verb])
@@ -122,7 +123,7 @@ class Desks(area.Area):
         for desk, ledger in self.desks.items():
             for record in self.news(ledger, "claims"):
                 story = next(each for each in self.stories if each.town in record["body"]["text"])
-                if acts and acts[story][1] in ("mend", "speaker", "number"):
+                if acts and acts[story][1] in ("mend", "speaker", "number", "date"):
                     story.wordings[acts[story][2]].append(record["id"])
             places = {wording: (story, name, at) for story in self.stories
                       for name, ids in story.wordings.items() for at, wording in enumerate(ids)}

@@ -191,3 +191,10 @@ def chain(document):
     if document["lead"]:
         found.append(Given(None, document["lead"]["rating"], *statements[shown]))
     return found
+
+
+def called_current(document):
+    """The wording, desk and rating of each verdict of a chain that has is_current."""
+    return [(each["claim"]["record"]["id"], verdict["record"]["speaker"]["team_name"].lower(),
+             verdict["rating"]) for each in [document, *document["joined"]]
+            for verdict in each["verdicts"] if verdict["is_current"] and verdict.get("rating")]

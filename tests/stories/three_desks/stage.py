@@ -23,7 +23,9 @@ FEW = ["twins: valley.join.b", "harbor.translate.a harbor.mend.a", "valley.rate.
        "coast.rate.a coast.retract.a", "twins: coast.join.a valley.borrow.a harbor.mend.a",
        "twins: harbor.join.a harbor.mend.a harbor.apart.a", "harbor.translate.a coast.apart.a",
        "coast.apart.a coast.borrow.a", "valley.translate.a coast.borrow.b",
-       "coast.translate.a coast.apart.a"]
+       "coast.translate.a coast.apart.a",
+       "valley.rate.a harbor.date.a", "harbor.number.a harbor.rating.a",
+       "coast.rate.a desk.restore harbor.rating.a"]
 
 
 def next_acts(acts):

@@ -23,8 +23,9 @@ class Surfaces(Room):
         self.follower = Follower(self)
         self.readers = [("feed", None, FeedReader(self, "/feed.atom")),
                         ("feed of corrections", None, FeedReader(self, "/corrections/feed.atom"))]
-        self.readers += [("desk's feed", desk, FeedReader(self, f"/team/{ledger.team}/feed.atom"))
-                         for desk, ledger in stage.desks.items()]
+        self.readers += [(surface, desk, FeedReader(self, f"/team/{ledger.team}/{path}feed.atom"))
+                         for desk, ledger in stage.desks.items() for surface, path in (
+                             ("desk's feed", ""), ("desk's feed of corrections", "corrections/"))]
         self.due = []  # The stories that are looked at.
         self.follow()
 
@@ -42,7 +43,7 @@ class Surfaces(Room):
             for name, ids in story.wordings.items():
                 for at, wording in enumerate(ids):
                     self.claim_page(story, name, at)
-                    self.others(story, wording)
+                    self.others(story, name, wording)
         self.wait_for_search()
         self.lists()
         self.feeds()
@@ -127,7 +128,7 @@ class Surfaces(Room):
         if shown and name not in self.stage.pages and not self.stage.world.options.quick:
             self.stage.pages[name] = story, self.with_proof(name, markup)
 
-    def others(self, story, wording):
+    def others(self, story, name, wording):
         status, data = self.get(f"/card/{wording}/")
         if status == 200:
             self.judge(story, "card", reading.card(data.decode()), data.decode())
@@ -136,6 +137,7 @@ class Surfaces(Room):
         status, data = self.get(f"/api/v1/claims/{wording}/chain.json")
         if status == 200:
             self.judge(story, "JSON chain", reading.chain(json.loads(data)))
+            self.judge_current(story, "JSON chain", json.loads(data))
         if differences := self.follower.differences(wording):
             story.fail("follower of changes", "keeps an old answer",
                        f"at {self.name}: {sorted(differences.items())}")
@@ -143,6 +145,17 @@ class Surfaces(Room):
         if "takedown" not in str(story.played):
             text = self.desk.run("chain", wording, "--brief", "--team", self.desk.team, code=(0, 1))
             self.judge(story, "short chain", reading.short_chain(text), text)
+            if wording != story.wordings[name][-1]:
+                self.judge_current(story, "chain --json", json.loads(
+                    self.desk.run("chain", wording, "--json")))
+
+    def judge_current(self, story, surface, chain):
+        """From any id, is_current is never true of a rating that its desk has taken back."""
+        for wording, desk, rating in reading.called_current(chain):
+            name = next(name for name, ids in story.wordings.items() if wording in ids)
+            if getattr(story.world.held(desk, name), "rating", None) != rating:
+                story.fail(surface, "calls a rating current that was taken back",
+                           f"at {self.name}: {desk}'s {rating} on {name}")
 
     # Lists, which are read once for all stories.
 
@@ -158,32 +171,53 @@ class Surfaces(Room):
                                f"at {self.name}: {plain(entry)}")
         return found
 
-    def require_all(self, surface, found, desks):
+    def require_all(self, surface, found, desks, is_due=lambda world, verdict: True):
+        """No other desk's change takes a desk's check or rating out of its own lists."""
         for story, givens in found.items():
             world = story.world
             for verdict in filter(world.is_firm, world.verdicts):
-                if (verdict.desk in desks and world.is_undisputed(verdict)
-                        and world.is_listed(verdict, self.name)):
+                if verdict.desk in desks and world.is_undisputed(verdict) and is_due(world, verdict):
                     require(story, surface, self.name, verdict, givens, world.statements(verdict))
+
+    def judge_corrections(self, surface, entries, read, desk=None):
+        """They give the rating of the desk that has corrected. A desk's own list has no check on
+        which it has changed nothing, and the room's need not have another desk's."""
+        found = self.share(surface, entries, read)
+        for story, givens in found.items():
+            is_listed = any(story.town in entry for entry in entries)
+            if is_listed and desk and desk not in story.world.changers:
+                story.fail(surface, "has a check that the desk has not changed",
+                           f"at {self.name}: {desk}")
+            self.require_all(
+                surface, {story: givens}, [desk] if desk else model.DESKS,
+                lambda world, verdict: verdict.is_corrected and (
+                    verdict.desk in (desk, self.name) or len(world.changers) == 1 and is_listed))
 
     def all_rows(self, path):
         return [row for page in self.list_pages(path) for row in rows(page)]
 
     def lists(self):
         self.share("front page", rows(self.text("/")), reading.row)
-        for path in ("/list/", "/checks/", "/differ/", "/corrections/", "/open/"):
+        for path in ("/list/", "/checks/", "/differ/", "/open/"):
             self.share(f"list {path}", self.all_rows(path), reading.row)
+        self.judge_corrections("list of corrections", self.all_rows("/corrections/"), reading.row)
         self.share("search page", self.all_rows(f"/search/?q={WORD}"), reading.row)
         for desk, ledger in self.stage.desks.items():
             self.share("desk's page", rows(self.text(f"/team/{ledger.team}/")), reading.row)
-            found = self.share("desk's list", self.all_rows(f"/team/{ledger.team}/checks/"),
-                               reading.row)
-            self.require_all("desk's list", found, [desk])
+            for surface, path in (("desk's list", f"/team/{ledger.team}/checks/"),
+                                  ("search by desk", f"/search/?q={WORD}&team={ledger.team}")):
+                self.require_all(surface, self.share(surface, self.all_rows(path), reading.row),
+                                 [desk])
+            self.judge_corrections("desk's list of corrections", self.all_rows(
+                f"/team/{ledger.team}/corrections/"), reading.row, desk)
 
     def feeds(self):
         for surface, desk, reader in self.readers:
-            found = self.share(surface, reader.listed.values(), reading.feed_entry)
-            self.require_all(surface, found, [desk])
+            entries = reader.listed.values()
+            if "corrections" in surface:
+                self.judge_corrections(surface, entries, reading.feed_entry, desk)
+            else:
+                self.require_all(surface, self.share(surface, entries, reading.feed_entry), [desk])
             # What is taken down leaves the feed without a word.
             for entry in reader.left_behind():
                 for story in self.stories(entry):
@@ -212,8 +246,8 @@ class Surfaces(Room):
         held = [each for each in world.verdicts if not each.end]
         for verdict in filter(world.is_undisputed, filter(world.is_firm, held)):
             statements, own = world.statements(verdict), world.held(self.name, verdict.claim)
-            is_left_out = not world.is_listed(verdict, self.name) or (
-                own and not world.is_listed(own, None))
+            is_left_out = not world.is_exported(verdict, self.name) or (
+                own and not world.is_exported(own, None))
             if verdict is own or not (is_left_out or any(
                     has(givens, self.name, each, statements)
                     for each in held if each.origin() is verdict.origin())):
@@ -231,7 +265,8 @@ class Surfaces(Room):
             for review in reviews(self.text(f"/api/v1/teams/{ledger.team}/feed.json")):
                 for story in self.stories(review["claimReviewed"]):
                     found[story].append(self.review(story, "ClaimReview feed", review))
-            self.require_all("ClaimReview feed", found, [desk])
+            self.require_all("ClaimReview feed", found, [desk],
+                             lambda world, verdict: world.is_exported(verdict, self.name))
             for row in rated_rows(sheet_of(self.desk, ledger.team)):
                 for story in self.stories(row["claim"]):
                     given = Given(row["desk"].lower(), row["assay-rating"],
