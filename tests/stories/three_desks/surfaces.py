@@ -166,8 +166,9 @@ class Surfaces(Room):
             for story in self.stories(entry):
                 found[story] += (givens := read(entry))
                 self.judge(story, surface, givens, entry, [self.name, *reading.desks_in(entry)])
-                if set(reading.lost_by(entry)) - {self.name}:
-                    story.fail(surface, "says that another desk's verdict is gone",
+                enders = {each.desk for each in story.world.verdicts if each.end}
+                if set(reading.lost_by(entry)) - {self.name} - enders:
+                    story.fail(surface, "says that a verdict is gone which its desk holds",
                                f"at {self.name}: {plain(entry)}")
         return found
 
