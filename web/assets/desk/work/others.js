@@ -42,7 +42,11 @@ export function matchRow(session, { ours, theirs }) {
   }
   const both = [ours, theirs].map((claim) =>
     h("div", "",
-      claimRow(claim, stateBadge(claim), deskOf(ratersOf(claim)[0] ?? claim)),
+      // The inbox's claims come without their findings.
+      claim.finding
+        ? claimRow(claim, stateBadge(claim),
+          deskOf(ratersOf(claim)[0] ?? claim))
+        : claimRow(claim, "", deskOf(claim)),
       h("div", "", spoken(claim))),
   );
   return [
