@@ -230,6 +230,39 @@ static void read_checks(struct work *work)
     }
 }
 
+/* A blacked-out copy stands for its originals, which keep other desks'
+ * verdicts.
+ */
+static void read_originals(struct work *work)
+{
+    struct store_row claim = work->row;
+    struct store_row row;
+
+    for (size_t step = 0; step < ASSAY_ORIGINALS_MAX; step++) {
+        const struct assay_id *from =
+            assay_record_about(&claim.record, ASSAY_REL_EDITED_FROM);
+
+        if (from == nullptr ||
+            !search_index_found(work->index,
+                                store_view_by_id(work->view, from, &row)) ||
+            !has_retraction(work, &row)) {
+            return;
+        }
+        claim = row;
+        for (uint64_t at = 0; next_about(work, &claim.record.id,
+                                         ASSAY_KIND_VERDICT, &at, &row);) {
+            struct assay_verdict verdict;
+
+            if (read_verdict(&row, &verdict)) {
+                add_dated(
+                    work, &row,
+                    search_listing_date(work->view, &row, date_of(work, &row)),
+                    verdict.rating);
+            }
+        }
+    }
+}
+
 /* The claim that a link joins to this one; NULL for other links. */
 static const struct assay_id *joined_by(const struct assay_record *link,
                                         const struct assay_id *claim)
@@ -449,6 +482,7 @@ static void refresh(struct work *work, struct assay_buffer *again)
         search_listing_date(work->view, &work->row, date_of(work, &work->row));
     search_wording_begin(&work->wording, &work->claim);
     read_checks(work);
+    read_originals(work);
     read_links(work);
     add_dated(work, &work->row, work->date, 0);
     if (has_text || work->linked.len > 0 || work->is_corrected) {

@@ -138,14 +138,15 @@ static bool was_taken_back(const struct search_filter *filter,
 }
 
 /* The wording that is shown stands for the check. A change of the claim counts
- * once readers have had a verdict on it, and only for the claim's desk. */
+ * once readers have had a verdict on it. Only a withdrawal ends other desks'
+ * checks, so a rewording counts for the claim's desk alone. */
 static bool is_corrected(const struct search_filter *filter,
                          const struct store_check *check)
 {
     const struct store_statement *own = check->statements;
     const bool is_author = search_filter_has_team(filter, check->item);
     const bool has_changed =
-        is_author && (check->item->is_retracted || check->is_reworded);
+        check->item->is_retracted || (is_author && check->is_reworded);
 
     if (!check->is_shown) {
         return false;
@@ -185,6 +186,17 @@ static void offer(const struct search_filter *filter, struct dating *dating,
     }
 }
 
+/* Whether a verdict counts on the original of a blacked-out copy. */
+static bool is_on_original(const struct store_check *check,
+                           const struct store_verdict *verdict)
+{
+    const struct store_item *claim = verdict->on->item;
+
+    return verdict->counts && claim->is_blacked_out &&
+           assay_id_equal(store_item_origin(claim),
+                          store_item_origin(check->item));
+}
+
 /* These two return whether there is any check, fitting or not. */
 static bool offer_verdicts(const struct search_filter *filter,
                            const struct store_check *check,
@@ -192,9 +204,13 @@ static bool offer_verdicts(const struct search_filter *filter,
 {
     bool has_any = false;
 
-    for (size_t i = 0; i < check->statements->verdict_count; i++) {
-        const struct store_verdict *verdict = &check->statements->verdicts[i];
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        const struct store_verdict *verdict = check->verdicts.list[i];
 
+        if (verdict->on != check->statements &&
+            !is_on_original(check, verdict)) {
+            continue;
+        }
         if ((is_asked_for(filter, verdict) &&
              search_filter_reads_verdict(filter, verdict)) ||
             (filter->query->is_corrected && was_taken_back(filter, verdict))) {

@@ -276,7 +276,9 @@ void web_event_words(struct web_html *html, const struct store_check *check,
     if (event->kind == STORE_EVENT_REVIEW) {
         WEB_HTML(html, "{}", WEB_SAY("verdict.review", web_event_day(event)));
     } else if (event->kind == STORE_EVENT_RETRACTED &&
-               check->state == STORE_STATE_RATED) {
+               (check->state == STORE_STATE_RATED ||
+                (check->state == STORE_STATE_WITHDRAWN &&
+                 check->current.count > 0))) {
         /* It stands beside a rating, and must not seem to be about that. */
         WEB_HTML(html, "{change.other-retracted}, {}", web_event_day(event));
     } else {

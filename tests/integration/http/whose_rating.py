@@ -154,6 +154,34 @@ def a_correction_leaves_the_other_desks_check(folder, start):
          sorted((f"The {word} was late.", "rated", "mostly-false") for word in changes))
 
 
+def a_black_out_leaves_the_other_desks_check(folder, start):
+    desks = Desks(folder)
+    harbor, valley, _ = desks.all
+    claim = disputed(desks, "Ann Lee and Bob Ray were late.")
+    for words in "Ann Lee", "Bob Ray":
+        desks.write(harbor, "blackout", harbor.json("chain", claim)["shown_wording"], "--words", words)
+    for get in live_and_static(harbor, start):
+        for desk, rating in (harbor, "True"), (valley, "Mostly false"):
+            (row,) = rows(get(f"team/{desk.team}/"))
+            same(re.search("Mostly false|True", row)[0], rating)
+    for query in {"team": valley.team}, {"team": valley.team, "q": "late"}, {"rating": "mostly-false"}:
+        (hit,) = Api(harbor).get("claims", **query)["hits"]
+        check(re.fullmatch("█+ and █+ were late.", hit["claim"]["text"]), hit)
+
+
+def a_withdrawal_is_not_the_other_desks_retraction(folder, start):
+    desks = Desks(folder)
+    harbor, valley, _ = desks.all
+    claim = disputed(desks, "The ferry was late.")
+    desks.write(harbor, "retract", claim, "--all", "--reason=Nobody said that.")
+    for get in live_and_static(harbor, start):
+        (row,) = rows(get(f"team/{harbor.team}/corrections/"))
+        for text in row, words_of(get(f"card/{claim}/")):
+            check("Another rating was taken back" in text and "Verdict retracted" not in text, text)
+        (row,) = rows(get(f"team/{valley.team}/corrections/"))
+        check(row.startswith("Withdrawn"), row)
+
+
 def corrections_have_the_correcting_desks_rating(folder, start):
     desks = Desks(folder)
     harbor, valley, coast = desks.all
@@ -275,6 +303,7 @@ def desks_of_one_name_can_be_told_apart(folder, start):
 
 main([the_rated_claim_stands_for_those_joined_to_it, a_desks_feed_has_the_wording_that_it_rated,
       a_correction_leaves_the_other_desks_check, corrections_have_the_correcting_desks_rating,
+      a_black_out_leaves_the_other_desks_check, a_withdrawal_is_not_the_other_desks_retraction,
       a_filter_looks_at_the_rating_that_leads, an_extended_rating_names_the_speaker_that_was_rated,
       a_filtered_feed_takes_an_extended_rating_back, a_related_check_brings_no_notice,
       an_original_stands_with_its_statement, desks_of_one_name_can_be_told_apart])
