@@ -239,6 +239,7 @@ static void link_earlier(struct store_version *later,
     if (!store_version_is_by(earlier, &item->validity.authority->team)) {
         return;
     }
+    later->is_undone |= item->is_retracted && earlier->is_of_check;
     if (earlier->next == NULL && !item->is_blacked_out &&
         (!item->is_retracted || item_of(earlier)->is_retracted)) {
         earlier->next = later;
@@ -423,6 +424,7 @@ static void finish(struct store_version *entry)
     } else {
         entry->first = entry;
         entry->is_of_check = own->is_of_check;
+        entry->is_undone = own->is_undone;
     }
 }
 

@@ -30,6 +30,7 @@ struct store_version {
     /* It is on a wording of the chain's first claim, or a version there names
      * it. The others belong to joined checks. */
     bool is_of_check;
+    bool is_undone; /* It is retracted, and had replaced such a version. */
     /* PUBLISHED, CHANGED, ERROR, NEW_FACTS or, for the entry of a retraction,
      * RETRACTED. A move, a minor edit and a copy have that of first. */
     enum store_event_kind notice;

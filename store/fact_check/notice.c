@@ -96,7 +96,8 @@ static bool is_in_scope(const struct store_chain *whole,
     return version->is_public && store_version_is_by(version, &summary->desk) &&
            (version->is_of_check ||
             (summary->lead != NULL &&
-             version->wording->current == summary->lead_claim->current));
+             (version->is_undone ||
+              version->wording->current == summary->lead_claim->current)));
 }
 
 /* Whether a verdict stands beside the check's words. */

@@ -48,7 +48,7 @@ const correct = (author, name, note, ...words) =>
 const textOfClaim = (name) => `--text=The ${name} pier is sinking.`;
 
 for (const name of ["mended", "reversed", "long", "speaker", "place", "late", "close", "rivals",
-  "alike", "doubled", "erased"]) {
+  "alike", "doubled", "erased", "undone"]) {
   publish(name);
 }
 const sources = {};
@@ -79,6 +79,8 @@ correct(kim, "alike", "Better reasons.", "--rationale=Engineers looked, too.");
 const mistake = ann("verdict", "add", ids.doubled, "--rating=true", "--rationale=Wrong pier.",
   "--correction=It sinks.", "--publish");
 ann("retract", mistake, "--reason=That was about another pier.", "--go-back");
+correct(ann, "undone", "It is the new pier.", "--text=The new pier is sinking.", "--rating=true", "--clear=headline");
+ann("retract", harbor.json("chain", ids.undone).shown_wording, "--reason=It was the old one.", "--go-back");
 const erased = ann("claim", "correct", ids.erased, textOfClaim("erased"), "--publish");
 ann("erase", erased, "--reason=It had a name.", "--keep-check", "--yes");
 mend(ann, "turned", "--source", sources.turned, "--note=See the table.");
@@ -130,6 +132,12 @@ await check("a correction and the finding are on a phone's first screen", async 
   assert.equal(await timesOf(LONG_NOTE), 1);
   await reader.goto(urlOf("speaker"));
   assert.equal(await timesOf("We named the wrong person."), 1);
+});
+
+await check("a correction stays on top when its wording is taken back", async () => {
+  await reader.goto(urlOf("undone"));
+  assert.match(await textOf("main header"),
+    /False The undone pier.*Another rating was taken back.*Corrected \(our error\).*It is the new pier\./);
 });
 
 await check("earlier versions are folded, and have only what differs", async () => {
@@ -232,7 +240,7 @@ await check("every address passes the verifier, also on a static site", async ()
   const folder = join(scratch, "site");
   harbor.run("site", folder);
   const site = await serveFolder(folder);
-  assert.equal(wordings.length, Object.keys(ids).length + 8);
+  assert.equal(wordings.length, Object.keys(ids).length + 9);
   const list = fs.readFileSync(join(folder, "list/index.html"), "utf8");
   assert.equal(list.split("The mended pier is sink").length, 2, "one entry");
   for (const id of wordings) {

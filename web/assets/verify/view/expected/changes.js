@@ -142,9 +142,13 @@ function versionsOf(page, { joint, lead }) {
       rules.isAccepted(each) && (own.includes(each) || applies(each)));
   }
   const ids = new Set(own.flatMap((each) => [each.id, ...earlierOf(each)]));
+  /** @param {SignedRecord} verdict */
+  const isUndone = (verdict) => rules.isRetracted(verdict) &&
+    page.held(earlierOf(verdict))
+      .some((each) => ids.has(each.id) && rules.isSameTeam(each, verdict));
   return all.filter((each) => (lead
     ? rules.isSameTeam(each, lead) &&
-      (ids.has(each.id) || checkOf(each) === checkOf(lead))
+      (ids.has(each.id) || isUndone(each) || checkOf(each) === checkOf(lead))
     : rules.isDesks(each) && ids.has(each.id)));
 }
 
