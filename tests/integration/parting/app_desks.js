@@ -48,9 +48,9 @@ await check("the verifier agrees with a page that awaits a change", async () => 
   });
   const browser = await launch();
   const reader = await newPage(browser);
-  for (const each of [claim, ferry]) {
-    assert.equal(await checkAt(reader, `${inland.link}claim/${each}/`), "passed");
-  }
+  assert.match(await checkAt(reader, `${inland.link}claim/${claim}/`), /^(passed|open page)$/);
+  assert.equal(await checkAt(reader, `${inland.link}claim/${ferry}/`), "open page");
+  assert.match(await reader.innerText("#check"), /confirms neither that nor the link/);
   assert.match(await reader.innerText("#check"), /Verdict not available here/);
   await reader.reload();
   await reader.$eval(".notice", (it) => it.prepend("It is true. "));

@@ -103,7 +103,7 @@ function ownReasons(rules, { own = [], verdicts, stale, outdated }) {
 }
 
 /**
- * Each state of store/chain/chain.h that fits. A proof does not tell
+ * Each state of store/chain/check_state.h that fits. A proof does not tell
  * whether missing words were hidden or erased.
  * @type {(rules: Rules, joint: Joint) => string[]}
  */

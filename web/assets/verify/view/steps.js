@@ -133,7 +133,7 @@ const STEPS = [
   ["page", ["headline", "words", "link", "state", "unproved", "left-out",
     "record-left-out", "unshown", "passage-unshown", "passage-unproved",
     "older", "erased", "drawn", "recording", "histories", "stale",
-    "withdrawn-unshown"], () => []],
+    "awaited", "withdrawn-unshown"], () => []],
 ];
 
 /** @type {(say: Say, problem: Difference) => Element} */

@@ -200,14 +200,20 @@ function tellsOfDesk(page, record, shown) {
   });
 }
 
-/** At most one line for each other desk. @type {(page: Page) => Item[]} */
+/**
+ * At most one line for each other desk. A proof can't confirm it.
+ * @type {(page: Page) => Item[]}
+ */
 function otherDesks(page) {
   const { rules } = page;
   const records = [...new Map([...rules.proof.records.values()]
     .filter((each) => !rules.isDesks(each))
     .map((each) => [rules.authorOf(each)?.team, each])).values()];
-  return records.map(() => optional((shown) =>
-    records.some((each) => tellsOfDesk(page, each, shown))));
+  /** @param {string} shown */
+  const line = (shown) =>
+    records.some((each) => tellsOfDesk(page, each, shown));
+  return records.map(() =>
+    ({ options: [{ lines: [line], gap: "awaited" }, { lines: [] }] }));
 }
 
 /** @type {(page: Page) => Item[]} */
