@@ -51,7 +51,11 @@ static void put_facts(struct cli_term *term, const json_t *row,
         assay_rating_by_name(fmt_doc_text(row, "rating"));
 
     if (rating != 0) {
+        const bool is_retraction = assay_bytes_equal(
+            fmt_doc_text(row, "event"), assay_bytes_of("retracted"));
+
         cli_dot(term);
+        cli_put(term, CLI_PLAIN, is_retraction ? "now " : "");
         cli_rating_heading(term, rating, fmt_doc_text(row, "word"));
     }
     if (fmt_doc_text(row, name_key).len > 0) {

@@ -128,11 +128,10 @@ present_inbox_cache_read(struct present_inbox_cache *cache,
                             .inbox.desk = desk,
                             .source = source,
                             .commits = store_view_commits(desk->unmasked)};
-
-    if (cache == nullptr || source->caching == PRESENT_INBOX_UNCACHED) {
-        return source->add(inbox);
-    }
-    enum assay_err err = append_cached(cache, &result, inbox);
+    const bool is_kept =
+        cache != nullptr && source->caching != PRESENT_INBOX_UNCACHED;
+    enum assay_err err =
+        is_kept ? append_cached(cache, &result, inbox) : ASSAY_E_NOT_FOUND;
 
     if (err != ASSAY_E_NOT_FOUND) {
         return err;
@@ -144,6 +143,8 @@ present_inbox_cache_read(struct present_inbox_cache *cache,
     }
     if (err == ASSAY_OK) {
         err = append(inbox, &result.inbox);
+    }
+    if (err == ASSAY_OK && is_kept) {
         keep(cache, &result);
     } else {
         free(result.inbox.items);

@@ -7,6 +7,7 @@
 #include "../desk/objections.h"
 #include "../desk/reported.h"
 #include "../readers/reports.h"
+#include "protocol/record/earlier.h"
 #include "store/chain/basis.h"
 #include "store/chain/original.h"
 #include "store/desk/imports.h"
@@ -15,6 +16,29 @@
 #include "store/public/changed_checks.h"
 #include "store/refs.h"
 #include "system/array.h"
+
+/* Whether a published verdict has a rating that its desk didn't give before. */
+static bool is_adopted_since(struct store_view *view,
+                             const struct assay_id *verdict, uint64_t lsn)
+{
+    const struct assay_id *id;
+    struct store_item own;
+    struct store_item earlier;
+    struct store_row rows[2];
+
+    if (store_item_find(view, verdict, &rows[0], &own) != ASSAY_OK ||
+        own.is_waiting || rows[0].lsn < lsn) {
+        return false;
+    }
+    for (size_t at = 0;
+         (id = assay_next_earlier(&rows[0].record, &at)) != nullptr;) {
+        if (store_item_find(view, id, &rows[1], &earlier) == ASSAY_OK &&
+            rows[1].lsn < lsn && earlier.rating == own.rating) {
+            return false;
+        }
+    }
+    return true;
+}
 
 /* The desk's objections to a verdict whose rating it has adopted since. */
 static void add_agreed(struct present_inbox *inbox,
@@ -26,14 +50,12 @@ static void add_agreed(struct present_inbox *inbox,
                                       .is_quiet = true,
                                       .cause = "agreed"};
     struct store_row row;
-    struct store_row own;
 
     while (store_refs_next(desk->view, &finding->verdict, ASSAY_KIND_CHALLENGE,
                            &item.order, &row) == ASSAY_OK) {
         if (present_desk_has_signed(desk, &row.record) &&
             present_is_live(desk->view, &row) &&
-            store_view_by_id(desk->view, &finding->own, &own) == ASSAY_OK &&
-            own.lsn > row.lsn) {
+            is_adopted_since(desk->view, &finding->own, row.lsn)) {
             item.subject = row.record.id;
             present_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
         }

@@ -150,6 +150,22 @@ static void put_claim(struct present_rows *rows, json_t *object,
                          : present_rows_claim_text(rows, claim));
 }
 
+/* Another desk's rating stands only beside the words that it was given for. */
+static void put_rated_text(struct present_rows *rows, json_t *object,
+                           const struct assay_id *verdict)
+{
+    struct store_row row;
+
+    if (store_view_by_id(rows->desk->view, verdict, &row) == ASSAY_OK) {
+        const struct assay_bytes text = present_rows_claim_text(
+            rows, assay_record_about(&row.record, ASSAY_REL_ON));
+
+        if (text.len > 0) {
+            fmt_doc_put_text(rows->doc, object, "text", text);
+        }
+    }
+}
+
 static json_t *delivery_of(struct present_rows *rows)
 {
     struct assay_id claims[STORE_TRACKED_MAX];
@@ -243,6 +259,9 @@ json_t *present_row(struct present_rows *rows,
     fmt_doc_put_word(doc, row, "detail", detail_for(rows, item, taker));
     put_claim(rows, row, present_inbox_has_claim(item) ? &item->claim : nullptr,
               item->hides_words);
+    if (item->kind == PRESENT_INBOX_CONTRADICTION) {
+        put_rated_text(rows, row, &item->subject);
+    }
     fmt_doc_put_text(doc, row, "author", facts.by);
     fmt_doc_put_word(doc, row, "rating",
                      facts.rating != 0 ? assay_rating_name(facts.rating)

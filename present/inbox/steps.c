@@ -6,6 +6,7 @@
 #include "formats/text/shell.h"
 #include "store/chain/withheld.h"
 #include "store/log.h"
+#include "store/teams/profile.h"
 #include "workflow/waiting_changes.h"
 
 enum step_flag {
@@ -84,17 +85,19 @@ static const struct step steps[] = {
     {PRESENT_INBOX_LATE, WHOLE_LEDGER, "operator", "to see what is hidden",
      "room list", nullptr},
     {PRESENT_INBOX_CONCURRENT, SIGNS, nullptr, "to replace both",
-     "edit {claim} --from {subject} --correction TEXT", "check.correct#judge="},
+     "edit {claim} --from {subject} --correction TEXT{now}",
+     "check.correct#judge="},
     {PRESENT_INBOX_OVERTAKEN, SIGNS, "overtaken",
-     "to lay its changes over the current version", "edit {subject} --again",
+     "to lay its changes over the current version",
+     "edit {subject} --again{now}",
      "again.open"},
     {PRESENT_INBOX_OVERTAKEN, SIGNS, "after-retraction",
      "to bring the verdict back with its changes",
-     "edit {subject} --again --correction TEXT", "again.open"},
+     "edit {subject} --again --correction TEXT{now}", "again.open"},
     {PRESENT_INBOX_OVERTAKEN, SIGNS | IF_RETRACTABLE, nullptr, "to discard it",
      "retract {subject} --reason TEXT", "again.discard.open"},
     {PRESENT_INBOX_SET_ASIDE, SIGNS, nullptr, "if you still want it",
-     "edit {claim} --text TEXT --correction TEXT", "check.correct#judge="},
+     "edit {claim} --text TEXT --correction TEXT{now}", "check.correct#judge="},
     {PRESENT_INBOX_STOPPED, SIGNS, nullptr, "to cancel the schedule",
      "retract {subject} --reason TEXT", nullptr},
     {PRESENT_INBOX_JOIN, 0, nullptr,
@@ -131,7 +134,8 @@ static const struct step steps[] = {
      "to withdraw your objection", "retract {subject} --reason TEXT",
      "inbox.objection.do"},
     {PRESENT_INBOX_CHANGED, SIGNS | WITH_ORIGINAL, nullptr,
-     "to take the change over", "edit {claim} --take-over", "check.take-over"},
+     "to take the change over", "edit {claim} --take-over{now}",
+     "check.take-over"},
     {PRESENT_INBOX_CHANGED, SIGNS, "copy-withheld", "to black the words out",
      "blackout {claim} --words WORDS", nullptr},
     {PRESENT_INBOX_CHANGED, SIGNS, "copy-withheld", "to give your own reasons",
@@ -168,16 +172,18 @@ static const struct step steps[] = {
     {PRESENT_INBOX_REPORTED, SIGNS, nullptr, "to erase it",
      "retract {whole} --erase --reason TEXT", nullptr},
     {PRESENT_INBOX_CONTRADICTION, SIGNS, nullptr, "to correct yours",
-     "edit {claim} --rating RATING --correction TEXT", nullptr},
+     "edit {claim} --rating RATING --correction TEXT{now}", nullptr},
     {PRESENT_INBOX_CONTRADICTION, SIGNS, nullptr, "to object to theirs",
      "challenge {subject} --reason TEXT", nullptr},
     {PRESENT_INBOX_STALE, SIGNS | WITH_ORIGINAL, nullptr,
-     "to take the change over", "edit {claim} --take-over", "check.take-over"},
+     "to take the change over", "edit {claim} --take-over{now}",
+     "check.take-over"},
     {PRESENT_INBOX_STALE, SIGNS | WITH_CAUSE, nullptr, "to update it",
-     "edit {claim} --rating RATING --rationale TEXT --update TEXT", nullptr},
+     "edit {claim} --rating RATING --rationale TEXT --update TEXT{now}",
+     nullptr},
     {PRESENT_INBOX_STALE, SIGNS | WITHOUT_CAUSE, nullptr,
      "to judge it yourself",
-     "verdict add {claim} --rating RATING --rationale TEXT --update TEXT",
+     "verdict add {claim} --rating RATING --rationale TEXT --update TEXT{now}",
      nullptr},
     {PRESENT_INBOX_SENDER, WHOLE_LEDGER, nullptr, "to see the address",
      "chain {claim} --full", nullptr},
@@ -318,6 +324,19 @@ static bool publishes_again(const struct writer *writer)
             strcmp(writer->item->cause, "draft-correction") == 0);
 }
 
+/* Where verdicts wait, one that needs no sign-off is replaced only on request.
+ */
+static bool must_publish(const struct writer *writer)
+{
+    const struct assay_authority *member = writer->taker->member;
+    struct store_holding holding;
+
+    return member != nullptr && member->signoffs == 0 &&
+           store_team_holds(writer->desk->view, &writer->desk->team,
+                            &holding) == ASSAY_OK &&
+           holding.all;
+}
+
 static bool begins(const char *text, const char *name)
 {
     return strncmp(text, name, strlen(name)) == 0;
@@ -352,6 +371,8 @@ static void expand(struct writer *writer, const char *name)
         add_member(writer);
     } else if (begins(name, "{publish}")) {
         add(writer, publishes_again(writer) ? " --publish" : "");
+    } else if (begins(name, "{now}")) {
+        add(writer, must_publish(writer) ? " --publish" : "");
     } else if (begins(name, "{row}")) {
         add(writer, item->key);
     }

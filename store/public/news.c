@@ -102,7 +102,7 @@ static void add_event(void *context, const struct store_event *event)
 static bool is_current_of(const struct store_verdict *verdict,
                           const struct assay_id *team)
 {
-    return verdict->is_latest && verdict->item.rating != 0 &&
+    return verdict->part != ASSAY_PART_NONE && verdict->item.rating != 0 &&
            assay_id_equal(&verdict->item.validity.authority->team, team);
 }
 

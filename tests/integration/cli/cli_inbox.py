@@ -158,6 +158,59 @@ def an_objection_to_a_rating_that_is_now_ours_can_go(folder, _start):
     same([row["action"], row["cause"], row["note"]], ["remove", "agreed", "See the tariff."])
 
 
+def an_objection_stays_unless_a_published_rating_has_changed(folder, _start):
+    harbor, inland = partners(folder)
+    checks = [rated(inland, f"The {word} is free.", "true") for word in ("ferry", "tram")]
+    send(inland, harbor)
+    (agreed, _), (drafted, _) = checks
+    harbor.add_verdict(agreed, "true", "It is.")
+    for _, verdict in checks:
+        harbor.run("challenge", verdict, "--reason=Your source is forged.")
+    harbor.run("edit", agreed, "--rationale=It still is.", "--update=We asked again.")
+    harbor.run("team", "profile", "--hold=yes")
+    harbor.add_verdict(drafted, "true", "Perhaps.")
+    same(kinds(harbor), ["publish"])
+
+
+def a_contradiction_has_the_words_that_were_rated(folder, _start):
+    harbor, inland = partners(folder)
+    claim, _ = rated(harbor, "It takes 20 minutes.")
+    send(harbor, inland)
+    inland.add_verdict(claim, "misleading", "Not quite.")
+    send(inland, harbor)
+    harbor.run("edit", claim, "--text=It takes 35 minutes.", "--rating=true", "--correction=A slip.")
+    row = row_of(harbor, "contradiction")
+    same([row["rating"], row["text"]], ["misleading", "It takes 20 minutes."])
+    harbor.run("team", "profile", "--hold=yes")
+    follow(harbor, next(step for step in row_of(harbor, "contradiction")["steps"]
+                        if " edit " in step["command"]), RATING="misleading")
+    same(kinds(harbor), [])
+
+
+def news_has_the_rating_that_counts_now(folder, _start):
+    harbor, inland = partners(folder)
+    claim, _ = rated(inland, "The ferry is free.")
+    inland.run("edit", claim, "--speaker=Bob Ray", "--rating=true", "--correction=A slip.")
+    other, _ = rated(inland, "The tram is free.")
+    inland.run("retract", inland.run("edit", other, "--rating=true", "--correction=A slip."),
+               "--go-back", "--reason=It was right.")
+    send(inland, harbor)
+    same(sorted(news(harbor)), [("error", "The ferry is free.", "true"),
+                                ("retracted", "The tram is free.", "false")])
+    check("now FALSE" in harbor.run("inbox"), "the rating seems to be the retracted one")
+
+
+def much_fallen_work_hides_no_draft(folder, _start):
+    desk = new_desk(folder)
+    for name in "eve", "ann":
+        desk.add_member(name, "editor")
+    desk.add_member("ben", "checker", "--signoffs=1")
+    desk.load(by="eve", claims=[{"key": f"c{n}", "text": f"Ferry {n} sank."} for n in range(1001)])
+    desk.run("team", "revoke", "eve", "--nothing-good", "--yes", "--as=desk")
+    desk.add_verdict(desk.add_claim("The pier is sinking.", by="ben"), "false", "No.", by="ben")
+    same(set(kinds(desk, "--as=ann")), {"fallen", "approval"})
+
+
 def a_draft_waits_for_those_who_can_act(folder, _start):
     desk = new_desk(folder)
     desk.run("team", "profile", "--signoffs=1", "--hold=yes")
@@ -414,6 +467,10 @@ main([
     an_answer_to_our_objection_is_news,
     a_colleagues_takedown_is_news,
     an_objection_to_a_rating_that_is_now_ours_can_go,
+    an_objection_stays_unless_a_published_rating_has_changed,
+    a_contradiction_has_the_words_that_were_rated,
+    news_has_the_rating_that_counts_now,
+    much_fallen_work_hides_no_draft,
     a_draft_waits_for_those_who_can_act,
     a_new_editor_has_an_inbox_before_signing,
     what_other_desks_say_waits_until_it_is_answered,

@@ -129,6 +129,7 @@ const EXHIBITS = {
   lent: (session, { cause, claim, subject }) =>
     cause === "ours" && matchRow(session, { ours: claim, theirs: subject }),
   "not-arrived": overdueView,
+  objection: (_, { subject }) => prose(subject?.body?.reason),
   overtaken: (_, { subject: { kind, body } }) =>
     kind === "source" && [prose(body?.title), prose(body?.note)],
   report: (session, { report }) => report && reportRow(session, report),
