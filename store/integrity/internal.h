@@ -2,10 +2,10 @@
 /*
  * internal.h - a check or repair under way. Not installed.
  *
- *   check.c           begins and ends; row by row, counters, captures
- *   check_records.c   signatures, on all cores
- *   check_indexes.c   indexes against records, both ways
- *   check_frontier.c  logs and their heads
+ *   integrity.c  begins and ends; row by row, counters, captures
+ *   records.c    signatures, on all cores
+ *   indexes.c    indexes against records, both ways
+ *   frontier.c   logs and their heads
  */
 #ifndef ASSAY_STORE_INTEGRITY_INTERNAL_H
 #define ASSAY_STORE_INTEGRITY_INTERNAL_H
@@ -15,7 +15,7 @@
 #include "../internal.h"
 #include "integrity.h"
 
-/* A set of index entries (check_indexes.h). */
+/* A set of index entries (indexes.h). */
 struct store_integrity_sum {
     uint64_t count;
     uint64_t halves[2];
@@ -25,7 +25,7 @@ struct store_inspection {
     const struct store_integrity_hooks *hooks;
     struct store_integrity_report report;
     struct store_view *view;
-    bool is_sliced;      /* See check_database.h. */
+    bool is_sliced;      /* See database.h. */
     bool has_changed;    /* Between two slices, so totals prove nothing. */
     uint64_t last;       /* The last LSN that is looked at. */
     uint64_t received_s; /* Of the record before. */
@@ -63,7 +63,7 @@ enum assay_err store_integrity_team(struct store_view *view,
                                     uint64_t *team_lsn_out);
 
 /* Confirms every log: who speaks in it, its heads, and that each grant has
- * one. Counts the logs. (check_frontier.c) */
+ * one. Counts the logs. (frontier.c) */
 ASSAY_MUST_CHECK
 enum assay_err store_integrity_frontier(struct store_inspection *checking);
 ASSAY_MUST_CHECK

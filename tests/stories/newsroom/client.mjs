@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Everybody's browser, with the client in the folder that the argument names.
-// Answers each line of standard input (see browser.py) with {value} or {error}.
+// Answers each line of standard input (see ../shared/javascript.py) with {value} or {error}.
 import { createPrivateKey, sign, webcrypto } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { request as httpRequest } from "node:http";
