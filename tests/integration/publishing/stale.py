@@ -140,9 +140,10 @@ def a_proof_says_whose_links_it_shows(folder, _):
     other.run("link", it.study, "rests-on", made_up)
     retract(other, made_up)
     other.run("link", other.add_claim("It is red."), "part-of", it.claim)
-    before, part = verified(other, it.claim).lower().split("part 1 of 1")
-    check("stale" not in before and "linked by: partner" in before, before)
-    check("linked by: partner" in part, part)
+    whole = verified(other, it.claim).lower().split("part 1 of 1")[0]
+    sources, links = whole.split("linked claims")
+    check("stale" not in whole and "traced by partner" in sources, whole)
+    check("part-of" in links and "signed for partner" in links, links)
 
 
 def a_blacked_out_article_keeps_its_origin(folder, _):
