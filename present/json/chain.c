@@ -338,7 +338,7 @@ static void put_finding(struct fmt_stream *out,
                         const struct store_verdict *verdict)
 {
     put_body(out, fmt_verdict_fields, &verdict->verdict);
-    fmt_stream_bool(out, "is_current", verdict->is_current);
+    fmt_stream_bool(out, "is_current", store_verdict_holds(verdict));
     fmt_stream_bool(out, "is_accepted", verdict->is_accepted);
     fmt_stream_bool(out, "is_published", verdict->is_published);
     fmt_stream_bool(out, "is_superseded", verdict->is_superseded);

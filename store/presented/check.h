@@ -281,6 +281,10 @@ bool store_check_has(const struct store_check *check,
 const struct store_verdict *store_check_find(const struct store_check *check,
                                              const struct assay_id *verdict);
 
+/* Whether a verdict is current, or is the latest on an earlier wording and was
+ * carried over unchanged to one that is. */
+bool store_verdict_holds(const struct store_verdict *verdict);
+
 /* Whether a verdict on a check's own claim is its desk's latest there, and that
  * desk has not taken the rating back on a later wording. shown is the check to
  * which the claim leads. */

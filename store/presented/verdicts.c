@@ -332,6 +332,18 @@ const struct store_verdict *store_check_find(const struct store_check *check,
     return nullptr;
 }
 
+bool store_verdict_holds(const struct store_verdict *verdict)
+{
+    const struct store_verdict *at = verdict;
+
+    while (!at->is_current && !at->is_struck && at->next != nullptr &&
+           (at->next == at->moved_to ||
+            at->next->event.kind == STORE_EVENT_PUBLISHED)) {
+        at = at->next;
+    }
+    return verdict->is_latest && at->is_current;
+}
+
 bool store_verdict_keeps_rating(const struct store_verdict *verdict,
                                 const struct store_check *check,
                                 const struct store_check *shown)

@@ -35,6 +35,20 @@ def only_todays_verdict_is_current_from_any_id(folder, start):
                   for each in part["verdicts"] if each["is_current"]], [verdict])
 
 
+def a_mended_wording_keeps_its_verdict_until_a_correction(folder, _):
+    desk = new_desk(folder)
+    first, _ = rated(desk, "The toll roose.")
+
+    def current():
+        return [each["rating"] for each in desk.json("chain", first)["verdicts"] if each["is_current"]]
+
+    desk.run("edit", first, "--text=The toll rose.", "--minor", "--publish")
+    desk.run("edit", first, "--rationale=No!", "--minor", "--publish")
+    same(current(), ["false"])
+    correct(desk, first)
+    same(current(), [])
+
+
 def a_challenge_has_its_answer(folder, start):
     desk, other = new_desk(folder), new_desk(folder, "inland")
     desk.trust(other.team)
@@ -108,7 +122,8 @@ def a_black_out_keeps_the_earlier_rating_unless_it_erases_it(folder, start):
         same((text, "We erred." in page, "The rating was False." in page), (text, True, is_kept))
 
 
-main([only_todays_verdict_is_current_from_any_id, a_challenge_has_its_answer,
+main([only_todays_verdict_is_current_from_any_id,
+      a_mended_wording_keeps_its_verdict_until_a_correction, a_challenge_has_its_answer,
       a_card_tells_of_a_corrected_part, the_desks_own_search_marks_a_takedown,
       a_retraction_stands_above_the_corrections,
       a_black_out_keeps_the_earlier_rating_unless_it_erases_it])

@@ -16,8 +16,9 @@ import { isDiscarded, isNewSource } from "./new-sources.js";
 /** @param {Json} verdict Also of a desk that doesn't count. */
 const isPublic = (verdict) =>
   isLive(verdict) && verdict.is_published &&
-  (verdict.is_current || (verdict.version?.state === "current" &&
-    (!verdict.is_accepted || verdict.version.is_concurrent)));
+  ((verdict.is_current && verdict.joint_part) ||
+    (verdict.version?.state === "current" &&
+      (!verdict.is_accepted || verdict.version.is_concurrent)));
 
 /** @param {Json[]} items A cited source is listed with its verdict, too. */
 const unique = (items) =>
