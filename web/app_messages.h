@@ -8,8 +8,8 @@
 
 #include <jansson.h>
 
-/* A new object, which has the room's messages, too. English for NULL, and for a
- * language that the app lacks. NULL without memory. */
-json_t *web_app_messages(const char *lang);
+/* A static object, which has the room's messages, too. English for NULL, and
+ * for a language that the app lacks. NULL without memory. */
+const json_t *web_app_messages(const char *lang);
 
 #endif

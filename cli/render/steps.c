@@ -35,13 +35,12 @@ void cli_steps_advise(struct cli_page *page, const char *label,
     const struct present_desk desk = {.view = page->view};
     json_t *steps =
         present_inbox_steps(&page->doc, &desk, item, &(struct present_taker){});
-    json_t *messages = web_app_messages(nullptr);
+    const json_t *messages = web_app_messages(nullptr);
 
     cli_putf(&page->term, CLI_WARN, "! %s: ", label);
     cli_put_text(&page->term, CLI_PLAIN,
                  assay_bytes_of(present_row_detail(messages, item)), CLI_LINE);
     cli_end(&page->term);
     cli_steps_put(&page->term, steps);
-    json_decref(messages);
     json_decref(steps);
 }

@@ -233,7 +233,6 @@ enum assay_err present_rows_begin(struct present_rows *rows)
 enum assay_err present_rows_end(struct present_rows *rows, enum assay_err err)
 {
     err = err == ASSAY_OK ? rows->room.err : err;
-    json_decref(rows->messages);
     json_decref(rows->reports);
     json_decref(rows->joins);
     store_visibility_clear(&rows->room);

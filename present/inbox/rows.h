@@ -13,7 +13,7 @@
 struct present_rows {
     const struct present_desk *desk;
     struct fmt_doc *doc;
-    json_t *messages; /* The desk app's, in any language. The rows take them. */
+    const json_t *messages; /* The desk app's, in any language. */
 
     struct store_visibility room;
     json_t *reports;

@@ -7,7 +7,7 @@
 #include "store/teams/profile.h"
 
 struct writer {
-    json_t *messages;
+    const json_t *messages;
     char app_url[NOTICE_ADDRESS_SIZE]; /* Empty if it is not known. */
     struct notice_text *text;
 };
@@ -144,6 +144,5 @@ enum assay_err web_notice_write(const struct present_desk *desk,
         set_desk(desk, text);
         write_notice(&writer, channel, summary);
     }
-    json_decref(writer.messages);
     return assay_buffer_err(&text->body);
 }
