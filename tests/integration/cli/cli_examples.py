@@ -317,6 +317,7 @@ def every_object_is_as_documented(folder, start):
         f"D. --beside --rests-on {basis} --as editor"))
     shell(folder, f"assay verdict add {ids['claim1']} --rating true --rationale E. "
           "--correction F. --as ivo")
+    shell(folder, f"assay carry $(assay challenge {basis} --reason G. --as editor) --note H. --as ivo")
     json(f"chain {ids['claim1']}")
     shell(folder, "echo Gulls >gulls.txt && assay capture gulls.txt --as ivo")
     json("inbox")
