@@ -420,4 +420,3 @@ enum assay_err assay_proof_joint(const struct assay_proof *proof,
     assay_buffer_clear(&voices);
     return err;
 }
-

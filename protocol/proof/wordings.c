@@ -110,4 +110,3 @@ void assay_wordings_find(const struct assay_proof *proof,
         }
     }
 }
-
