@@ -133,7 +133,8 @@ prove()
     at nobody verify "$scratch/$2.proof" >"$scratch/$2.shown" ||
         fail "the proof of $2 was not accepted"
     printf '  %s bytes: ' "$(wc -c <"$scratch/$2.proof")"
-    sed -n 's/^What desks found: //p' "$scratch/$2.shown"
+    sed -n '/ Overall: /{s/.* Overall: //p;q;}' "$scratch/$2.shown" | grep . ||
+        fail "the proof of $2 has no overall result"
 }
 prove harbor asml-magnets
 prove coast ai-roi-95
