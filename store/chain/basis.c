@@ -122,19 +122,34 @@ static bool needs_later_version(struct store_view *view,
     return false;
 }
 
+/* Whether a correction has taken a verdict to another wording of its claim. */
+static bool is_reworded(struct store_view *view,
+                        const struct assay_record *basis,
+                        const struct store_original *original)
+{
+    struct store_row now;
+
+    return original->notice == STORE_EVENT_ERROR &&
+           !(original->has_current &&
+             store_view_by_id(view, &original->current, &now) == ASSAY_OK &&
+             assay_record_is_on(basis,
+                                assay_record_about(&now.record, ASSAY_REL_ON)));
+}
+
 bool store_basis_passes_over_versions(struct store_view *view,
                                       const struct assay_id *id)
 {
     struct store_view *unmasked = store_view_lowest(view);
     struct store_original original;
     struct store_item item;
+    struct store_row basis;
     struct store_row row;
     uint64_t lsn = 0;
     bool is_harmless = false;
 
-    if (store_view_by_id(view, id, &row) != ASSAY_OK ||
-        row.record.body.data != nullptr || row.is_erased ||
-        assay_record_about(&row.record, ASSAY_REL_RESTS_ON) != nullptr) {
+    if (store_view_by_id(view, id, &basis) != ASSAY_OK ||
+        basis.record.body.data != nullptr || basis.is_erased ||
+        assay_record_about(&basis.record, ASSAY_REL_RESTS_ON) != nullptr) {
         return false;
     }
     while (unmasked != view && next_borrower(unmasked, id, &lsn, &row)) {
@@ -142,7 +157,8 @@ bool store_basis_passes_over_versions(struct store_view *view,
             store_item_fill(unmasked, &row, false, &item) == ASSAY_OK &&
             !assay_basis_has_changed(&item.basis) &&
             store_basis_follow(unmasked, &item, &original) == ASSAY_OK &&
-            !store_original_outdates(&original);
+            !store_original_outdates(&original) &&
+            !is_reworded(unmasked, &basis.record, &original);
         if (!is_harmless) {
             return false;
         }

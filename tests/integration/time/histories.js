@@ -131,9 +131,9 @@ await check("neither command gives a new text the old rating", async () => {
   const better = harbor.run("claim", "correct", claim, "--text", "The fare is 5.");
   const told = async () => (await verified(await proofAt(harbor, better))).text +
     execFileSync(process.execPath, [script, join(scratch, "some.proof")]);
-  assert.match(await told(), /found: reworded, and not rated again[^]*not rated again\)\n {2}for an earlier wording, false/);
+  assert.match(await told(), /Overall: reworded, and not rated again[^]*not rated again\)\n {2}for an earlier wording, false/);
   harbor.run("verdict", "add", better, "--publish");
-  assert.match(await told(), /found: one team has checked[^]*Standing: single\n {2}false/);
+  assert.match(await told(), /Overall: one team has checked[^]*Standing: single\n {2}false/);
 });
 
 await check("only a verdict's own desk can excuse hiding a correction", async () => {
