@@ -26,7 +26,10 @@ CHANGED = {"corrections": [("assay retract verdict1... --reason",
                             "assay retract verdict1... --go-back --reason")],
            "private": [("--capture chat.txt", "--capture chat.txt --publish"),
                        ("--capture letter.txt", "--capture letter.txt --whole --publish")],
-           "threads": [("--capture chat.txt", "--capture chat.txt --publish")]}
+           "threads": [("--capture chat.txt", "--capture chat.txt --publish")],
+           "verifier": [("What desks found: one team has checked this\n    └─ FALSE · Harbor Desk\n"
+                         "       Why: The timetable gives 35 minutes for every crossing.",
+                         "├─ Overall: one team has checked this\n    │  Harbor Desk: false")]}
 
 
 # The same for commands that the test of a guide types by itself.
