@@ -33,11 +33,10 @@ static bool is_cut_off(const struct present_desk *desk)
     return store_contact_since(&question, UINT64_MAX) == STORE_CONTACT_NONE;
 }
 
-/* team is NULL in a ledger without a desk. */
 static enum cli_exit add_entry(struct listing *listing,
-                               const struct cli_inbox *inbox,
-                               const struct assay_id *team)
+                               const struct cli_inbox *inbox, bool has_desk)
 {
+    const struct assay_id *team = has_desk ? &inbox->desk.team : nullptr;
     struct fmt_doc *doc = &listing->doc;
     struct present_rows rows = {.desk = &inbox->desk,
                                 .doc = doc,
@@ -47,13 +46,13 @@ static enum cli_exit add_entry(struct listing *listing,
 
     rows.room.team = team;
     fmt_doc_put_id(doc, desk, "team", ASSAY_ID_TEAM,
-                   team != NULL ? team->hash : NULL);
+                   has_desk ? team->hash : NULL);
     fmt_doc_put_text(doc, desk, "team_name",
-                     team != NULL ? store_team_name(inbox->desk.unmasked, team)
-                                  : ASSAY_BYTES_NONE);
+                     has_desk ? store_team_name(inbox->desk.unmasked, team)
+                              : ASSAY_BYTES_NONE);
     fmt_doc_put_bool(doc, desk, "has_key", inbox->member_count > 0);
     fmt_doc_put_bool(doc, desk, "is_cut_off",
-                     team != NULL && is_cut_off(&inbox->desk));
+                     has_desk && is_cut_off(&inbox->desk));
     if (err == ASSAY_OK) {
         cli_inbox_put_rows(inbox, &rows, listing->news.limit, desk);
         err = present_news_put(&rows, &listing->news, desk);
@@ -64,7 +63,7 @@ static enum cli_exit add_entry(struct listing *listing,
 
 static enum cli_exit add_desk(void *context, struct cli_inbox *inbox)
 {
-    return add_entry(context, inbox, &inbox->desk.team);
+    return add_entry(context, inbox, true);
 }
 
 /* Somebody who only reads other desks' checks has news, too. */
@@ -76,7 +75,7 @@ static enum cli_exit add_ledger(struct listing *listing)
 
     inbox.desk.unmasked = inbox.desk.view;
     if (code == CLI_DONE) {
-        code = add_entry(listing, &inbox, nullptr);
+        code = add_entry(listing, &inbox, false);
     }
     store_view_end(inbox.desk.view);
     return code;

@@ -289,7 +289,7 @@ static enum assay_err tell_proved(struct output *output,
     }
     put_proved(output, assay_id_type_of_kind(row.record.payload.kind), proved);
     if (row.record.payload.kind == ASSAY_KIND_CLAIM) {
-        return tell_claim(output, ledger, view, options, proved);
+        return tell_claim(output, ledger, view, options, &row.record.id);
     }
     err = store_item_fill(view, &row, true, &item);
     if (err == ASSAY_OK && output->document == NULL) {

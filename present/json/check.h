@@ -21,6 +21,6 @@ void present_check_put(struct fmt_doc *doc, json_t *object,
 
 /* Adds the members that go with a claim's "speaker". */
 void present_speaker_correction_put(struct fmt_doc *doc, json_t *object,
-                                    const struct store_check *claim);
+                                    const struct store_check *check);
 
 #endif

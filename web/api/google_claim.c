@@ -161,7 +161,8 @@ static bool is_echo(const struct store_check *check,
          i++) {
         const struct store_verdict *other = check->current.list[i];
 
-        if (!store_items_share_team(&other->item, item) &&
+        if (!assay_id_equal(&other->item.validity.authority->team,
+                            &item->validity.authority->team) &&
             other->item.rating == item->rating &&
             assay_id_equal(origin_of(&other->item), origin_of(item)) &&
             (other == check->lead || !store_verdict_is_repeat(other))) {
