@@ -56,7 +56,7 @@ static void take_answer(struct store_presenting *it, struct store_reply *reply)
     }
 }
 
-/* A challenge that marks a review is no objection. */
+/* Skips challenges that only put a verdict under review. */
 static void gather(struct gathering *gathering,
                    const struct store_replies *challenges)
 {

@@ -159,7 +159,7 @@ static bool has_later_version(const struct store_check *check,
            (verdict->item.is_retracted && has_counted_version(check, verdict));
 }
 
-/* A version may give way although no later one names it. */
+/* A verdict on a later wording can replace this one without naming it. */
 static enum store_version_state version_of(const struct store_check *check,
                                            const struct store_verdict *verdict)
 {

@@ -276,8 +276,8 @@ static bool picks_all(void *, const struct store_row *)
     return true;
 }
 
-/* A tie is no record, so a view of the past also has those that began later.
- * Nor does it know that a roster has fallen since. */
+/* Ties are stored outside the records, so a view of the past also lists later
+ * ones. This skips them, and allies whose roster has become invalid since. */
 static enum assay_err add_if_tied(void *context, const struct store_tie *tie)
 {
     struct past *past = context;

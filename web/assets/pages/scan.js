@@ -10,7 +10,7 @@ import { loadPage } from "./load.js";
 const POST_WORDS = 6;
 const POST_SHARE = 0.7;
 
-// Of so many words, a guess overlooks one that is no number.
+// From this many words on, a search may ignore one, but never a number.
 const GUESS_WORDS = 3;
 
 /** @type {Map<string, Document>} */

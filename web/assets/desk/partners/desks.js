@@ -57,7 +57,7 @@ export function connectedHead(desk) {
     return head;
 }
 
-/** @param {Json} desk One that has not agreed to be a partner, or no longer. */
+/** @param {Json} desk It has not accepted the partnership, or has ended it. */
 export function apartHead(desk) {
     const head = deskHead(desk, heardOf(desk));
     head.append(h("small", "why", t(`agreement.${desk.agreement}`)));
