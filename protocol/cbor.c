@@ -3,75 +3,153 @@
 
 #include "cbor_head.h"
 #include "check.h"
+#include "text.h"
 
-/* In an initial byte: the number is in the next byte. Less is the number. */
-#define NUMBER_FOLLOWS 24U
+/* The initial byte of an item: three bits of type, five of information. */
+constexpr unsigned MAJOR_SHIFT = 5;
+constexpr unsigned MAJOR_SIMPLE = 7;
+constexpr unsigned INFO_MASK = 0x1f;
+constexpr unsigned INFO_FALSE = 20;
+constexpr unsigned INFO_TRUE = 21;
+constexpr unsigned INFO_NULL = 22;
+constexpr unsigned INFO_UNDEFINED = 23;
+constexpr unsigned INFO_FOLLOWS = 24; /* To 27: in 1, 2, 4 or 8 bytes. */
+constexpr unsigned INFO_HALF = 25;
+constexpr unsigned INFO_DOUBLE = 27;
+constexpr unsigned INFO_RESERVED = 28; /* To 30. */
+constexpr unsigned INFO_INDEFINITE = 31;
 
-/* The initial byte of a type's number 0; no byte if the type has no numbers. */
-static inline unsigned initial_of(enum assay_cbor_type type)
+/* The rule that an initial byte of the type "other" breaks. */
+static const char *other_rule(uint8_t initial)
 {
-    static const unsigned initials[] = {
-        [ASSAY_CBOR_UINT] = 0x00,  [ASSAY_CBOR_NEGINT] = 0x20,
-        [ASSAY_CBOR_BYTES] = 0x40, [ASSAY_CBOR_TEXT] = 0x60,
-        [ASSAY_CBOR_ARRAY] = 0x80, [ASSAY_CBOR_MAP] = 0xa0,
-        [ASSAY_CBOR_TAG] = 0xc0,   [ASSAY_CBOR_BOOL] = 0x100,
-        [ASSAY_CBOR_NULL] = 0x100};
+    unsigned info = initial & INFO_MASK;
 
-    return initials[type];
+    if (initial >> MAJOR_SHIFT == MAJOR_SIMPLE) {
+        /* RECORDS 1.1: "Floating-point numbers, undefined, simple values
+         * other than false, true and null, and tags MUST NOT occur" */
+        if (info >= INFO_HALF && info <= INFO_DOUBLE) {
+            return "floating-point numbers are not allowed";
+        }
+        if (info == INFO_UNDEFINED) {
+            return "undefined is not allowed";
+        }
+        if (info == INFO_INDEFINITE) {
+            return "a break is not allowed, because lengths must be definite";
+        }
+        return "simple values other than false, true and null are not allowed";
+    }
+    if (info == INFO_INDEFINITE) {
+        /* RECORDS 1.1: "Lengths of strings, arrays and maps MUST be
+         * definite." */
+        return "lengths must be definite";
+    }
+    return "the initial byte of an item is a reserved one";
 }
 
-/* Nearly all heads have a number below 256, and need no call to libcbor. Any
- * other head, and any fault, leaves the reader as it was. */
-static inline bool read_short_head(struct assay_cbor_reader *reader,
-                                   enum assay_cbor_type type,
-                                   struct assay_cbor_head *head)
+/* The type that an initial byte announces. */
+static inline enum assay_cbor_type initial_type(uint8_t initial)
 {
-    if (reader->err != ASSAY_OK || assay_cbor_left(reader) < 2) {
-        return false;
-    }
-    const bool is_string = type == ASSAY_CBOR_BYTES || type == ASSAY_CBOR_TEXT;
-    const uint8_t *at = reader->input.data + reader->pos;
-    unsigned number = at[0] ^ initial_of(type);
-    size_t size = 1;
+    static_assert(ASSAY_CBOR_TAG == ASSAY_CBOR_UINT + MAJOR_SIMPLE - 1,
+                  "the types are in the order of their numbers in CBOR");
+    unsigned major = initial >> MAJOR_SHIFT;
+    unsigned info = initial & INFO_MASK;
 
-    if (number == NUMBER_FOLLOWS && at[1] >= NUMBER_FOLLOWS) {
-        number = at[size++];
-    } else if (number >= NUMBER_FOLLOWS) {
-        return false;
+    if (major == MAJOR_SIMPLE) {
+        if (info == INFO_FALSE || info == INFO_TRUE) {
+            return ASSAY_CBOR_BOOL;
+        }
+        return info == INFO_NULL ? ASSAY_CBOR_NULL : ASSAY_CBOR_OTHER;
     }
-    if (is_string && number > assay_cbor_left(reader) - size) {
-        return false;
-    }
-    *head =
-        (struct assay_cbor_head){type, number, is_string ? at + size : NULL};
-    reader->pos += is_string ? size + number : size;
-    return true;
+    return info >= INFO_RESERVED
+               ? ASSAY_CBOR_OTHER
+               : (enum assay_cbor_type)(ASSAY_CBOR_UINT + major);
 }
 
-static bool read_any_head(struct assay_cbor_reader *reader,
-                          enum assay_cbor_type type, uint64_t len_max,
-                          const char *rule, struct assay_cbor_head *head)
+/* As assay_cbor_peek, but a type that has a number takes one comparison. */
+static inline bool is_next(const struct assay_cbor_reader *reader,
+                           enum assay_cbor_type type)
 {
-    enum assay_cbor_type found = assay_cbor_peek(reader);
+    if (reader->err != ASSAY_OK || assay_cbor_left(reader) == 0) {
+        return false;
+    }
+    const uint8_t initial = reader->input.data[reader->pos];
+    const unsigned major = (unsigned)type - ASSAY_CBOR_UINT;
 
-    if (found == ASSAY_CBOR_TAG && type != ASSAY_CBOR_TAG) {
+    return major < MAJOR_SIMPLE
+               ? (initial ^ major << MAJOR_SHIFT) < INFO_RESERVED
+               : initial_type(initial) == type;
+}
+
+/* Returns false, so that a reader can refuse in one statement. */
+[[gnu::cold]] static bool refuse(struct assay_cbor_reader *reader,
+                                 enum assay_err err, const char *rule)
+{
+    assay_cbor_fail(reader, err, rule);
+    return false;
+}
+
+/* Says why the next item is not what the rule demands. */
+[[gnu::cold]] static bool refuse_type(struct assay_cbor_reader *reader,
+                                      const char *rule)
+{
+    const enum assay_cbor_type found = assay_cbor_peek(reader);
+
+    if (found == ASSAY_CBOR_NOTHING) {
+        return refuse(reader, ASSAY_E_TRUNCATED, "an item is missing");
+    }
+    if (found == ASSAY_CBOR_OTHER) {
+        rule = other_rule(reader->input.data[reader->pos]);
+    } else if (found == ASSAY_CBOR_TAG) {
         rule = "tags are not allowed here";
     }
-    if (found != type && found != ASSAY_CBOR_OTHER &&
-        found != ASSAY_CBOR_NOTHING) {
-        assay_cbor_fail(reader, ASSAY_E_MALFORMED, rule);
-        return false;
-    }
-    return assay_cbor_read_head(reader, len_max, head);
+    return refuse(reader, ASSAY_E_MALFORMED, rule);
 }
 
-/* Reads an item of one type. */
-static inline bool read_typed(struct assay_cbor_reader *reader,
-                              enum assay_cbor_type type, uint64_t len_max,
-                              const char *rule, struct assay_cbor_head *head)
+/* Reads the head of an item of one type. What a string claims is known even
+ * where its bytes are not there: a claim above len_max is refused for good, so
+ * that nobody waits for more input because of it. */
+[[gnu::always_inline]] static inline bool
+read_typed(struct assay_cbor_reader *reader, enum assay_cbor_type type,
+           uint64_t len_max, const char *rule, struct assay_cbor_head *head)
 {
-    return read_short_head(reader, type, head) ||
-           read_any_head(reader, type, len_max, rule, head);
+    static const uint64_t least[] = {INFO_FOLLOWS, 0x100, 0x10000, 0x100000000};
+    const bool is_string = type == ASSAY_CBOR_BYTES || type == ASSAY_CBOR_TEXT;
+
+    if (!is_next(reader, type)) {
+        return refuse_type(reader, rule);
+    }
+    const uint8_t *at = reader->input.data + reader->pos;
+    const unsigned info = at[0] & INFO_MASK;
+    uint64_t number = type == ASSAY_CBOR_BOOL ? info == INFO_TRUE : info;
+    size_t size = 1;
+
+    if (info >= INFO_FOLLOWS) {
+        size += (size_t)1 << (info - INFO_FOLLOWS);
+        if (size > assay_cbor_left(reader)) {
+            return refuse(reader, ASSAY_E_TRUNCATED, "an item is incomplete");
+        }
+        number = at[1];
+        for (size_t i = 2; i < size; i++) {
+            number = number << 8 | at[i];
+        }
+        /* RECORDS 1.1: "The head of a CBOR item (the bytes that give its type
+         * and a number, such as its length) MUST be the shortest that holds its
+         * number." */
+        if (number < least[info - INFO_FOLLOWS]) {
+            return refuse(reader, ASSAY_E_MALFORMED,
+                          "a number must be in its shortest form");
+        }
+    }
+    if (is_string && number > assay_cbor_left(reader) - size) {
+        return number > len_max
+                   ? refuse(reader, ASSAY_E_LIMIT,
+                            "a string is longer than its limit")
+                   : refuse(reader, ASSAY_E_TRUNCATED, "an item is incomplete");
+    }
+    *head =
+        (struct assay_cbor_head){type, number, is_string ? at + size : nullptr};
+    reader->pos += is_string ? size + (size_t)number : size;
+    return true;
 }
 
 static struct assay_bytes read_string(struct assay_cbor_reader *reader,
@@ -148,6 +226,32 @@ enum assay_err assay_cbor_reader_finish(struct assay_cbor_reader *reader,
         *fault_out = reader->fault;
     }
     return reader->err;
+}
+
+enum assay_cbor_type assay_cbor_peek(const struct assay_cbor_reader *reader)
+{
+    if (reader->err != ASSAY_OK || assay_cbor_left(reader) == 0) {
+        return ASSAY_CBOR_NOTHING;
+    }
+    return initial_type(reader->input.data[reader->pos]);
+}
+
+void assay_cbor_fail(struct assay_cbor_reader *reader, enum assay_err err,
+                     const char *rule)
+{
+    assay_cbor_fail_at(reader, reader->pos, err, rule);
+}
+
+void assay_cbor_fail_at(struct assay_cbor_reader *reader, size_t offset,
+                        enum assay_err err, const char *rule)
+{
+    ASSAY_CHECK(err != ASSAY_OK);
+    ASSAY_CHECK(offset <= reader->input.len);
+    if (reader->err == ASSAY_OK) {
+        reader->err = err;
+        reader->fault.offset = reader->base + offset;
+        reader->fault.rule = rule;
+    }
 }
 
 uint64_t assay_cbor_read_uint(struct assay_cbor_reader *reader)
@@ -284,5 +388,40 @@ bool assay_cbor_next_key(struct assay_cbor_reader *reader,
     map->left--;
     map->next = head.value == UINT64_MAX ? UINT64_MAX : head.value + 1;
     *key_out = head.value;
+    return true;
+}
+
+bool assay_cbor_read_head(struct assay_cbor_reader *reader,
+                          struct assay_cbor_head *head)
+{
+    const enum assay_cbor_type type = assay_cbor_peek(reader);
+
+    return type == ASSAY_CBOR_NOTHING || type == ASSAY_CBOR_OTHER
+               ? refuse_type(reader, nullptr)
+               : read_typed(reader, type, UINT64_MAX, nullptr, head);
+}
+
+bool assay_cbor_check_text(struct assay_cbor_reader *reader,
+                           const struct assay_cbor_head *head)
+{
+    struct assay_bytes text = {head->data, (size_t)head->value};
+    struct assay_fault fault = {0, NULL};
+
+    if (assay_text_check(text, &fault) != ASSAY_OK) {
+        assay_cbor_fail_at(reader, reader->pos - text.len + fault.offset,
+                           ASSAY_E_MALFORMED, fault.rule);
+        return false;
+    }
+    return true;
+}
+
+bool assay_cbor_check_count(struct assay_cbor_reader *reader, size_t start,
+                            uint64_t count, size_t item_size)
+{
+    if (count > assay_cbor_left(reader) / item_size) {
+        assay_cbor_fail_at(reader, start, ASSAY_E_TRUNCATED,
+                           "there are fewer items than announced");
+        return false;
+    }
     return true;
 }

@@ -9,7 +9,7 @@
  *
  * The reader is the only code that does arithmetic on input. Its first
  * failure sticks, and later reads give zeros, so a decoder is one straight
- * line. Heads are read and written by libcbor.
+ * line. Heads are written by libcbor.
  */
 #ifndef ASSAY_PROTOCOL_CBOR_H
 #define ASSAY_PROTOCOL_CBOR_H

@@ -2,8 +2,7 @@
 /*
  * cbor_head.h - one head at a time: what the parts of the reader share.
  *
- * Internal to cbor*.c and not installed. All of libcbor's decoding is behind
- * this header.
+ * Internal to cbor*.c and not installed.
  */
 #ifndef ASSAY_PROTOCOL_CBOR_HEAD_H
 #define ASSAY_PROTOCOL_CBOR_HEAD_H
@@ -23,14 +22,9 @@ static inline size_t assay_cbor_left(const struct assay_cbor_reader *reader)
     return reader->input.len - reader->pos;
 }
 
-/*
- * Reads a head of any type but ASSAY_CBOR_OTHER, and passes over the bytes of
- * a string. On failure the position stays and the reader has failed. A string
- * whose bytes are not all there fails with ASSAY_E_LIMIT if it claims to be
- * longer than len_max, else with ASSAY_E_TRUNCATED; one that is there is not
- * held to len_max.
- */
-bool assay_cbor_read_head(struct assay_cbor_reader *reader, uint64_t len_max,
+/* Reads a head of any type but ASSAY_CBOR_OTHER, and passes over the bytes of
+ * a string. On failure the position stays and the reader has failed. */
+bool assay_cbor_read_head(struct assay_cbor_reader *reader,
                           struct assay_cbor_head *head);
 
 /* Checks the text whose head was just read by the rules of text.h. */

@@ -104,7 +104,7 @@ static void skip_one(struct assay_cbor_reader *reader, struct level *levels,
     if (*depth > 0) {
         levels[*depth - 1].item = start;
     }
-    if (!assay_cbor_read_head(reader, UINT64_MAX, &head)) {
+    if (!assay_cbor_read_head(reader, &head)) {
         return;
     }
     if (head.type == ASSAY_CBOR_TAG) {

@@ -218,7 +218,7 @@ static void heads_longer_than_needed_are_refused(void **state)
     free(item);
 }
 
-/* libcbor knows a tag by its meaning; to us it is a number. */
+/* A tag is a number, whatever it means. */
 static void every_tag_is_read(void **state)
 {
     static const uint64_t large[] = {255,        256,        65535,     65536,
