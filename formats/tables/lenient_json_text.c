@@ -80,33 +80,44 @@ static int32_t unit_at(struct assay_bytes raw, size_t pos)
                : -1;
 }
 
-size_t fmt_lenient_json_escape(struct assay_bytes raw, size_t pos,
-                               struct assay_buffer *text)
+size_t fmt_json_escape_read(struct assay_bytes raw, size_t pos,
+                            uint32_t *character_out)
 {
     static const char letters[] = "\"'\\/bfnrt";
     static const char meanings[] = "\"'\\/\b\f\n\r\t";
     const int letter = assay_ascii_at(raw, pos + 1);
-    const int32_t unit = unit_at(raw, pos);
 
     if (fmt_chars_is_one_of(letter, letters)) {
-        assay_buffer_add_byte(
-            text, (uint8_t)meanings[strchr(letters, letter) - letters]);
-        return pos + 2;
+        *character_out = (uint8_t)meanings[strchr(letters, letter) - letters];
+        return 2;
     }
-    if (unit < 0) {
+    const int32_t unit = unit_at(raw, pos);
+    if (unit < 0xd800 || unit >= 0xe000) {
+        *character_out = (uint32_t)unit;
+        return unit < 0 ? 0 : UNIT_LEN;
+    }
+    const int32_t low = unit_at(raw, pos + UNIT_LEN);
+    if (unit >= 0xdc00 || low < 0xdc00 || low >= 0xe000) {
+        *character_out = REPLACEMENT;
+        return UNIT_LEN;
+    }
+    *character_out =
+        (uint32_t)(0x10000 + (unit - 0xd800) * 0x400 + low - 0xdc00);
+    return 2 * UNIT_LEN;
+}
+
+size_t fmt_lenient_json_escape(struct assay_bytes raw, size_t pos,
+                               struct assay_buffer *text)
+{
+    uint32_t character = 0;
+    const size_t len = fmt_json_escape_read(raw, pos, &character);
+
+    if (len == 0) {
         assay_buffer_add_byte(text, '\\');
         return pos + 1;
     }
-    const int32_t low = unit_at(raw, pos + UNIT_LEN);
-    if (unit >= 0xd800 && unit < 0xdc00 && low >= 0xdc00 && low < 0xe000) {
-        assay_buffer_add_char(
-            text, (uint32_t)(0x10000 + (unit - 0xd800) * 0x400 + low - 0xdc00));
-        return pos + 2 * UNIT_LEN;
-    }
-    const bool is_half = unit >= 0xd800 && unit < 0xe000;
-    const uint32_t code_point = is_half ? REPLACEMENT : (uint32_t)unit;
-    assay_buffer_add_char(text, code_point != 0 ? code_point : ' ');
-    return pos + UNIT_LEN;
+    assay_buffer_add_char(text, character != 0 ? character : ' ');
+    return pos + len;
 }
 
 /* Only a reference with its semicolon counts: "&reg_id=1" is in an address. */

@@ -20,6 +20,11 @@ enum fmt_lenient_json_role fmt_lenient_json_text(struct assay_bytes json,
                                                  size_t *pos, bool is_in_list,
                                                  struct assay_buffer *text);
 
+/* Returns the length of the escape at pos; 0 if it is unknown. Half of a
+ * surrogate pair gives U+FFFD. */
+size_t fmt_json_escape_read(struct assay_bytes raw, size_t pos,
+                            uint32_t *character_out);
+
 /* Adds what the escape at pos stands for, and returns where it ends. The
  * backslash of an unknown one stays. */
 size_t fmt_lenient_json_escape(struct assay_bytes raw, size_t pos,

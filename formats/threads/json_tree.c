@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "tree.h"
 
+#include "../tables/lenient_json_text.h"
 #include "../text/characters.h"
 #include "protocol/reading/ascii.h"
 #include "system/array.h"
@@ -162,43 +163,6 @@ bool fmt_tree_says(const struct fmt_tree *node, const char *path,
     return node != NULL && assay_ascii_is(node->content, word);
 }
 
-/* The code unit of the \u escape at pos; U+FFFD if there is none. */
-static uint32_t unit_at(struct assay_bytes text, size_t pos)
-{
-    const int32_t unit = fmt_chars_hex(text, pos + 2, 4);
-
-    return unit >= 0 && assay_ascii_has(text, pos, "\\u") ? (uint32_t)unit
-                                                          : 0xfffd;
-}
-
-/* Returns the position behind the escape. */
-static size_t add_escape(struct assay_bytes text, size_t pos,
-                         struct assay_buffer *out)
-{
-    static const char letters[] = "\"\\/bfnrt";
-    static const char meanings[] = "\"\\/\b\f\n\r\t";
-    const int letter = assay_ascii_at(text, pos + 1);
-
-    if (fmt_chars_is_one_of(letter, letters)) {
-        assay_buffer_add_byte(
-            out, (uint8_t)meanings[strchr(letters, letter) - letters]);
-        return pos + 2;
-    }
-    const uint32_t high = unit_at(text, pos);
-    const uint32_t low = unit_at(text, pos + 6);
-
-    if (high == 0xfffd && !assay_ascii_has(text, pos, "\\ufffd")) {
-        return pos + 1;
-    }
-    if ((high & 0xfc00U) == 0xd800 && (low & 0xfc00U) == 0xdc00) {
-        assay_buffer_add_char(out, 0x10000 + (high - 0xd800) * 0x400 +
-                                       (low - 0xdc00));
-        return pos + 12;
-    }
-    assay_buffer_add_char(out, (high & 0xf800U) == 0xd800 ? 0xfffd : high);
-    return pos + 6;
-}
-
 void fmt_tree_decode(const struct fmt_tree *node, struct assay_buffer *out)
 {
     if (node == NULL || node->type == FMT_TREE_OBJECT) {
@@ -206,9 +170,13 @@ void fmt_tree_decode(const struct fmt_tree *node, struct assay_buffer *out)
     }
     for (size_t pos = 0; pos < node->content.len;) {
         const size_t end = assay_ascii_until(node->content, pos, "\\");
+        uint32_t character = 0;
+        const size_t len = fmt_json_escape_read(node->content, end, &character);
 
         assay_buffer_add(out, assay_ascii_slice(node->content, pos, end));
-        pos =
-            end < node->content.len ? add_escape(node->content, end, out) : end;
+        if (len > 0) {
+            assay_buffer_add_char(out, character);
+        }
+        pos = end + (len > 0 ? len : 1);
     }
 }
