@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "robots.h"
 
+#include "../url/clean.h"
 #include "../url/split.h"
 #include "protocol/reading/ascii.h"
-
-#include <stdio.h>
 
 #define DELAY_MAX_MS (UINT64_C(86400) * 1000)
 
@@ -46,12 +45,10 @@ static void add_plain(struct assay_buffer *out, struct assay_bytes text,
         const bool is_sign = (byte == '*' && !is_pattern) ||
                              (byte == '$' && (!is_pattern || pos < text.len));
         const char *reserved = begin > query ? "#&=*$%" : "/?#&=*$%";
-        char escape[sizeof("%00")];
 
         if (byte < ' ' || is_sign ||
             (pos > begin + 1 && strchr(reserved, byte) != NULL)) {
-            (void)snprintf(escape, sizeof(escape), "%%%02X", byte);
-            assay_buffer_add(out, assay_bytes_of(escape));
+            fmt_url_escape_byte(byte, out);
         } else {
             assay_buffer_add_byte(out, byte);
         }

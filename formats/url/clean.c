@@ -21,7 +21,7 @@ struct url {
     bool had_user;
 };
 
-static void add(struct url *url, const char *part, size_t len)
+static void add(struct url *url, const void *part, size_t len)
 {
     if (url->len + len <= ASSAY_URL_MAX) {
         memcpy(url->text + url->len, part, len);
@@ -29,18 +29,27 @@ static void add(struct url *url, const char *part, size_t len)
     url->len += len;
 }
 
+struct escape {
+    uint8_t bytes[3];
+};
+
+static struct escape escape_of(uint8_t byte)
+{
+    static const uint8_t digits[] = "0123456789ABCDEF";
+
+    return (struct escape){{'%', digits[byte / 16], digits[byte % 16]}};
+}
+
 /* Percent-encodes what RFC 3986 doesn't allow, as RFC 3987 section 3.1 does. */
 static void add_encoded(struct url *url, struct assay_bytes part)
 {
     for (size_t i = 0; i < part.len; i++) {
         const uint8_t byte = part.data[i];
-        char code[sizeof("%00")];
 
         if (byte > ' ' && byte <= '~' && strchr("\"<>\\^`{|}", byte) == NULL) {
-            add(url, (const char *)&byte, 1);
+            add(url, &byte, 1);
         } else {
-            (void)snprintf(code, sizeof(code), "%%%02X", byte);
-            add(url, code, strlen(code));
+            add(url, escape_of(byte).bytes, sizeof(struct escape));
         }
     }
 }
@@ -293,6 +302,28 @@ enum assay_err fmt_url_encode(struct assay_bytes text, bool keeps_fragment,
         url_out, (struct assay_bytes){(const uint8_t *)url.text, url.len + 1});
     url_out->len = url_out->has_failed ? 0 : url.len;
     return assay_buffer_err(url_out);
+}
+
+void fmt_url_escape_byte(uint8_t byte, struct assay_buffer *out)
+{
+    const struct escape escape = escape_of(byte);
+
+    assay_buffer_add(out, (struct assay_bytes){escape.bytes, sizeof(escape)});
+}
+
+void fmt_url_escape(struct assay_bytes text, const char *kept,
+                    struct assay_buffer *out)
+{
+    for (size_t i = 0; i < text.len; i++) {
+        const uint8_t byte = text.data[i];
+
+        if (assay_ascii_is_letter(byte) || (byte >= '0' && byte <= '9') ||
+            fmt_chars_is_one_of(byte, kept)) {
+            assay_buffer_add_byte(out, byte);
+        } else {
+            fmt_url_escape_byte(byte, out);
+        }
+    }
 }
 
 bool fmt_url_has_user(struct assay_bytes text)

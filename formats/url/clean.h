@@ -24,6 +24,13 @@ ASSAY_MUST_CHECK enum assay_err fmt_url_encode(struct assay_bytes text,
                                                bool keeps_fragment,
                                                struct assay_buffer *url_out);
 
+/* Adds a byte as "%XX". */
+void fmt_url_escape_byte(uint8_t byte, struct assay_buffer *out);
+
+/* Adds a text, and escapes all but ASCII letters, digits and the kept signs. */
+void fmt_url_escape(struct assay_bytes text, const char *kept,
+                    struct assay_buffer *out);
+
 bool fmt_url_has_user(struct assay_bytes text);
 
 /* A user or a sender. */

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "links.h"
 
-#include "protocol/limits.h"
+#include "clean.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 
 #include <ctype.h>
-#include <stdio.h>
 #include <unictype.h>
 
 static bool is_one_of(uint32_t c, const char *set)
@@ -76,13 +75,10 @@ static bool stays(struct assay_bytes address, size_t at)
 bool fmt_link_encode(struct assay_bytes address, struct assay_buffer *url)
 {
     for (size_t at = 0; at < address.len; at++) {
-        char code[sizeof("%00")];
-
         if (stays(address, at)) {
             assay_buffer_add_byte(url, address.data[at]);
         } else {
-            (void)snprintf(code, sizeof(code), "%%%02X", address.data[at]);
-            assay_buffer_add(url, assay_bytes_of(code));
+            fmt_url_escape_byte(address.data[at], url);
         }
     }
     return url->len <= ASSAY_URL_MAX &&

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "target.h"
 
+#include "formats/text/characters.h"
+#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 
@@ -19,20 +21,14 @@ static bool is_utf8(struct assay_bytes text)
 /* As in browsers, a percent sign without two digits stands for itself. */
 static bool decode(char *text, char plus)
 {
+    const struct assay_bytes given = assay_bytes_of(text);
     char *to = text;
 
-    for (const char *from = text; *from != '\0'; from++) {
-        const int high = *from == '%' ? assay_ascii_hex(from[1]) : -1;
-        const int low = high < 0 ? -1 : assay_ascii_hex(from[2]);
-
-        if (high == 0 && low == 0) {
+    fmt_chars_replace(text, "+", plus);
+    for (size_t pos = 0; pos < given.len; to++) {
+        *to = (char)fmt_url_next_byte(given, &pos);
+        if (*to == '\0') {
             return false;
-        }
-        if (low >= 0) {
-            *to++ = (char)(high * 16 + low);
-            from += 2;
-        } else {
-            *to++ = (char)(*from == '+' ? plus : *from);
         }
     }
     *to = '\0';

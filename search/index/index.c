@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "index.h"
 
+#include "formats/url/clean.h"
 #include "posting_cache.h"
 #include "store/contents.h"
 #include "store/handle.h"
@@ -235,13 +236,7 @@ static void open_frozen(struct search_index *index)
         return;
     }
     assay_buffer_add(&uri, assay_bytes_of("file:"));
-    for (const char *at = store_ledger_dir(index->ledger); *at != '\0'; at++) {
-        char escape[sizeof("%ff")];
-
-        (void)snprintf(escape, sizeof(escape), "%%%02x",
-                       (unsigned)(uint8_t)*at);
-        assay_buffer_add(&uri, assay_bytes_of(escape));
-    }
+    fmt_url_escape(assay_bytes_of(store_ledger_dir(index->ledger)), "", &uri);
     assay_buffer_add(
         &uri, assay_bytes_of("/" SEARCH_INDEX_FILE "?mode=ro&immutable=1"));
     assay_buffer_add_byte(&uri, 0);

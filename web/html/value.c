@@ -2,6 +2,7 @@
 #include "value.h"
 
 #include "formats/text/display.h"
+#include "formats/url/clean.h"
 #include "protocol/text.h"
 #include "protocol/utf8.h"
 
@@ -87,21 +88,6 @@ static void write_excerpt(struct web_html *html, struct assay_bytes text,
     add(html, " …");
 }
 
-static void write_query(struct web_html *html, struct assay_bytes text)
-{
-    for (size_t i = 0; i < text.len; i++) {
-        uint8_t c = text.data[i];
-        if ((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-            (c >= '0' && c <= '9') || c == '-' || c == '.') {
-            assay_buffer_add_byte(html->out, c);
-        } else {
-            static const char digits[] = "0123456789ABCDEF";
-            const char code[] = {'%', digits[c >> 4], digits[c & 0xf], '\0'};
-            add(html, code);
-        }
-    }
-}
-
 static struct assay_bytes message(const struct web_html *html, const char *key)
 {
     return web_message_find(&html->language, assay_bytes_of(key));
@@ -178,7 +164,7 @@ void web_value_write(struct web_html *html, const struct web_value *value)
                                                          : assay_bytes_of("#"));
         break;
     case WEB_VALUE_QUERY:
-        write_query(html, value->bytes);
+        fmt_url_escape(value->bytes, "-.", html->out);
         break;
     case WEB_VALUE_COUNT:
     case WEB_VALUE_DIGITS:

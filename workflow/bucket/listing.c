@@ -2,6 +2,7 @@
 #include "listing.h"
 
 #include "formats/text/characters.h"
+#include "formats/url/clean.h"
 #include "xml.h"
 
 #include <sodium.h>
@@ -59,16 +60,7 @@ static void add_encoded(struct assay_buffer *query, const char *name,
                         const char *value)
 {
     assay_buffer_add(query, assay_bytes_of(name));
-    for (const char *at = value; *at != '\0'; at++) {
-        const bool is_plain = (*at >= '0' && *at <= '9') ||
-                              ((*at | 0x20) >= 'a' && (*at | 0x20) <= 'z') ||
-                              strchr("-._~", *at) != NULL;
-        char text[sizeof("%FF")];
-
-        (void)snprintf(text, sizeof(text), is_plain ? "%c" : "%%%02X",
-                       (uint8_t)*at);
-        assay_buffer_add(query, assay_bytes_of(text));
-    }
+    fmt_url_escape(assay_bytes_of(value), "-._~", query);
 }
 
 static enum assay_err ask(struct bucket_client *client, const char *query,
