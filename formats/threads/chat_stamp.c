@@ -109,6 +109,31 @@ static bool arrange(const struct pieces *pieces, struct fmt_stamp *stamp)
            stamp->hour < 24 && stamp->minute < 60;
 }
 
+size_t fmt_stamp_find(struct assay_bytes text, const char *separator,
+                      size_t *end_out)
+{
+    for (size_t begin = 0; begin < text.len; begin++) {
+        const char *sign = separator;
+        size_t pos = begin;
+
+        for (; *sign != '\0' && pos < text.len; sign++) {
+            if (text.data[pos] == (uint8_t)*sign) {
+                pos++;
+            } else if (*sign == ' ' && text.data[pos] == 0xc2 &&
+                       assay_ascii_at(text, pos + 1) == 0xa0) {
+                pos += strlen("\u00a0");
+            } else {
+                break;
+            }
+        }
+        if (*sign == '\0') {
+            *end_out = pos;
+            return begin;
+        }
+    }
+    return text.len;
+}
+
 bool fmt_stamp_read(struct assay_bytes line, struct fmt_stamp *stamp_out)
 {
     static const char *const ends[] = {"]", " - ", " – ", ": "};
@@ -121,12 +146,7 @@ bool fmt_stamp_read(struct assay_bytes line, struct fmt_stamp *stamp_out)
         return false;
     }
     for (size_t i = 0; i < sizeof(ends) / sizeof(ends[0]); i++) {
-        const size_t end = assay_ascii_find(head, 0, ends[i]);
-
-        if (end < head.len) {
-            head.len = end;
-            rest = end + strlen(ends[i]);
-        }
+        head.len = fmt_stamp_find(head, ends[i], &rest);
     }
     if (rest == 0) {
         return false;

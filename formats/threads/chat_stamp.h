@@ -28,6 +28,11 @@ struct fmt_stamp {
 
 #define FMT_STAMP_TIME_SIZE 72
 
+/* Where a separator first stands in a text; text.len if nowhere. Its spaces
+ * also match no-break spaces, which a text gets by being copied from a page. */
+size_t fmt_stamp_find(struct assay_bytes text, const char *separator,
+                      size_t *end_out);
+
 /* False if the line doesn't begin with one. */
 bool fmt_stamp_read(struct assay_bytes line, struct fmt_stamp *stamp_out);
 

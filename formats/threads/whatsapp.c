@@ -60,17 +60,19 @@ static bool has_open_quote(struct assay_bytes text)
 static struct assay_bytes take_name(struct assay_bytes *rest)
 {
     const struct assay_bytes head = assay_ascii_slice(*rest, 0, NAME_LEN_MAX);
-    size_t end = assay_ascii_find(head, 0, ": ");
+    size_t words = 0;
+    size_t end = fmt_stamp_find(head, ": ", &words);
 
     if (end == head.len) {
         end = assay_ascii_until(head, 0, ":");
     }
-    struct assay_bytes name = assay_ascii_trim(assay_ascii_slice(head, 0, end));
+    struct assay_bytes name =
+        fmt_chars_trimmed(assay_ascii_slice(head, 0, end));
 
     if (end == head.len || (has_open_quote(name) && !has_open_quote(*rest))) {
         return ASSAY_BYTES_NONE;
     }
-    *rest = assay_ascii_trim(assay_ascii_slice(*rest, end + 1, rest->len));
+    *rest = fmt_chars_trimmed(assay_ascii_slice(*rest, end + 1, rest->len));
     return name;
 }
 

@@ -72,6 +72,22 @@ def files_are_read_as_people_save_them(folder, start):
         same(read(ledger, text)["service"], None)
 
 
+def copied_lines_keep_their_senders(folder, start):
+    ledger = new_ledger(folder, "reader")
+    for ann, bob in (("14/03/2026, 09:10 - Ann Lee: It sank.", "14/03/2026, 09:11 - Bob Day: At 9: no."),
+                     ("[14.03.26, 09:10:00] Ann Lee: It sank.", "[14.03.26, 09:11:00] Bob Day: At 9: no."),
+                     ("Ann Lee, [27.03.2026 21:20]\nIt sank.\n", "Bob Day, [27.03.2026 21:22]\nAt 9: no.\n")):
+        posts = read(ledger, "\n".join((ann, bob.replace(" ", "\xa0"), ann, "")))["posts"]
+        same([(post["author"], post["text"]) for post in posts],
+             [("Ann Lee", "It sank."), ("Bob\xa0Day", "At\xa09:\xa0no."), ("Ann Lee", "It sank.")])
+
+
+def escapes_of_json_are_decoded(folder, start):
+    text = r"\"a\/b\" \u00e9 \ud83d\ude00 \ud83d \q"
+    chat = '{"messages": [{"id": 1, "date": "%s", "from": "ann", "text": "%s"}]}' % (TIME, text)
+    same(read(new_ledger(folder, "reader"), chat)["posts"][0]["text"], '"a/b" é 😀 \ufffd q')
+
+
 def dates_are_read_in_the_phones_language(folder, start):
     ledger = new_ledger(folder, "reader")
     for stamp in ("3/14/26, 9:11\u202fPM -", "14/3/2026, 9:11 p.\xa0m. -", "14.03.26, 21:11 -",
@@ -227,7 +243,8 @@ def links_stay_on_the_host_that_was_named(folder, start):
 
 
 main([repeated_words_are_quoted, pictures_of_emoji_are_words, a_forward_needs_no_origin,
-      links_stay_on_the_host_that_was_named,
+      links_stay_on_the_host_that_was_named, copied_lines_keep_their_senders,
+      escapes_of_json_are_decoded,
       each_service_gives_its_posts, files_are_read_as_people_save_them,
       dates_are_read_in_the_phones_language, unclear_dates_are_not_guessed,
       notices_have_no_sender, rarer_pages_keep_their_facts, work_is_limited_by_the_size,
