@@ -44,7 +44,23 @@ struct reader {
     bool is_exact;
 };
 
-/* A copy in which control characters are spaces, and line ends are LF. */
+/* Where a terminal's colour code at pos ends; pos if there is none. */
+static size_t skip_colour(struct assay_bytes text, size_t pos)
+{
+    size_t end = pos + 2;
+
+    if (text.data[pos] != '\033' || assay_ascii_at(text, pos + 1) != '[') {
+        return pos;
+    }
+    while (fmt_chars_is_one_of(assay_ascii_at(text, end), "0123456789;:")) {
+        end++;
+    }
+    /* grep clears the rest of the line, with K, after each colour. */
+    return fmt_chars_is_one_of(assay_ascii_at(text, end), "mK") ? end + 1 : pos;
+}
+
+/* A copy without colour codes, in which other control characters are spaces,
+ * and line ends are LF. */
 static struct assay_bytes without_controls(struct fmt_table *table,
                                            struct assay_bytes text)
 {
@@ -60,6 +76,10 @@ static struct assay_bytes without_controls(struct fmt_table *table,
     for (size_t pos = 0; pos < text.len;) {
         const size_t begin = pos;
 
+        pos = skip_colour(text, pos);
+        if (pos > begin) {
+            continue;
+        }
         (void)assay_text_next(text, &pos);
         if (assay_text_check(assay_ascii_slice(text, begin, pos), NULL) !=
             ASSAY_OK) {

@@ -132,6 +132,14 @@ def formulas_and_html_stay_text(folder, _):
     same((markup["claimReviewed"], markup["name"]), (formula, title))
 
 
+def colour_codes_are_left_out(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1, Claim="\x1b[32mIt sank [3m].\x1b[0m",
+                           Speaker="A\x1b[01;31m\x1b[Knn\x1b[m")]), new=1)
+    same([(line["claim"], line["speaker"]) for line in exported_rows(desk)],
+         [("It sank [3m].", "Ann")])
+
+
 def long_values_are_shortened_or_refused(folder, _):
     desk = desk_with_site(folder)
     text = sheet([
@@ -155,5 +163,6 @@ if __name__ == "__main__":
         an_unknown_rating_is_refused_and_can_be_corrected,
         an_unknown_column_of_addresses_can_be_named,
         formulas_and_html_stay_text,
+        colour_codes_are_left_out,
         long_values_are_shortened_or_refused,
     ])
