@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The command line: everything but main() is a library, so that tests reach it.
 assay_library(assay_cli)
-target_link_libraries(assay_cli PUBLIC assay_web PRIVATE PkgConfig::INIH)
+target_link_libraries(assay_cli PUBLIC assay_web)
 set_source_files_properties(archives/files.c archives/inputs.c
   archives/waiting_changes.c
   backup/upload.c commands/cmd_backup.c output_file.c setup/machine.c spool.c

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "service_user.h"
 
+#include "node_settings.h"
 #include "report.h"
 #include "store/service.h"
 #include "store/where.h"
-#include "system/files.h"
 #include "system/proxy.h"
 #include "system/user.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <pwd.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -32,21 +31,15 @@ static bool means_service(const struct cli_context *context,
 /* Commands that fetch a link need the same way out as the node. */
 void cli_service_user_take_proxy(void)
 {
-    struct assay_buffer text = {0};
+    const struct cli_node_setting setting = {"network", "proxy",
+                                             STORE_SERVICE_PROXY_CONF};
+    struct assay_buffer proxy = {};
 
-    if (system_files_load_path(STORE_SERVICE_PROXY_CONF, PATH_MAX, &text) ==
-        ASSAY_OK) {
-        assay_buffer_add(&text, (struct assay_bytes){(const uint8_t *)"", 1});
-        char *value = text.has_failed
-                          ? NULL
-                          : strstr((char *)text.data, STORE_SERVICE_PROXY_KEY);
-        if (value != NULL) {
-            value += strlen(STORE_SERVICE_PROXY_KEY);
-            value[strcspn(value, " \r\n")] = '\0';
-            (void)setenv(SYSTEM_PROXY_VARIABLE, value, 0);
-        }
+    if (cli_node_setting_read(setting, &proxy) == CLI_DONE &&
+        proxy.data[0] != '\0') {
+        (void)setenv(SYSTEM_PROXY_VARIABLE, (const char *)proxy.data, 0);
     }
-    assay_buffer_clear(&text);
+    assay_buffer_clear(&proxy);
 }
 
 enum cli_exit cli_service_user_enter(const struct cli_context *context)

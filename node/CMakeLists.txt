@@ -6,7 +6,7 @@ target_include_directories(assay_node PUBLIC "${PROJECT_SOURCE_DIR}")
 target_compile_definitions(assay_node PRIVATE
   ASSAY_VERSION="${PROJECT_VERSION}")
 target_link_libraries(assay_node
-  PRIVATE PkgConfig::INIH PkgConfig::MICROHTTPD PkgConfig::OPENSSL
+  PRIVATE PkgConfig::MICROHTTPD PkgConfig::OPENSSL
     "${ASSAY_WSLAY}"
   PUBLIC assay_web PkgConfig::UV)
 set_source_files_properties(http/connections.c

@@ -11,8 +11,7 @@
 #define STORE_SERVICE_SETTINGS "/etc/assay"
 #define STORE_SERVICE_CONF_D STORE_SERVICE_SETTINGS "/conf.d"
 
-/* assay host setup writes the outgoing proxy here, behind this beginning. */
+/* assay host setup writes the outgoing proxy here. */
 #define STORE_SERVICE_PROXY_CONF STORE_SERVICE_CONF_D "/50-proxy.conf"
-#define STORE_SERVICE_PROXY_KEY "\nproxy = "
 
 #endif

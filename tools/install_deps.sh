@@ -20,7 +20,7 @@
 set -eu
 
 minimal="binutils libc6-dev ninja-build pkg-config esbuild libsodium-dev
-    nettle-dev liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
+    nettle-dev liblmdb-dev libcbor-dev libjansson-dev libuv1-dev
     libmicrohttpd-dev libunistring-dev libssl-dev libwslay-dev libidn2-dev
     uthash-dev libcmark-dev"
 build_optional="scdoc libcurl4-openssl-dev zlib1g-dev libicu-dev libbrotli-dev

@@ -165,9 +165,8 @@ static enum cli_exit write_settings(struct setup *setup)
         cli_caddy_is_free() ? "[alarms]\ncertificate = 127.0.0.1:443\n" : "");
 
     return code == CLI_DONE && setup->proxy != NULL
-               ? cli_machine_print(
-                     &proxy, WRITTEN "[network]" STORE_SERVICE_PROXY_KEY "%s\n",
-                     setup->proxy)
+               ? cli_machine_print(&proxy, WRITTEN "[network]\nproxy = %s\n",
+                                   setup->proxy)
                : code;
 }
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "former_names.h"
 
+#include "../node_settings.h"
 #include "../report.h"
 #include "formats/text/shell.h"
 #include "machine.h"
-#include "node_settings.h"
 
 #include <sodium.h>
 #include <stdio.h>

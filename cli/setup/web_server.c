@@ -7,9 +7,9 @@
  */
 #include "web_server.h"
 
+#include "../node_settings.h"
 #include "../report.h"
 #include "machine.h"
-#include "node_settings.h"
 #include "system/files.h"
 
 #include <errno.h>

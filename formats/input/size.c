@@ -3,6 +3,7 @@
 
 #include "../text/characters.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <stdio.h>
 
@@ -14,7 +15,7 @@
 bool fmt_size_read(struct assay_bytes text, uint64_t *size_out)
 {
     const uint8_t last = text.len == 0 ? 0 : text.data[text.len - 1];
-    const char *unit = last == 0 ? NULL : strchr(UNITS, last);
+    const char *unit = last == 0 ? NULL : strchr(UNITS, toupper(last));
     const size_t shift =
         unit == NULL ? 0 : 10 * (strlen(UNITS) - strlen(unit) + 1);
     uint64_t number = 0;

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "config_internal.h"
 
+#include "formats/input/settings.h"
 #include "protocol/check.h"
-#include "protocol/reading/ascii.h"
-#include "protocol/reading/charset.h"
-#include "protocol/text.h"
 #include "system/array.h"
 #include "system/files.h"
 #include "system/launcher.h"
@@ -12,7 +10,6 @@
 #include "system/message.h"
 
 #include <errno.h>
-#include <ini.h>
 #include <stdarg.h>
 #include <stdlib.h>
 
@@ -20,65 +17,22 @@
 #define KEYS_MAX 64
 
 struct reading {
-    struct assay_bytes text;
-    size_t pos;
-    unsigned line; /* The last one that was read. */
     struct node_config *config;
     bool is_seen[KEYS_MAX];
-    enum assay_err err; /* The first failure; it stays. */
+    enum assay_err err;
     struct node_config_fault fault;
 };
-
-static void fail(struct reading *reading, enum assay_err err)
-{
-    if (reading->err == ASSAY_OK) {
-        reading->err = err;
-        reading->fault.line = reading->line;
-    }
-}
 
 __attribute__((format(printf, 2, 3))) static void
 refuse(struct reading *reading, const char *format, ...)
 {
     va_list values;
 
-    if (reading->err != ASSAY_OK) {
-        return;
-    }
     va_start(values, format);
     system_message_format(reading->fault.text, sizeof(reading->fault.text),
                           format, values);
     va_end(values);
-    fail(reading, ASSAY_E_MALFORMED);
-}
-
-/* Gives inih the next line, like fgets. inih would take a longer one for two.
- */
-static char *next_line(char *line_out, int cap, void *stream)
-{
-    struct reading *reading = stream;
-    struct assay_bytes rest = {reading->text.data + reading->pos,
-                               reading->text.len - reading->pos};
-    const uint8_t *end = NULL;
-
-    if (reading->err != ASSAY_OK || rest.len == 0) {
-        return NULL;
-    }
-    end = memchr(rest.data, '\n', rest.len);
-    size_t len = end == NULL ? rest.len : (size_t)(end - rest.data) + 1;
-
-    reading->line++;
-    if (len >= (size_t)cap) {
-        refuse(reading,
-               "the line is longer than %d bytes. Continue a long list on the "
-               "next line, which must begin with a blank",
-               cap - 2);
-        return NULL;
-    }
-    memcpy(line_out, rest.data, len);
-    line_out[len] = '\0';
-    reading->pos += len;
-    return line_out;
+    reading->err = ASSAY_E_MALFORMED;
 }
 
 /* The first line of a list replaces the default; further ones add to it. */
@@ -110,18 +64,23 @@ static bool is_section(const char *name)
     return false;
 }
 
-/* inih calls this for every value. 0 refuses it. */
-static int take_value(void *user, const char *section, const char *name,
-                      const char *value)
+/* No other value can have a word that begins with "#". */
+static bool is_free_text(const struct node_config_key *key)
 {
-    struct reading *reading = user;
-    const struct node_config_key *key = node_config_find(section, name);
-    enum assay_err err;
+    return key->kind == NODE_CONFIG_TEXT || key->kind == NODE_CONFIG_PATH ||
+           key->kind == NODE_CONFIG_SOCKET;
+}
 
-    if (reading->err != ASSAY_OK) {
-        return 0;
-    }
-    if (key == NULL && section[0] == '\0') {
+static bool take_setting(void *context, const struct fmt_setting *setting)
+{
+    struct reading *reading = context;
+    const char *section = setting->section;
+    const char *name = setting->key;
+    const struct node_config_key *key = node_config_find(section, name);
+
+    if (setting->fault != nullptr) {
+        refuse(reading, "%s", setting->fault);
+    } else if (key == NULL && section[0] == '\0') {
         refuse(reading, "\"%s\" comes before any [section]", name);
     } else if (key == NULL && !is_section(section)) {
         refuse(reading, "unknown section [%s]", section);
@@ -129,13 +88,16 @@ static int take_value(void *user, const char *section, const char *name,
         refuse(reading, "unknown key \"%s\" in [%s]", name, section);
     } else if (!note_seen(reading, key)) {
         refuse(reading, "\"%s\" is set twice", name);
+    } else if (setting->may_be_cut && is_free_text(key)) {
+        refuse(reading,
+               "the # may begin a comment or belong to \"%s\". Put the value "
+               "in quotation marks",
+               name);
     } else {
-        err = node_config_set(reading->config, key, assay_bytes_of(value),
-                              &reading->fault);
-        if (err != ASSAY_OK) {
-            fail(reading, err);
-        }
+        reading->err = node_config_set(reading->config, key, setting->value,
+                                       &reading->fault);
     }
+    reading->fault.line = setting->line;
     return reading->err == ASSAY_OK;
 }
 
@@ -175,78 +137,17 @@ void node_config_clear(struct node_config *config)
     memset(config, 0, sizeof(*config));
 }
 
-static void check_text(struct reading *reading)
-{
-    struct assay_fault fault = {0, NULL};
-
-    if (assay_text_check(reading->text, &fault) == ASSAY_OK) {
-        return;
-    }
-    for (size_t i = 0; i < fault.offset; i++) {
-        reading->line += reading->text.data[i] == '\n';
-    }
-    reading->line++;
-    refuse(reading, "the file is not plain text (%s)", fault.rule);
-}
-
-static enum assay_err add_decoded(struct assay_bytes text,
-                                  struct node_config *config,
-                                  struct node_config_fault *fault_out)
-{
-    struct reading reading = {.text = text, .config = config};
-
-    check_text(&reading);
-    if (reading.err == ASSAY_OK) {
-        int line = ini_parse_stream(next_line, &reading, take_value, &reading);
-
-        if (line > 0 &&
-            (reading.err == ASSAY_OK || (unsigned)line < reading.fault.line)) {
-            /* inih does not know the form of this line. */
-            reading.err = ASSAY_OK;
-            reading.line = (unsigned)line;
-            refuse(&reading,
-                   "the line is neither a [section] nor a key = value");
-        } else if (line < 0 && reading.err == ASSAY_OK) {
-            fail(&reading, ASSAY_E_NOMEM);
-        }
-    }
-    if (reading.err != ASSAY_OK) {
-        *fault_out = reading.fault;
-    }
-    return reading.err;
-}
-
 static enum assay_err add_text(struct assay_bytes text,
                                struct node_config *config,
                                struct node_config_fault *fault_out)
 {
-    struct assay_buffer decoded = {0};
-    size_t len = 0;
+    struct reading reading = {.config = config};
+    const enum assay_err err = fmt_settings_read(text, take_setting, &reading);
 
-    (void)assay_charset_decode(assay_charset_find(assay_bytes_of("utf-8")),
-                               text, &decoded);
-    /* No code page is guessed, since a path would name another folder. The
-     * bytes as they are get the message with their line. */
-    if (assay_ascii_find(assay_buffer_bytes(&decoded), 0, "\ufffd") <
-        decoded.len) {
-        decoded.len = 0;
-        assay_buffer_add(&decoded, text);
+    if (reading.err != ASSAY_OK) {
+        *fault_out = reading.fault;
     }
-    /* Windows ends a line with CR LF. */
-    for (size_t i = 0; i < decoded.len; i++) {
-        if (decoded.data[i] == '\n' && len > 0 &&
-            decoded.data[len - 1] == '\r') {
-            len--;
-        }
-        decoded.data[len++] = decoded.data[i];
-    }
-    decoded.len = len;
-    enum assay_err err = assay_buffer_err(&decoded);
-    if (err == ASSAY_OK) {
-        err = add_decoded(assay_buffer_bytes(&decoded), config, fault_out);
-    }
-    assay_buffer_clear(&decoded);
-    return err;
+    return err != ASSAY_OK ? err : reading.err;
 }
 
 enum assay_err node_config_read(struct assay_bytes text,
@@ -275,7 +176,7 @@ enum assay_err node_config_add_file(struct node_config *config,
     const int fd = system_launcher_open(path);
     enum assay_err err =
         fd < 0 ? system_files_err(errno)
-               : system_files_load(fd, NODE_CONFIG_SIZE_MAX, -1, &text);
+               : system_files_load(fd, FMT_SETTINGS_SIZE_MAX, -1, &text);
 
     system_files_close(fd);
     *fault_out = (struct node_config_fault){0, ""};

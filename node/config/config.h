@@ -19,11 +19,8 @@
 /* The longest path of a Unix socket (sun_path in unix(7)). */
 #define NODE_SOCKET_PATH_MAX 108
 
-/* A title or a URL; more than a line of the file holds. */
+/* A title or a URL. */
 #define NODE_TEXT_MAX 256
-
-/* A larger file is not a configuration. */
-#define NODE_CONFIG_SIZE_MAX ((size_t)1024 * 1024)
 
 /* Entries of a list. */
 #define NODE_CONFIG_LIST_MAX 10000

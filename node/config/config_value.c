@@ -55,11 +55,6 @@ static bool next_word(struct assay_bytes *rest, struct assay_bytes *word_out)
     return true;
 }
 
-static bool is_word(struct assay_bytes text, const char *word)
-{
-    return assay_bytes_equal(text, assay_bytes_of(word));
-}
-
 static bool read_number(struct assay_bytes text, uint64_t *number_out)
 {
     /* 16 digits are above every maximum. */
@@ -101,7 +96,7 @@ static enum assay_err set_word(const struct node_config_key *key,
     size_t len = strlen(rule);
 
     for (size_t i = 0; key->words[i] != NULL; i++) {
-        if (is_word(text, key->words[i])) {
+        if (assay_ascii_is(text, key->words[i])) {
             *field = i;
             return ASSAY_OK;
         }
@@ -166,10 +161,12 @@ static enum assay_err set_text(const struct node_config_key *key,
         return refuse(fault_out, text,
                       "must be a mail address such as desk@example.org");
     }
-    if (key->kind == NODE_CONFIG_CONDITIONS &&
-        !workflow_conditions_are_names(field)) {
-        return refuse(fault_out, text,
-                      "must be names of conditions, such as backup-old");
+    if (key->kind == NODE_CONFIG_CONDITIONS) {
+        fmt_chars_lower(field);
+        if (!workflow_conditions_are_names(field)) {
+            return refuse(fault_out, text,
+                          "must be names of conditions, such as backup-old");
+        }
     }
     return ASSAY_OK;
 }
@@ -182,15 +179,15 @@ static enum assay_err set_accept(struct node_config *config,
     size_t len = sizeof(vouched) - 1;
     uint64_t steps = 0;
 
-    if (is_word(text, "trusted")) {
+    if (assay_ascii_is(text, "trusted")) {
         config->accept = NODE_ACCEPT_TRUSTED;
         return ASSAY_OK;
     }
-    if (is_word(text, "open")) {
+    if (assay_ascii_is(text, "open")) {
         config->accept = NODE_ACCEPT_OPEN;
         return ASSAY_OK;
     }
-    if (text.len > len && memcmp(text.data, vouched, len) == 0 &&
+    if (assay_ascii_has(text, 0, vouched) &&
         read_number((struct assay_bytes){text.data + len, text.len - len},
                     &steps) &&
         steps >= 1 && steps <= NODE_VOUCHED_STEPS_MAX) {
@@ -278,7 +275,7 @@ static enum assay_err add_word(struct node_config *config,
             fault_out, word,
             "is one too many: a list can have at most 10,000 entries");
     }
-    if (key->kind == NODE_CONFIG_ALLOW && is_word(word, "open")) {
+    if (key->kind == NODE_CONFIG_ALLOW && assay_ascii_is(word, "open")) {
         config->allow_all = true;
         return ASSAY_OK;
     }

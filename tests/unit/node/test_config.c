@@ -166,21 +166,88 @@ static void refuses_what_is_no_text(void **state)
     refuses("[node]\nledger = /\xff\n", 2, "text");
 }
 
-/* A line that the reader would take for two is refused instead. */
-static void refuses_a_line_that_is_too_long(void **state)
+static void a_long_line_is_whole(void **state)
 {
     char text[1024] = "[node]\nledger = /";
-    size_t len = strlen(text);
     struct node_config config;
     struct node_config_fault fault;
     (void)state;
 
-    memset(text + len, 'x', 400);
-    memcpy(text + len + 400, "\n", 2);
-    refuses(text, 2, "longer");
-    memset(text + len, 'x', 150);
-    memcpy(text + len + 150, "\n", 2);
+    memset(text + strlen(text), 'x', 400);
     assert_int_equal(read_text(text, &config, &fault), ASSAY_OK);
+    assert_int_equal(strlen(config.ledger), 401);
+    node_config_clear(&config);
+    memcpy(text, "[http]\ntitle  = /", strlen("[http]\ntitle  = /"));
+    refuses(text, 2, "too long");
+}
+
+static void has_title(const char *typed, const char *title)
+{
+    char text[256];
+    struct node_config config;
+    struct node_config_fault fault;
+
+    (void)snprintf(text, sizeof(text), "[http]\ntitle =%s\n", typed);
+    assert_int_equal(read_text(text, &config, &fault), ASSAY_OK);
+    assert_string_equal(config.http.title, title);
+    node_config_clear(&config);
+}
+
+static void marks_and_comments_are_no_part_of_a_title(void **state)
+{
+    (void)state;
+    has_title(" \"Harbor Checks\"", "Harbor Checks");
+    has_title(" 'Harbor Checks' ; ours", "Harbor Checks");
+    has_title("“Harbor Checks”#ours", "Harbor Checks");
+    has_title(" „Harbor Checks“", "Harbor Checks");
+    has_title(" «\u00a0Harbor Checks\u00a0»", "Harbor Checks");
+    has_title(" Harbor Checks # it's \"ours\"", "Harbor Checks");
+    has_title(" Harbor Checks\t;ours", "Harbor Checks");
+    has_title("\u00a0Harbor\u00a0Checks\u00a0#\u00a0ours", "Harbor Checks");
+    has_title(" # none yet", "");
+    has_title(" \"\"", "");
+}
+
+static void a_title_keeps_its_own_signs(void **state)
+{
+    (void)state;
+    has_title(" Ann's C# desk; the #1 in \"facts\"",
+              "Ann's C# desk; the #1 in \"facts\"");
+    has_title(" \"#Facts ; Ann's # desk\" # ours", "#Facts ; Ann's # desk");
+    has_title(" '\"Fact\" or \"fake\"'", "\"Fact\" or \"fake\"");
+    has_title(" \"Vrai\u00a0?\"", "Vrai\u00a0?");
+}
+
+static void a_doubtful_title_is_refused(void **state)
+{
+    (void)state;
+    refuses("[http]\ntitle = \"Harbor\n", 2, "no closing quotation mark");
+    refuses("[http]\ntitle = \"Fact\" or \"fake\"\n", 2, "goes on");
+    refuses("[http]\ntitle = Harbor #facts\n", 2, "quotation marks");
+    refuses("[node]\nledger = /srv/a #b\n", 2, "quotation marks");
+    refuses("[http] title = Harbor\n", 1, "neither");
+}
+
+static void settings_are_read_as_people_type_them(void **state)
+{
+    struct node_config config;
+    struct node_config_fault fault;
+    (void)state;
+
+    assert_int_equal(
+        read_text("[ Node ] # ours\n  Log\u00a0=\u00a0DEBUG #loud\n"
+                  "ledger: \"/srv/my ledger\"\n  [network]\n"
+                  "  listen = a:1\u00a0b:2 ; two\n    [::1]:3 # a = b\n"
+                  "    'c:4'\n  proxy = http://u:p;'@h:1\n[policy]\n"
+                  "accept = Vouched:2\n[captures]\nquota = “3g”\n",
+                  &config, &fault),
+        ASSAY_OK);
+    assert_int_equal(config.log_level, NODE_LOG_DEBUG);
+    assert_string_equal(config.ledger, "/srv/my ledger");
+    assert_int_equal(config.listen.count, 4);
+    assert_string_equal(config.proxy, "http://u:p;'@h:1");
+    assert_int_equal(config.vouched_steps, 2);
+    assert_int_equal(config.captures_quota, UINT64_C(3) << 30);
     node_config_clear(&config);
 }
 
@@ -369,7 +436,11 @@ int main(void)
         cmocka_unit_test(names_the_line_of_what_is_wrong),
         cmocka_unit_test(names_the_first_of_several),
         cmocka_unit_test(refuses_what_is_no_text),
-        cmocka_unit_test(refuses_a_line_that_is_too_long),
+        cmocka_unit_test(a_long_line_is_whole),
+        cmocka_unit_test(marks_and_comments_are_no_part_of_a_title),
+        cmocka_unit_test(a_title_keeps_its_own_signs),
+        cmocka_unit_test(a_doubtful_title_is_refused),
+        cmocka_unit_test(settings_are_read_as_people_type_them),
         cmocka_unit_test(a_file_from_windows_is_read),
         cmocka_unit_test(a_file_without_its_last_line_end_is_whole),
         cmocka_unit_test(the_sample_holds_the_defaults),

@@ -3,10 +3,10 @@
  * node_settings.h - reads a value from the service's settings. The node checks
  * them; a file that can't be read is skipped here.
  */
-#ifndef ASSAY_CLI_SETUP_NODE_SETTINGS_H
-#define ASSAY_CLI_SETUP_NODE_SETTINGS_H
+#ifndef ASSAY_CLI_NODE_SETTINGS_H
+#define ASSAY_CLI_NODE_SETTINGS_H
 
-#include "../command.h"
+#include "command.h"
 #include "protocol/buffer.h"
 
 struct cli_node_setting {

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "node_settings.h"
 
-#include "../report.h"
+#include "formats/input/settings.h"
+#include "report.h"
 #include "store/service.h"
+#include "system/files.h"
 
 #include <glob.h>
-#include <ini.h>
 #include <string.h>
 
 struct reading {
@@ -14,23 +15,23 @@ struct reading {
     bool is_seen;
 };
 
-static int take_line(void *context, const char *section, const char *key,
-                     const char *text)
+static bool take_line(void *context, const struct fmt_setting *line)
 {
     struct reading *reading = context;
 
-    if (strcmp(section, reading->setting->section) != 0 ||
-        strcmp(key, reading->setting->key) != 0) {
-        return 1;
+    if (line->fault != nullptr ||
+        strcmp(line->section, reading->setting->section) != 0 ||
+        strcmp(line->key, reading->setting->key) != 0) {
+        return true;
     }
     if (!reading->is_seen) {
         reading->value->len = 0;
     } else if (reading->value->len > 0) {
         assay_buffer_add(reading->value, assay_bytes_of(" "));
     }
-    assay_buffer_add(reading->value, assay_bytes_of(text));
+    assay_buffer_add(reading->value, line->value);
     reading->is_seen = true;
-    return 1;
+    return true;
 }
 
 static void read_files(const char *pattern,
@@ -43,8 +44,16 @@ static void read_files(const char *pattern,
         return;
     }
     for (size_t i = 0; i < files.gl_pathc; i++) {
-        (void)ini_parse(files.gl_pathv[i], take_line,
-                        &(struct reading){setting, value, false});
+        struct reading reading = {setting, value, false};
+        struct assay_buffer text = {};
+
+        if (system_files_load_path(files.gl_pathv[i], FMT_SETTINGS_SIZE_MAX,
+                                   &text) == ASSAY_OK) {
+            value->has_failed |=
+                fmt_settings_read(assay_buffer_bytes(&text), take_line,
+                                  &reading) != ASSAY_OK;
+        }
+        assay_buffer_clear(&text);
     }
     globfree(&files);
 }
