@@ -152,6 +152,15 @@ read_typed(struct assay_cbor_reader *reader, enum assay_cbor_type type,
     return true;
 }
 
+/* The number in a head of one type; 0 after a failure. */
+static inline uint64_t read_number(struct assay_cbor_reader *reader,
+                                   enum assay_cbor_type type, const char *rule)
+{
+    struct assay_cbor_head head;
+
+    return read_typed(reader, type, UINT64_MAX, rule, &head) ? head.value : 0;
+}
+
 static struct assay_bytes read_string(struct assay_cbor_reader *reader,
                                       enum assay_cbor_type type, size_t len_max,
                                       const char *rule)
@@ -256,65 +265,41 @@ void assay_cbor_fail_at(struct assay_cbor_reader *reader, size_t offset,
 
 uint64_t assay_cbor_read_uint(struct assay_cbor_reader *reader)
 {
-    struct assay_cbor_head head;
-
-    if (!read_typed(reader, ASSAY_CBOR_UINT, UINT64_MAX,
-                    "an unsigned integer is expected here", &head)) {
-        return 0;
-    }
-    return head.value;
+    return read_number(reader, ASSAY_CBOR_UINT,
+                       "an unsigned integer is expected here");
 }
 
 int64_t assay_cbor_read_int(struct assay_cbor_reader *reader)
 {
-    struct assay_cbor_head head;
-    size_t start = reader->pos;
-    enum assay_cbor_type type = assay_cbor_peek(reader);
+    const size_t start = reader->pos;
+    const bool is_negative = assay_cbor_peek(reader) == ASSAY_CBOR_NEGINT;
+    const uint64_t number =
+        read_number(reader, is_negative ? ASSAY_CBOR_NEGINT : ASSAY_CBOR_UINT,
+                    "an integer is expected here");
 
-    if (type != ASSAY_CBOR_NEGINT) {
-        type = ASSAY_CBOR_UINT;
-    }
-    if (!read_typed(reader, type, UINT64_MAX, "an integer is expected here",
-                    &head)) {
-        return 0;
-    }
-    if (head.value > INT64_MAX) {
+    if (number > INT64_MAX) {
         assay_cbor_fail_at(reader, start, ASSAY_E_MALFORMED,
                            "the integer must fit in 64 bits with its sign");
         return 0;
     }
-    return type == ASSAY_CBOR_UINT ? (int64_t)head.value
-                                   : -1 - (int64_t)head.value;
+    return is_negative && reader->err == ASSAY_OK ? -1 - (int64_t)number
+                                                  : (int64_t)number;
 }
 
 uint64_t assay_cbor_read_tag(struct assay_cbor_reader *reader)
 {
-    struct assay_cbor_head head;
-
-    if (!read_typed(reader, ASSAY_CBOR_TAG, UINT64_MAX,
-                    "a tag is expected here", &head)) {
-        return 0;
-    }
-    return head.value;
+    return read_number(reader, ASSAY_CBOR_TAG, "a tag is expected here");
 }
 
 bool assay_cbor_read_bool(struct assay_cbor_reader *reader)
 {
-    struct assay_cbor_head head;
-
-    if (!read_typed(reader, ASSAY_CBOR_BOOL, UINT64_MAX,
-                    "true or false is expected here", &head)) {
-        return false;
-    }
-    return head.value == 1;
+    return read_number(reader, ASSAY_CBOR_BOOL,
+                       "true or false is expected here") == 1;
 }
 
 void assay_cbor_read_null(struct assay_cbor_reader *reader)
 {
-    struct assay_cbor_head head;
-
-    (void)read_typed(reader, ASSAY_CBOR_NULL, UINT64_MAX,
-                     "null is expected here", &head);
+    (void)read_number(reader, ASSAY_CBOR_NULL, "null is expected here");
 }
 
 struct assay_bytes assay_cbor_read_bytes(struct assay_cbor_reader *reader,

@@ -11,18 +11,6 @@ struct level {
     bool is_map;
 };
 
-/* Compares two encodings byte by byte; the shorter one of two that begin
- * alike comes first. */
-static int compare_bytes(struct assay_bytes a, struct assay_bytes b)
-{
-    int order = memcmp(a.data, b.data, a.len < b.len ? a.len : b.len);
-
-    if (order != 0 || a.len == b.len) {
-        return order;
-    }
-    return a.len < b.len ? -1 : 1;
-}
-
 /* Checks that the key of a map that ends at the current position is larger
  * than the one before. */
 static bool check_key_order(struct assay_cbor_reader *reader,
@@ -31,7 +19,9 @@ static bool check_key_order(struct assay_cbor_reader *reader,
     const uint8_t *input = reader->input.data;
     struct assay_bytes key = {input + level->item, reader->pos - level->item};
     struct assay_bytes last = {input + level->key, level->key_len};
-    int order = last.len == 0 ? 1 : compare_bytes(key, last);
+    /* No item begins with another, so the shorter length decides. */
+    const size_t len = key.len < last.len ? key.len : last.len;
+    const int order = len == 0 ? 1 : memcmp(key.data, last.data, len);
 
     /* RECORDS 1.1: "The keys of a map MUST be unique and in the bytewise
      * order of their encodings." */
