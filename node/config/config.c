@@ -97,7 +97,7 @@ static bool take_setting(void *context, const struct fmt_setting *setting)
         reading->err = node_config_set(reading->config, key, setting->value,
                                        &reading->fault);
     }
-    reading->fault.line = setting->line;
+    reading->fault.line = reading->err != ASSAY_OK ? setting->line : 0;
     return reading->err == ASSAY_OK;
 }
 
@@ -137,41 +137,11 @@ void node_config_clear(struct node_config *config)
     memset(config, 0, sizeof(*config));
 }
 
-static enum assay_err add_text(struct assay_bytes text,
-                               struct node_config *config,
-                               struct node_config_fault *fault_out)
-{
-    struct reading reading = {.config = config};
-    const enum assay_err err = fmt_settings_read(text, take_setting, &reading);
-
-    if (reading.err != ASSAY_OK) {
-        *fault_out = reading.fault;
-    }
-    return err != ASSAY_OK ? err : reading.err;
-}
-
-enum assay_err node_config_read(struct assay_bytes text,
-                                struct node_config *config_out,
-                                struct node_config_fault *fault_out)
-{
-    struct node_config config;
-    enum assay_err err = node_config_init(&config);
-
-    if (err == ASSAY_OK) {
-        err = add_text(text, &config, fault_out);
-    }
-    if (err != ASSAY_OK) {
-        node_config_clear(&config);
-        return err;
-    }
-    *config_out = config;
-    return ASSAY_OK;
-}
-
 enum assay_err node_config_add_file(struct node_config *config,
                                     const char *path,
                                     struct node_config_fault *fault_out)
 {
+    struct reading reading = {.config = config};
     struct assay_buffer text = {0};
     const int fd = system_launcher_open(path);
     enum assay_err err =
@@ -179,16 +149,15 @@ enum assay_err node_config_add_file(struct node_config *config,
                : system_files_load(fd, FMT_SETTINGS_SIZE_MAX, -1, &text);
 
     system_files_close(fd);
-    *fault_out = (struct node_config_fault){0, ""};
     if (err == ASSAY_E_LIMIT) {
-        *fault_out =
-            (struct node_config_fault){0, "the file is larger than 1 MiB"};
-        err = ASSAY_E_MALFORMED;
+        refuse(&reading, "the file is larger than 1 MiB");
     } else if (err == ASSAY_OK) {
-        err = add_text(assay_buffer_bytes(&text), config, fault_out);
+        err = fmt_settings_read(assay_buffer_bytes(&text), take_setting,
+                                &reading);
     }
     assay_buffer_clear(&text);
-    return err;
+    *fault_out = reading.fault;
+    return reading.err != ASSAY_OK ? reading.err : err;
 }
 
 struct file_name {

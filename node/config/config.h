@@ -226,13 +226,6 @@ enum assay_err node_config_add_folder(struct node_config *config,
                                       char file_out[NODE_PATH_MAX],
                                       struct node_config_fault *fault_out);
 
-/* Reads text in memory, with the defaults for what it leaves out. The caller
- * clears config_out. ASSAY_E_MALFORMED with the first fault; ASSAY_E_NOMEM. */
-ASSAY_MUST_CHECK
-enum assay_err node_config_read(struct assay_bytes text,
-                                struct node_config *config_out,
-                                struct node_config_fault *fault_out);
-
 /* Sets a key from text. For a list, adds entries, which are separated by blanks
  * or commas. ASSAY_E_MALFORMED with the fault; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK

@@ -29,45 +29,14 @@ static enum assay_err refuse(struct node_config_fault *fault_out,
     return ASSAY_E_MALFORMED;
 }
 
-static bool is_gap(uint8_t byte)
-{
-    return byte == ' ' || byte == '\t' || byte == '\n' || byte == ',';
-}
-
-/* The next word of a list, and *rest behind it; false at the end. */
-static bool next_word(struct assay_bytes *rest, struct assay_bytes *word_out)
-{
-    size_t from = 0;
-    size_t to = 0;
-
-    while (from < rest->len && is_gap(rest->data[from])) {
-        from++;
-    }
-    to = from;
-    while (to < rest->len && !is_gap(rest->data[to])) {
-        to++;
-    }
-    if (from == to) {
-        return false;
-    }
-    *word_out = (struct assay_bytes){rest->data + from, to - from};
-    *rest = (struct assay_bytes){rest->data + to, rest->len - to};
-    return true;
-}
-
-static bool read_number(struct assay_bytes text, uint64_t *number_out)
-{
-    /* 16 digits are above every maximum. */
-    return fmt_chars_number(text, 16, number_out);
-}
-
 static enum assay_err set_number(const struct node_config_key *key,
                                  struct assay_bytes text, uint64_t *field,
                                  struct node_config_fault *fault_out)
 {
     uint64_t number = 0;
-    bool is_read = key->kind == NODE_CONFIG_SIZE ? fmt_size_read(text, &number)
-                                                 : read_number(text, &number);
+    bool is_read = key->kind == NODE_CONFIG_SIZE
+                       ? fmt_size_read(text, &number)
+                       : fmt_chars_number(text, FMT_DIGITS_MAX, &number);
 
     if (!is_read) {
         return refuse(
@@ -188,8 +157,8 @@ static enum assay_err set_accept(struct node_config *config,
         return ASSAY_OK;
     }
     if (assay_ascii_has(text, 0, vouched) &&
-        read_number((struct assay_bytes){text.data + len, text.len - len},
-                    &steps) &&
+        fmt_chars_number(assay_ascii_slice(text, len, text.len), FMT_DIGITS_MAX,
+                         &steps) &&
         steps >= 1 && steps <= NODE_VOUCHED_STEPS_MAX) {
         config->accept = NODE_ACCEPT_VOUCHED;
         config->vouched_steps = steps;
@@ -216,12 +185,6 @@ size_t node_config_item_size(const struct node_config_key *key)
     default:
         return 0;
     }
-}
-
-static enum assay_err append(struct node_list *list, const void *item,
-                             size_t size)
-{
-    return system_array_push(&list->items, &list->count, item, size);
 }
 
 static enum assay_err read_team(struct assay_bytes word,
@@ -294,8 +257,10 @@ static enum assay_err add_word(struct node_config *config,
     } else {
         err = node_id_parse(word, &item.key, &fault);
     }
-    return err == ASSAY_OK ? append(list, &item, node_config_item_size(key))
-                           : refuse(fault_out, word, fault.rule);
+    return err == ASSAY_OK
+               ? system_array_push(&list->items, &list->count, &item,
+                                   node_config_item_size(key))
+               : refuse(fault_out, word, fault.rule);
 }
 
 static enum assay_err set_list(struct node_config *config,
@@ -306,11 +271,16 @@ static enum assay_err set_list(struct node_config *config,
     struct node_list *list = NODE_CONFIG_FIELD(config, key, struct node_list);
     size_t count_before = list->count;
     bool allow_before = config->allow_all;
-    struct assay_bytes word;
     enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK && next_word(&text, &word)) {
-        err = add_word(config, key, word, fault_out);
+    for (size_t pos = 0; err == ASSAY_OK && pos < text.len;) {
+        const size_t end = assay_ascii_until(text, pos, " \t\n,");
+
+        if (end > pos) {
+            err = add_word(config, key, assay_ascii_slice(text, pos, end),
+                           fault_out);
+        }
+        pos = end + 1;
     }
     if (err != ASSAY_OK) {
         list->count = count_before;

@@ -4,19 +4,7 @@
 #include "formats/text/characters.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/text.h"
-
-static bool is_utf8(struct assay_bytes text)
-{
-    for (size_t pos = 0; pos < text.len;) {
-        const size_t from = pos;
-
-        if (assay_text_next(text, &pos) == 0xfffd && pos - from == 1) {
-            return false;
-        }
-    }
-    return true;
-}
+#include "protocol/reading/charset.h"
 
 /* As in browsers, a percent sign without two digits stands for itself. */
 static bool decode(char *text, char plus)
@@ -32,7 +20,7 @@ static bool decode(char *text, char plus)
         }
     }
     *to = '\0';
-    return is_utf8(assay_bytes_of(text));
+    return assay_charset_is_utf8(assay_bytes_of(text));
 }
 
 /* Ends the text at a separator, and returns what follows. */

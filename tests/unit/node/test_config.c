@@ -7,23 +7,39 @@
 #include "folder.h"
 #include "testing.h"
 
+/* Reads a file with these bytes over the defaults. */
+static enum assay_err read_file(struct assay_bytes text,
+                                struct node_config *out,
+                                struct node_config_fault *fault)
+{
+    char folder[TEST_PATH_MAX];
+    char path[TEST_PATH_MAX];
+
+    test_folder_make(folder);
+    test_path(path, folder, "assayd.conf");
+    test_file_write(path, text.data, text.len, 0600);
+    assert_int_equal(node_config_init(out), ASSAY_OK);
+    const enum assay_err err = node_config_add_file(out, path, fault);
+    test_folder_remove(folder);
+    return err;
+}
+
 static enum assay_err read_text(const char *text, struct node_config *out,
                                 struct node_config_fault *fault)
 {
-    *fault = (struct node_config_fault){0, ""};
-    return node_config_read(assay_bytes_of(text), out, fault);
+    return read_file(assay_bytes_of(text), out, fault);
 }
 
 /* Reads text that must be refused at a line, for a reason with that word. */
 static void refuses(const char *text, unsigned line, const char *word)
 {
-    struct node_config config = {.connections_max = 4711};
+    struct node_config config;
     struct node_config_fault fault;
 
     assert_int_equal(read_text(text, &config, &fault), ASSAY_E_MALFORMED);
     assert_int_equal(fault.line, line);
     assert_non_null(strstr(fault.text, word));
-    assert_int_equal(config.connections_max, 4711); /* Untouched. */
+    node_config_clear(&config);
 }
 
 static void nothing_means_the_defaults(void **state)
@@ -158,10 +174,10 @@ static void refuses_what_is_no_text(void **state)
     (void)state;
 
     assert_int_equal(
-        node_config_read((struct assay_bytes){nul, sizeof(nul) - 1}, &config,
-                         &fault),
+        read_file((struct assay_bytes){nul, sizeof(nul) - 1}, &config, &fault),
         ASSAY_E_MALFORMED);
     assert_int_equal(fault.line, 2);
+    node_config_clear(&config);
     refuses("[node]\n\nledger = /\x1b[31m\n", 3, "text");
     refuses("[node]\nledger = /\xff\n", 2, "text");
 }
