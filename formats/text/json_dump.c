@@ -139,6 +139,12 @@ static struct dump dump_of(enum fmt_json_style style, struct assay_buffer *out)
     return dump;
 }
 
+static int add_piece(const char *text, size_t len, void *out)
+{
+    assay_buffer_add(out, (struct assay_bytes){(const uint8_t *)text, len});
+    return 0;
+}
+
 void fmt_json_dump(json_t *value, enum fmt_json_style style,
                    struct assay_buffer *out)
 {
@@ -153,4 +159,11 @@ void fmt_json_dump_text(struct assay_bytes text, struct assay_buffer *out)
     const struct dump dump = dump_of(FMT_JSON_COMPACT, out);
 
     put_string(&dump, (const char *)text.data, text.len);
+}
+
+void fmt_json_add(const json_t *value, size_t flags, struct assay_buffer *out)
+{
+    if (json_dump_callback(value, add_piece, out, flags) != 0) {
+        out->has_failed = true;
+    }
 }

@@ -23,4 +23,8 @@ void fmt_json_dump(json_t *value, enum fmt_json_style style,
  * U+FFFD. */
 void fmt_json_dump_text(struct assay_bytes text, struct assay_buffer *out);
 
+/* Adds a value as jansson writes it with these flags, for text that goes into
+ * no page. A failure shows in the buffer. */
+void fmt_json_add(const json_t *value, size_t flags, struct assay_buffer *out);
+
 #endif

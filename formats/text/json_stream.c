@@ -5,8 +5,6 @@
 #include "json_dump.h"
 #include "protocol/check.h"
 
-#define KEY_SIZE 32
-
 /* The longest value that needs no escapes is an id. */
 #define PLAIN_SIZE ASSAY_ID_TEXT_MAX
 
@@ -35,10 +33,10 @@ static void add_to_text(struct fmt_stream *out, const char *key,
                         struct assay_bytes value, bool is_quoted)
 {
     const struct assay_bytes name = assay_bytes_of(key);
-    uint8_t member[KEY_SIZE + PLAIN_SIZE + sizeof(",'':''")];
+    uint8_t member[FMT_STREAM_KEY_SIZE + PLAIN_SIZE + sizeof(",'':''")];
     uint8_t *end = member + out->needs_comma;
 
-    ASSAY_CHECK(name.len < KEY_SIZE && value.len < PLAIN_SIZE);
+    ASSAY_CHECK(name.len < FMT_STREAM_KEY_SIZE && value.len < PLAIN_SIZE);
     member[0] = ',';
     if (key != NULL) {
         end = copy(end, name, true);
@@ -59,15 +57,6 @@ static void add_plain(struct fmt_stream *out, const char *key, const char *text)
     }
 }
 
-static void add_id(struct fmt_stream *out, const char *key,
-                   enum assay_id_type type, const uint8_t *bytes)
-{
-    char text[ASSAY_ID_TEXT_MAX];
-
-    assay_id_format(type, bytes, text);
-    add_plain(out, key, text);
-}
-
 static void begin(struct fmt_stream *out, const char *key, bool is_list)
 {
     ASSAY_CHECK(out->depth < FMT_STREAM_DEPTH_MAX);
@@ -83,13 +72,15 @@ static void begin(struct fmt_stream *out, const char *key, bool is_list)
     out->open[out->depth++] = out->doc->has_failed ? NULL : value;
 }
 
-static void make_hex_key(const char *key, char key_out[KEY_SIZE])
+struct fmt_hex_key fmt_hex_key_of(const char *key)
 {
+    struct fmt_hex_key hex_key = {};
     const size_t len = strlen(key);
 
-    ASSAY_CHECK(len + sizeof("_hex") <= KEY_SIZE);
-    memcpy(key_out, key, len + 1);
-    memcpy(key_out + len, "_hex", sizeof("_hex"));
+    ASSAY_CHECK(len + sizeof("_hex") <= sizeof(hex_key.text));
+    memcpy(hex_key.text, key, len + 1);
+    memcpy(hex_key.text + len, "_hex", sizeof("_hex"));
+    return hex_key;
 }
 
 struct fmt_stream fmt_stream_into(struct fmt_doc *doc, json_t *object)
@@ -198,18 +189,24 @@ void fmt_stream_time(struct fmt_stream *out, const char *key, uint64_t time_s)
     }
 }
 
+void fmt_stream_id_text(struct fmt_stream *out, const char *key,
+                        enum assay_id_type type, const uint8_t *bytes)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(type, bytes, text);
+    add_plain(out, key, text);
+}
+
 void fmt_stream_id(struct fmt_stream *out, const char *key,
                    enum assay_id_type type, const uint8_t *bytes)
 {
-    char hex_key[KEY_SIZE];
-
-    make_hex_key(key, hex_key);
     if (bytes == NULL) {
         fmt_stream_null(out, key);
-        fmt_stream_null(out, hex_key);
+        fmt_stream_null(out, fmt_hex_key_of(key).text);
     } else {
-        add_id(out, key, type, bytes);
-        fmt_stream_hash(out, hex_key, bytes);
+        fmt_stream_id_text(out, key, type, bytes);
+        fmt_stream_hash(out, fmt_hex_key_of(key).text, bytes);
     }
 }
 
@@ -217,15 +214,12 @@ void fmt_stream_ids(struct fmt_stream *out, const char *key,
                     enum assay_id_type type, fmt_id_at_fn id_at,
                     const void *items, size_t count)
 {
-    char hex_key[KEY_SIZE];
-
-    make_hex_key(key, hex_key);
     fmt_stream_list(out, key);
     for (size_t i = 0; i < count; i++) {
-        add_id(out, NULL, type, id_at(items, i)->hash);
+        fmt_stream_id_text(out, NULL, type, id_at(items, i)->hash);
     }
     fmt_stream_end(out);
-    fmt_stream_list(out, hex_key);
+    fmt_stream_list(out, fmt_hex_key_of(key).text);
     for (size_t i = 0; i < count; i++) {
         fmt_stream_hash(out, NULL, id_at(items, i)->hash);
     }

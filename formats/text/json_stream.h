@@ -16,6 +16,7 @@
 #include "protocol/buffer.h"
 
 #define FMT_STREAM_DEPTH_MAX 16
+#define FMT_STREAM_KEY_SIZE 32
 
 /* Set either text or doc, and leave the rest zero. A failure shows there. */
 struct fmt_stream {
@@ -28,7 +29,13 @@ struct fmt_stream {
     bool needs_comma;
 };
 
-/* A stream that adds members to an object. */
+/* The key under which an id is repeated in hexadecimal. */
+struct fmt_hex_key {
+    char text[FMT_STREAM_KEY_SIZE];
+};
+struct fmt_hex_key fmt_hex_key_of(const char *key);
+
+/* A stream that adds to an object or a list. */
 struct fmt_stream fmt_stream_into(struct fmt_doc *doc, json_t *object);
 
 /* An object or a list takes all values until its end. */
@@ -49,6 +56,10 @@ void fmt_stream_hash(struct fmt_stream *out, const char *key,
 void fmt_stream_time(struct fmt_stream *out, const char *key, uint64_t time_s);
 void fmt_stream_id(struct fmt_stream *out, const char *key,
                    enum assay_id_type type, const uint8_t *bytes);
+
+/* An id without its twin in hexadecimal. */
+void fmt_stream_id_text(struct fmt_stream *out, const char *key,
+                        enum assay_id_type type, const uint8_t *bytes);
 
 /* Writes two lists, key and key_hex, of the ids that id_at finds in items. */
 typedef const struct assay_id *(*fmt_id_at_fn)(const void *items, size_t index);

@@ -2,16 +2,9 @@
 #include "json_writer.h"
 
 #include "json_stream.h"
-#include "protocol/check.h"
 #include "protocol/text.h"
 
-#include <sodium.h>
-#include <stdlib.h>
-
 #define INDENT 2
-
-/* Longest name of a member, "_hex" included. */
-#define NAME_MAX_LEN 32
 
 static json_t *checked(struct fmt_doc *doc, json_t *value)
 {
@@ -57,26 +50,15 @@ void fmt_doc_add(struct fmt_doc *doc, json_t *list, json_t *value)
 /* A copy in which U+FFFD stands for each byte that is not UTF-8. */
 static json_t *mended(struct assay_bytes text)
 {
-    static const char unknown[] = "\xef\xbf\xbd";
-    char *copy = malloc(text.len * (sizeof(unknown) - 1) + 1);
-    json_t *value = NULL;
-    size_t len = 0;
-    size_t pos = 0;
+    struct assay_buffer copy = {};
 
-    if (copy == NULL) {
-        return NULL;
+    for (size_t pos = 0; pos < text.len;) {
+        assay_buffer_add_char(&copy, assay_text_next(text, &pos));
     }
-    while (pos < text.len) {
-        size_t from = pos;
-        bool is_unknown = assay_text_next(text, &pos) == 0xfffd;
-        size_t part = is_unknown ? sizeof(unknown) - 1 : pos - from;
-
-        memcpy(copy + len,
-               is_unknown ? unknown : (const char *)text.data + from, part);
-        len += part;
-    }
-    value = json_stringn(copy, len);
-    free(copy);
+    json_t *value = copy.has_failed
+                        ? nullptr
+                        : json_stringn((const char *)copy.data, copy.len);
+    assay_buffer_clear(&copy);
     return value;
 }
 
@@ -128,31 +110,6 @@ void fmt_doc_put_number(struct fmt_doc *doc, json_t *object, const char *key,
     fmt_stream_number(&out, key, number);
 }
 
-static void hex_name(const char *key, char out[NAME_MAX_LEN])
-{
-    const size_t len = strlen(key);
-
-    ASSAY_CHECK(len + sizeof("_hex") <= NAME_MAX_LEN);
-    memcpy(out, key, len + 1);
-    memcpy(out + len, "_hex", sizeof("_hex"));
-}
-
-static json_t *id_text(enum assay_id_type type, const uint8_t *bytes)
-{
-    char text[ASSAY_ID_TEXT_MAX];
-
-    assay_id_format(type, bytes, text);
-    return json_string_nocheck(text);
-}
-
-static json_t *hex_of(const uint8_t bytes[ASSAY_ID_SIZE])
-{
-    char hex[2 * ASSAY_ID_SIZE + 1];
-
-    return json_string_nocheck(
-        sodium_bin2hex(hex, sizeof(hex), bytes, ASSAY_ID_SIZE));
-}
-
 void fmt_doc_put_id(struct fmt_doc *doc, json_t *object, const char *key,
                     enum assay_id_type type, const uint8_t *bytes)
 {
@@ -163,21 +120,19 @@ void fmt_doc_put_id(struct fmt_doc *doc, json_t *object, const char *key,
 
 void fmt_doc_put_ids(struct fmt_doc *doc, json_t *object, const char *key)
 {
-    char key_hex[NAME_MAX_LEN];
-
-    hex_name(key, key_hex);
     fmt_doc_put(doc, object, key, json_array());
-    fmt_doc_put(doc, object, key_hex, json_array());
+    fmt_doc_put(doc, object, fmt_hex_key_of(key).text, json_array());
 }
 
 void fmt_doc_add_id(struct fmt_doc *doc, json_t *object, const char *key,
                     enum assay_id_type type, const uint8_t *bytes)
 {
-    char key_hex[NAME_MAX_LEN];
+    struct fmt_stream ids = fmt_stream_into(doc, json_object_get(object, key));
+    struct fmt_stream hashes =
+        fmt_stream_into(doc, json_object_get(object, fmt_hex_key_of(key).text));
 
-    hex_name(key, key_hex);
-    fmt_doc_add(doc, json_object_get(object, key), id_text(type, bytes));
-    fmt_doc_add(doc, json_object_get(object, key_hex), hex_of(bytes));
+    fmt_stream_id_text(&ids, nullptr, type, bytes);
+    fmt_stream_hash(&hashes, nullptr, bytes);
 }
 
 void fmt_doc_put_hash(struct fmt_doc *doc, json_t *object, const char *key,

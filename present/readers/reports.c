@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reports.h"
 
+#include "formats/text/json_dump.h"
 #include "protocol/text.h"
 #include "store/desk/reports.h"
 #include "store/handle.h"
@@ -192,20 +193,16 @@ static enum assay_err add_trace(struct store_ledger *ledger,
     fmt_doc_put_time(&doc, trace, "closed", now_s);
     fmt_doc_put_id(&doc, trace, "closed_by", ASSAY_ID_KEY,
                    by != NULL ? by->bytes : NULL);
-    char *text = doc.has_failed ? NULL : json_dumps(trace, JSON_COMPACT);
-    enum assay_err err = ASSAY_E_NOMEM;
+    fmt_json_add(trace, JSON_COMPACT, &line);
+    assay_buffer_add_byte(&line, '\n');
+    enum assay_err err =
+        doc.has_failed ? ASSAY_E_NOMEM : assay_buffer_err(&line);
 
-    if (text != NULL) {
-        assay_buffer_add(&line, assay_bytes_of(text));
-        assay_buffer_add(&line, assay_bytes_of("\n"));
-        err = assay_buffer_err(&line);
-    }
     if (err == ASSAY_OK) {
         err = store_reports_add_trace(ledger, team, &claim,
                                       assay_buffer_bytes(&line));
     }
     assay_buffer_clear(&line);
-    free(text);
     json_decref(trace);
     return err;
 }

@@ -7,6 +7,7 @@
 #include "download.h"
 #include "entries.h"
 #include "follow.h"
+#include "formats/text/json_dump.h"
 #include "imports.h"
 #include "inbox_call.h"
 #include "invitations.h"
@@ -269,12 +270,6 @@ static void explain(struct web_desk_call *call, enum assay_err err)
     }
 }
 
-static int add_text(const char *text, size_t len, void *body)
-{
-    assay_buffer_add(body, (struct assay_bytes){(const uint8_t *)text, len});
-    return 0;
-}
-
 enum assay_err web_desk_new(struct store_ledger *ledger,
                             const struct assay_key *node,
                             struct web_desk **desk_out)
@@ -385,10 +380,7 @@ static void answer_with(enum assay_err (*answer)(struct web_desk_call *),
         response->media_type = response->status == 200
                                    ? "application/json"
                                    : "application/problem+json";
-        if (json_dump_callback(call.out, add_text, &response->body,
-                               JSON_COMPACT) != 0) {
-            response->body.has_failed = true;
-        }
+        fmt_json_add(call.out, JSON_COMPACT, &response->body);
     }
     store_teams_clear(&call.counted);
     json_decref(call.in);

@@ -5,12 +5,11 @@
 #include "../html/messages.h"
 #include "../problem.h"
 #include "../query.h"
+#include "formats/text/json_dump.h"
 #include "present/readers/visit.h"
 #include "store/teams/counted.h"
 #include "store/teams/known_nodes.h"
 #include "workflow/partners/request.h"
-
-#include <stdlib.h>
 
 #define TEAM_FOLDER "team/"
 
@@ -40,18 +39,12 @@ static bool is_contact(const char *path, struct assay_bytes *id_out)
 
 static enum assay_err put_json(struct web_response *response, json_t *document)
 {
-    char *text = json_dumps(document, JSON_COMPACT | JSON_ENSURE_ASCII);
-
+    fmt_json_add(document, JSON_COMPACT | JSON_ENSURE_ASCII, &response->body);
     json_decref(document);
-    if (text == NULL) {
-        return ASSAY_E_NOMEM;
-    }
     response->status = 200;
     response->media_type = "application/json";
     response->exposure = WEB_DATA;
-    assay_buffer_add(&response->body, assay_bytes_of(text));
-    free(text);
-    return ASSAY_OK;
+    return assay_buffer_err(&response->body);
 }
 
 static enum assay_err find_team(const struct present_visit *visit,

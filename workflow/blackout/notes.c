@@ -5,6 +5,7 @@
  */
 #include "notes.h"
 
+#include "formats/text/json_dump.h"
 #include "formats/text/json_writer.h"
 #include "protocol/reading/ascii.h"
 #include "store/lists.h"
@@ -26,19 +27,12 @@ static bool has_type(const json_t *note, const char *type)
     return assay_ascii_is(fmt_doc_text(note, "type"), type);
 }
 
-static int add_bytes(const char *text, size_t len, void *out)
-{
-    assay_buffer_add(out, (struct assay_bytes){(const uint8_t *)text, len});
-    return 0;
-}
-
 /* Takes the note. */
 static void dump(const struct fmt_doc *doc, json_t *note,
                  struct assay_buffer *out)
 {
-    const int failed = json_dump_callback(note, add_bytes, out, JSON_COMPACT);
-
-    out->has_failed |= doc->has_failed || failed != 0;
+    fmt_json_add(note, JSON_COMPACT, out);
+    out->has_failed |= doc->has_failed;
     json_decref(note);
 }
 
