@@ -126,10 +126,10 @@ static enum assay_err end_pass(struct node_desk_talk *talk,
 static void go_on_arriving(struct node_desk_talk *talk,
                            const struct node_desk_world *world)
 {
-    if (may_open(talk)) {
+    if (may_open(talk) && talk->has_marks) {
         /* A reader's report is no part of a batch, and may have come late. */
         begin_pull(talk, world, ASSAY_DESK_DECISIONS);
-    } else if (!talk->has_trusted) {
+    } else if (!talk->has_trusted || may_open(talk)) {
         begin_pull(talk, world, ASSAY_DESK_TRUSTED);
     } else if (world->now_ms >= talk->pass_ms) {
         talk->pass_began_ms = world->now_ms;
@@ -170,6 +170,7 @@ static enum assay_err end_pull(struct node_desk_talk *talk,
     }
     if (talk->pull.list == ASSAY_DESK_TRUSTED) {
         talk->has_trusted = true;
+        talk->has_marks = may_open(talk);
         return ASSAY_OK;
     }
     memcpy(talk->merged, talk->pull.digest, ASSAY_HASH_SIZE);

@@ -48,6 +48,8 @@ struct node_desk_talk {
     uint64_t rest_ms; /* No list is begun before. */
 
     bool has_trusted;
+    bool
+        has_marks; /* That list was pulled again, once the records were here. */
     bool is_released;   /* The source has handed the desk over. */
     bool may_ask_again; /* It still gives all lists. */
     bool is_complete;   /* By the last check of its inventory. */

@@ -35,8 +35,8 @@ enum assay_err store_decisions_list(struct store_view *view,
                                     struct assay_buffer *piece);
 
 /* The same for what a desk takes along when it leaves this ledger: the omitted
- * teams, and for a desk at home the trusted ones as its partners. They are no
- * part of the digest. */
+ * teams, for a desk at home the trusted ones as its partners, and the marks of
+ * its imports. They are no part of the digest. */
 ASSAY_MUST_CHECK
 enum assay_err store_decisions_list_trusted(
     struct store_view *view, const struct assay_id *desk,

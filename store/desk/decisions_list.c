@@ -303,6 +303,30 @@ static enum assay_err add_omitted(const struct listing *listing)
     return assay_allow_not_found(err);
 }
 
+/* Those of erased checks are decisions. The others are off, which says that the
+ * next ledger only needs them for its own imports. */
+static enum assay_err add_marks(const struct listing *listing)
+{
+    struct store_mark_value mark;
+    struct store_decision decision = {
+        .sort = STORE_DECISION_MARK,
+        .id = listing->cursor->after,
+        .value = {(const uint8_t *)&mark, sizeof(mark)}};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_import_next_mark(listing->view, &decision.id, &mark)) ==
+               ASSAY_OK) {
+        bool is_own = false;
+
+        err = assay_allow_not_found(store_decision_find(
+            listing->view, listing->desk, &mark.record, &row, &is_own));
+        err = err == ASSAY_OK && is_own ? add(listing, &decision) : err;
+    }
+    return assay_allow_not_found(err);
+}
+
 /* The cursor's sort is the last tag that is done. */
 enum assay_err store_decisions_list_trusted(
     struct store_view *view, const struct assay_id *desk,
@@ -323,8 +347,10 @@ enum assay_err store_decisions_list_trusted(
         }
         *cursor = (struct store_decisions_cursor){.sort = (uint8_t)tag};
     }
-    cursor->is_done = true;
-    return ASSAY_OK;
+    const enum assay_err err = add_marks(&listing);
+
+    cursor->is_done = err == ASSAY_OK;
+    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
 }
 
 static void stamp_partners(struct store_view *view, const struct assay_id *desk,

@@ -142,6 +142,17 @@ static enum assay_err take_of_record(struct merging *merging,
     return err == ASSAY_E_NOT_FOUND ? let_wait(merging, theirs) : err;
 }
 
+/* It is not listed again, and needn't wait: it comes after its record. */
+static enum assay_err take_plain_mark(struct merging *merging,
+                                      const struct store_decision *theirs)
+{
+    const enum assay_err err =
+        carry_out(merging->batch, merging->desk, merging->sender, theirs);
+
+    merging->has_changed |= err == ASSAY_OK;
+    return assay_allow_not_found(err);
+}
+
 static enum assay_err take_partner(struct merging *merging,
                                    const struct store_decision *theirs)
 {
@@ -168,6 +179,9 @@ static enum assay_err take(struct merging *merging,
     if (theirs->sort == STORE_DECISION_REPORT) {
         return store_reports_take(store_batch_view(merging->batch)->ledger,
                                   merging->desk, &report);
+    }
+    if (theirs->sort == STORE_DECISION_MARK && !theirs->is_on) {
+        return take_plain_mark(merging, theirs);
     }
     return theirs->sort >= STORE_DECISION_PARTNER
                ? take_partner(merging, theirs)

@@ -95,3 +95,41 @@ enum assay_err store_import_find_mark(struct store_view *view,
     memcpy(value_out, value.data, value.len);
     return ASSAY_OK;
 }
+
+enum assay_err store_import_next_mark(struct store_view *view,
+                                      struct assay_id *key,
+                                      struct store_mark_value *value_out)
+{
+    struct assay_bytes found;
+    struct assay_bytes value;
+    const enum assay_err err = store_local_next(
+        view, STORE_LOCAL_IMPORTED,
+        (struct assay_bytes){key->hash, STORE_MARK_KEY_SIZE + 1}, &found,
+        &value);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (found.len != STORE_MARK_KEY_SIZE || value.len != sizeof(*value_out) ||
+        memcmp(found.data, key->hash, found.len) <= 0) {
+        return ASSAY_E_CORRUPT;
+    }
+    memcpy(key->hash, found.data, found.len);
+    memcpy(value_out, value.data, value.len);
+    return ASSAY_OK;
+}
+
+enum assay_err
+store_import_find_origin(struct store_view *view,
+                         const uint8_t origin[STORE_MARK_ORIGIN_SIZE])
+{
+    struct assay_id key = {};
+    struct store_mark_value mark;
+    enum assay_err err;
+
+    do {
+        err = store_import_next_mark(view, &key, &mark);
+    } while (err == ASSAY_OK &&
+             memcmp(mark.origin, origin, sizeof(mark.origin)) != 0);
+    return err;
+}
