@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "signed_article.h"
 
+#include "formats/feeds/listing.h"
 #include "formats/tables/detect_format.h"
 #include "formats/url/compare.h"
+#include "formats/warc/http_exchange.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
 #include "protocol/record/earlier.h"
 #include "protocol/rules/article.h"
 #include "store/captures/captures.h"
 #include "store/handle.h"
+#include "store/refs.h"
 
 static bool find(struct store_view *view, const struct assay_id *id,
                  enum assay_kind kind, struct store_row *row_out)
@@ -79,6 +83,7 @@ struct workflow_article workflow_article_in(struct store_view *view,
         article.copy.url.len > 0) {
         article.url = article.copy.url;
         article.has_copy = true;
+        article.copy_id = row.record.id;
         article.source_lsn = cited.lsn;
     }
     return article;
@@ -138,6 +143,84 @@ bool workflow_article_read(struct store_view *view,
                        label.len > 0 ? assay_charset_find(label) : NULL);
     store_captures_release(page);
     return table->err == ASSAY_OK;
+}
+
+struct workflow_age workflow_age_of_head(struct assay_bytes head,
+                                         uint64_t fetched_s)
+{
+    uint64_t age_s = 0;
+
+    if (!fmt_http_number(fmt_http_field(head, "age"), &age_s)) {
+        age_s = 0;
+    }
+    return (struct workflow_age){
+        .modified_s = fmt_listing_time(fmt_http_field(head, "last-modified")),
+        .sent_s = age_s < fetched_s ? fetched_s - age_s : 0};
+}
+
+struct workflow_age workflow_age_of_warc(struct store_view *view,
+                                         const struct assay_capture *warc)
+{
+    struct workflow_age age = {};
+    struct assay_bytes file;
+    uint64_t len = 0;
+
+    if (store_captures_read(store_view_ledger(view), warc->sha256, &file) !=
+        ASSAY_OK) {
+        return age;
+    }
+    for (struct assay_bytes rest = file; rest.len > 0;) {
+        const struct assay_bytes fields = {rest.data, fmt_http_head_len(rest)};
+
+        rest = assay_ascii_slice(rest, fields.len, rest.len);
+        if (!fmt_http_number(fmt_http_field(fields, "content-length"), &len)) {
+            break;
+        }
+        if (fmt_http_is(fmt_http_field(fields, "warc-type"), "response")) {
+            age = workflow_age_of_head(
+                assay_ascii_slice(rest, 0, fmt_http_head_len(rest)),
+                warc->captured_at_s);
+        }
+        rest = assay_ascii_slice(rest, len + strlen("\r\n\r\n"), rest.len);
+    }
+    store_captures_release(file);
+    return age;
+}
+
+struct workflow_age workflow_age_of_copy(struct store_view *view,
+                                         const struct workflow_article *article,
+                                         uint64_t stated_s)
+{
+    struct workflow_age age = {};
+    struct assay_capture part;
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    while (age.sent_s == 0 &&
+           store_refs_next(view, &article->copy_id, ASSAY_KIND_CAPTURE, &cursor,
+                           &row) == ASSAY_OK) {
+        if (row.record.body.data != nullptr &&
+            assay_capture_read(row.record.body, &part, nullptr) == ASSAY_OK) {
+            age = workflow_age_of_warc(view, &part);
+        }
+    }
+    age.stated_s = stated_s;
+    return age;
+}
+
+bool workflow_age_is_older(struct workflow_age a, struct workflow_age b)
+{
+    const uint64_t pairs[][2] = {{a.stated_s, b.stated_s},
+                                 {a.modified_s, b.modified_s},
+                                 {a.sent_s, b.sent_s}};
+
+    for (size_t i = 0; i < sizeof(pairs) / sizeof(*pairs); i++) {
+        if (pairs[i][0] != 0 && pairs[i][1] != 0 &&
+            pairs[i][0] != pairs[i][1]) {
+            return pairs[i][0] < pairs[i][1];
+        }
+    }
+    return false;
 }
 
 bool workflow_article_has_dropped(const struct store_item *item)

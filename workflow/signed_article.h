@@ -32,6 +32,7 @@ struct workflow_article {
     struct assay_bytes url; /* None if the verdict has no page. */
     bool has_copy;
     struct assay_capture copy;
+    struct assay_id copy_id;
     uint64_t source_lsn; /* Of the source with the copy; or 0. */
 };
 
@@ -58,6 +59,28 @@ bool workflow_article_step_back(struct store_view *view,
 bool workflow_article_read(struct store_view *view,
                            const struct workflow_article *article,
                            struct fmt_table *table);
+
+/* What tells the age of a copy. The times are 0 where they are not known. */
+struct workflow_age {
+    uint64_t stated_s;   /* The time of modification in the page itself, */
+    uint64_t modified_s; /* and in the server's answer. */
+    uint64_t sent_s;     /* When it left the server, perhaps for a cache. */
+};
+
+struct workflow_age workflow_age_of_head(struct assay_bytes head,
+                                         uint64_t fetched_s);
+
+/* By the last answer in a saved WARC file. */
+struct workflow_age workflow_age_of_warc(struct store_view *view,
+                                         const struct assay_capture *warc);
+
+/* By the answer that was saved with an article's copy. */
+struct workflow_age workflow_age_of_copy(struct store_view *view,
+                                         const struct workflow_article *article,
+                                         uint64_t stated_s);
+
+/* The first time that both have, and in which they differ, decides. */
+bool workflow_age_is_older(struct workflow_age a, struct workflow_age b);
 
 /* Whether a record was retracted for one of the reasons above. */
 bool workflow_article_has_dropped(const struct store_item *item);

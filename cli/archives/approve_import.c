@@ -42,12 +42,12 @@ static enum assay_err name_gone(const struct cli_context *context,
     fmt_id_short(assay_id_type_of_kind(article->kind), article->check.hash, 0,
                  id);
     if (article->url.len > 0) {
-        cli_note("Warning: the article %.*s is gone from the website, but this "
-                 "import would publish its check. To withdraw the check first:",
+        cli_note("The article %.*s is gone from the website, so its check is "
+                 "left out. To withdraw it:",
                  (int)article->url.len, (const char *)article->url.data);
     } else {
-        cli_note("Warning: the source of %s has withdrawn that check, but this "
-                 "import would publish it. To withdraw the check first:",
+        cli_note("The source of %s has withdrawn that check, so it is left "
+                 "out. To withdraw it here, too:",
                  id);
     }
     cli_shell_begin(&command, context->ledger_option);

@@ -46,6 +46,7 @@ static enum cli_exit read_options(struct cli_import *import,
 
     import->inputs.name = strcmp(first, "-") == 0 ? "standard input" : first;
     import->job->is_forced = cli_args_has(args, "force");
+    import->job->says_yes = cli_args_has(args, "yes");
     if (encoding != NULL) {
         import->inputs.charset = assay_charset_find(assay_bytes_of(encoding));
     }
@@ -238,7 +239,6 @@ static enum cli_exit perform(struct cli_import *import,
 
     if (!import->context->json && !cli_args_has(args, "quiet") &&
         cli_confirm_asks(args)) {
-        import->job->confirms_sheets = true;
         code = cli_questions_ask(import);
     }
     if (code == CLI_DONE) {
@@ -330,8 +330,10 @@ enum cli_exit cli_import_checks(struct cli_context *context,
         cli_restored_wait(context);
         code = is_dry ? rehearse(&import) : perform(&import, args);
     }
+    enum cli_exit of_inbox = CLI_DONE;
+
     if (code == CLI_DONE && !is_dry) {
-        cli_waiting_changes_save(&import, args);
+        of_inbox = cli_waiting_changes_save(&import, args);
         cli_inputs_settle(&import.inputs, 1U << IMPORT_ROW_STATUS_NEW |
                                               1U << IMPORT_ROW_STATUS_CHANGED |
                                               1U << IMPORT_ROW_STATUS_SKIPPED);
@@ -340,5 +342,5 @@ enum cli_exit cli_import_checks(struct cli_context *context,
         code = tell(&import, args);
     }
     cli_import_clear(&import);
-    return code;
+    return of_inbox != CLI_DONE ? of_inbox : code;
 }

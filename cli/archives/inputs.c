@@ -347,6 +347,11 @@ enum cli_exit cli_inputs_add_site(struct cli_inputs *inputs)
             inputs->charset = website_file_charset(inputs->site);
         }
         cli_inputs_add(inputs, url, bytes, url);
+        for (size_t i = 0; i < inputs->list.len / sizeof(struct import_input);
+             i++) {
+            inputs->job->inputs[i].is_old_copy =
+                website_file_is_old(inputs->site);
+        }
         return CLI_DONE;
     }
     enum assay_err err = website_brief_status(inputs->site, &status);

@@ -183,6 +183,15 @@ static void add_question(struct assay_buffer *text, struct import_job *job,
     if (is_new && is_group) {
         add_rows(text, job, question);
     }
+    for (const struct import_asked *row = question->rows; row != nullptr;
+         row = is_group ? row->next : nullptr) {
+        if (row->standing == IMPORT_STANDING_IMPLIED) {
+            add_line(text, "answer",
+                     is_group ? assay_bytes_of(import_asked_key(job, row))
+                              : key,
+                     assay_bytes_of(import_answer_name(row->answer)));
+        }
+    }
 }
 
 static bool has_answer(const struct import_job *job, struct assay_bytes key)
@@ -294,8 +303,6 @@ static enum cli_exit follow_text(struct cli_map_file *file,
     }
     rest = assay_bytes_of(text);
     const bool lacks_mark = assay_ascii_find(rest, 0, FIRST_MARK) == rest.len;
-    map->is_from_0_2_0 =
-        !lacks_mark && assay_ascii_find(rest, 0, MARK) == rest.len;
     map->is_from_before = lacks_mark && (map->columns.entries != NULL ||
                                          map->words.entries != NULL);
     if (lacks_mark && !map->is_from_before) {

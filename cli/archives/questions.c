@@ -140,8 +140,11 @@ static const char *const file_texts[IMPORT_DOUBT_COUNT] = {
          "its verdict marked as withdrawn. To keep both from readers, see "
          "\"assay help takedown\"."),
     [IMPORT_DOUBT_UNDONE] =
-        ("These rows were imported before, and a colleague of the importer "
-         "has taken that import back. Sign them again?"),
+        ("These rows were imported before, and that import was taken back. "
+         "Sign them again?"),
+    [IMPORT_DOUBT_OLDER] =
+        ("The server's answer shows this file to be older than the last one, "
+         "as a cache's copy would be. Is this what the file says today?"),
     [IMPORT_DOUBT_RESTORED] =
         ("These checks were withdrawn because their rows said so, and the rows "
          "no longer do. Publish them again?"),
@@ -547,8 +550,7 @@ static void put_unseen(struct cli_term *term, struct import_job *job,
 {
     const struct import_asked *row = question->rows;
 
-    while (row != NULL && row->standing != IMPORT_STANDING_CODELESS &&
-           row->standing != IMPORT_STANDING_OLD_MAP) {
+    while (row != NULL && row->standing != IMPORT_STANDING_CODELESS) {
         row = row->next;
     }
     if (row == NULL) {
@@ -556,28 +558,18 @@ static void put_unseen(struct cli_term *term, struct import_job *job,
     }
     const char *answer = import_answer_name(row->answer);
     put_question(term, job, row, false);
-    if (row->standing == IMPORT_STANDING_CODELESS) {
-        cli_putf(term, CLI_PLAIN,
-                 "Your answer \"%s\" has no code, so it covers these rows too. "
-                 "To be asked, remove it. To keep it without this note, use:",
-                 answer);
-        cli_end(term);
-        cli_putf(term, CLI_BOLD, "--answer \"%s " IMPORT_ALWAYS "=%s\"",
-                 import_doubt_name(question->doubt), answer);
-        cli_end(term);
-        return;
-    }
-    cli_put(term, CLI_PLAIN,
-            "Your map is older than this question, so the answer is taken to "
-            "be import.");
+    cli_putf(term, CLI_PLAIN,
+             "Your answer \"%s\" has no code, so it covers these rows too. "
+             "To be asked, remove it. To keep it without this note, use:",
+             answer);
     cli_end(term);
-    if (!import_question_is_open(question)) {
-        put_answers(term, job, question, true);
-    }
+    cli_putf(term, CLI_BOLD, "--answer \"%s " IMPORT_ALWAYS "=%s\"",
+             import_doubt_name(question->doubt), answer);
+    cli_end(term);
 }
 
-const char *cli_question_columns(struct import_job *job,
-                                 const struct import_question *question)
+static const char *say_columns(struct import_job *job,
+                               const struct import_question *question)
 {
     const char *claims =
         fmt_table_say(&job->table, "the column \"%s\" holds what was claimed",
@@ -596,10 +588,10 @@ const char *cli_question_text(struct import_job *job,
 
     if (question->doubt == IMPORT_DOUBT_SHEET) {
         return fmt_table_say(&job->table,
-                             "Is it right that %s? " CLI_SHEET_WARNING
-                             ": if the column has your own finding, the rating "
-                             "would call it false.",
-                             cli_question_columns(job, question));
+                             "Is it right that %s? Assay can't tell findings "
+                             "from rumours: if the column has your own "
+                             "finding, the rating would call it false.",
+                             say_columns(job, question));
     }
     const char *special =
         (job->is_site ? website_texts : file_texts)[question->doubt];

@@ -7,13 +7,6 @@
 
 #include "import_run.h"
 
-#define CLI_SHEET_WARNING "Assay can't tell findings from rumours"
-
-/* What a question about a sheet wants confirmed, as a clause. The table keeps
- * it. */
-const char *cli_question_columns(struct import_job *job,
-                                 const struct import_question *question);
-
 /* The question as a sentence or two, which the table keeps. */
 const char *cli_question_text(struct import_job *job,
                               const struct import_question *question);

@@ -16,6 +16,7 @@
 #include "workflow/import/last_signed.h"
 #include "workflow/import/reasons.h"
 #include "workflow/import/removed_checks.h"
+#include "workflow/import/sheets.h"
 #include "workflow/import/withdrawals.h"
 #include "workflow/signed_article.h"
 
@@ -528,6 +529,9 @@ void cli_signing_remember(struct import_job *job,
     import_last_signed_mark_upgrade(job, &marker);
     for (size_t i = 0; i < job->table.row_count; i++) {
         signing.entry = &job->entries[i];
+        if (i == 0 || job->table.rows[i].file != job->table.rows[i - 1].file) {
+            import_sheets_mark(job, signing.entry, &marker);
+        }
         if (!import_entry_is_written(signing.entry)) {
             import_last_signed_mark(job, signing.entry, NULL, &marker);
             import_removed_mark_trail(job, signing.entry, &marker);

@@ -283,31 +283,6 @@ static void put_owners(struct printer *printer, size_t written)
     }
 }
 
-static void put_unconfirmed(struct printer *printer)
-{
-    struct import_job *job = printer->job;
-    struct cli_term *term = &printer->term;
-
-    for (size_t i = 0; i < job->question_count; i++) {
-        const struct import_question *question = &job->questions[i];
-
-        if (question->standing != IMPORT_STANDING_UNASKED ||
-            question->count == 0) {
-            continue;
-        }
-        cli_put(term, CLI_WARN, "Nobody has confirmed that ");
-        cli_put_text(term, CLI_WARN,
-                     assay_bytes_of(cli_question_columns(job, question)),
-                     CLI_LINE);
-        cli_putf(term, CLI_PLAIN, " (%zu row%s). " CLI_SHEET_WARNING ".",
-                 question->count, question->count == 1 ? "" : "s");
-        cli_end(term);
-        cli_putf(term, CLI_PLAIN, "To confirm it: --answer \"%s=import\"",
-                 question->key);
-        cli_end(term);
-    }
-}
-
 static void put_next_steps(const struct cli_import *import, size_t written,
                            bool is_dry)
 {
@@ -367,7 +342,6 @@ void cli_summary_print(const struct cli_import *import, bool is_dry)
     put_owners(&printer,
                written -
                    import_job_count(import->job, IMPORT_DIFFERENCE_WITHDRAWN));
-    put_unconfirmed(&printer);
     cli_term_close(&printer.term);
     put_next_steps(import, written, is_dry);
 }

@@ -289,38 +289,21 @@ static json_t *question_of(struct fmt_doc *doc, struct import_job *job,
     return object;
 }
 
-static json_t *unconfirmed_of(struct fmt_doc *doc,
-                              const struct import_question *question)
-{
-    json_t *object = fmt_doc_object(doc);
-
-    fmt_doc_put_word(doc, object, "key", question->key);
-    fmt_doc_put_word(doc, object, "claim_column", question->subject);
-    fmt_doc_put_word(doc, object, "speaker_column", question->speaker_column);
-    fmt_doc_put_number(doc, object, "count", question->count);
-    return object;
-}
-
 static void put_questions(struct fmt_doc *doc, json_t *top,
                           struct import_job *job)
 {
     json_t *asked = fmt_doc_list(doc);
-    json_t *unconfirmed = fmt_doc_list(doc);
 
     for (size_t i = 0; i < job->question_count; i++) {
         const struct import_question *question = &job->questions[i];
 
-        if (question->count == 0) {
-            continue;
-        }
-        if (question->standing == IMPORT_STANDING_UNASKED) {
-            fmt_doc_add(doc, unconfirmed, unconfirmed_of(doc, question));
-        } else {
+        if (question->count > 0 &&
+            question->standing != IMPORT_STANDING_IMPLIED) {
             fmt_doc_add(doc, asked, question_of(doc, job, question));
         }
     }
     fmt_doc_put(doc, top, "questions", asked);
-    fmt_doc_put(doc, top, "unconfirmed", unconfirmed);
+    fmt_doc_put(doc, top, "unconfirmed", fmt_doc_list(doc));
 }
 
 static json_t *files_of(struct fmt_doc *doc, struct import_job *job)

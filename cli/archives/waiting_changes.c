@@ -123,8 +123,8 @@ static bool save(const struct cli_import *import, const struct cli_args *args,
     return is_saved;
 }
 
-void cli_waiting_changes_save(const struct cli_import *import,
-                              const struct cli_args *args)
+enum cli_exit cli_waiting_changes_save(const struct cli_import *import,
+                                       const struct cli_args *args)
 {
     bool is_saved = true;
 
@@ -132,7 +132,9 @@ void cli_waiting_changes_save(const struct cli_import *import,
         is_saved = save(import, args, i);
     }
     if (!is_saved) {
-        cli_note("The inbox could not be told what this import leaves waiting. "
-                 "Check that the ledger's folder can be written.");
+        cli_report("the inbox could not be told what this import leaves "
+                   "waiting. Check that the disk has space and that the "
+                   "ledger's folder can be written. Then import again.");
     }
+    return is_saved ? CLI_DONE : CLI_ENVIRONMENT;
 }

@@ -7,9 +7,8 @@
 
 #include "import_run.h"
 
-/* After an import that is no dry run. A failure is only noted: the questions
- * are printed anyway. */
-void cli_waiting_changes_save(const struct cli_import *import,
-                              const struct cli_args *args);
+/* After an import that is no dry run. Reports a failure. */
+enum cli_exit cli_waiting_changes_save(const struct cli_import *import,
+                                       const struct cli_args *args);
 
 #endif

@@ -231,7 +231,8 @@ static const struct cli_option options[] = {
     {"force", NULL, "also import what was withdrawn or corrected here", false,
      false},
     {"quiet", NULL, "print only what needs attention, for cron", false, false},
-    {"yes", NULL, "don't ask on a terminal", false, false},
+    {"yes", NULL, "confirm a new sheet, and don't ask on a terminal", false,
+     false},
     {0},
 };
 

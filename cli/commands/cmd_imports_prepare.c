@@ -85,8 +85,6 @@ static enum cli_exit read_inputs(struct cli_import *import,
     enum cli_exit code = read_map(import, json_object_get(request, "map"));
 
     import->job->is_forced = json_is_true(json_object_get(request, "force"));
-    import->job->confirms_sheets =
-        json_is_true(json_object_get(request, "confirm"));
     if (code == CLI_DONE && url == NULL) {
         code = read_files(import, json_object_get(request, "files"));
     } else if (code == CLI_DONE) {

@@ -34,7 +34,6 @@ struct fmt_map {
     bool has_failed;
     size_t column_lines;
     bool is_from_before; /* A person kept it before imports asked questions. */
-    bool is_from_0_2_0;  /* That version asked about fewer rows. */
     bool is_own;
     enum fmt_date_order dates;
 };

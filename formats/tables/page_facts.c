@@ -25,6 +25,7 @@ enum fact {
     WEB_PAGE_DATE,
     OTHER_DATE,
     MODIFIED,
+    MODIFIED_ITEM,
     FACT_COUNT
 };
 
@@ -56,6 +57,10 @@ struct reader {
     const char *time; /* Of the time elements that say "published". */
     bool has_several_times;
     bool has_password;
+    size_t aside_depth; /* Of elements around what is not the article. */
+    size_t article_depth;
+    size_t own_depth; /* Of the first article that has an h1; or 0. */
+    bool is_own_over;
     struct assay_buffer value;
 };
 
@@ -159,6 +164,50 @@ static const char *list_headlines(struct reader *reader)
     return fmt_table_keep(reader->table, assay_buffer_bytes(&reader->value));
 }
 
+static void follow_nesting(struct reader *reader,
+                           const struct assay_html_token *tag)
+{
+    const struct assay_bytes name = tag->data;
+    size_t *depth = assay_ascii_is(name, "article") ? &reader->article_depth
+                    : assay_ascii_is(name, "aside") ||
+                            assay_ascii_is(name, "nav") ||
+                            assay_ascii_is(name, "footer")
+                        ? &reader->aside_depth
+                        : nullptr;
+
+    if (depth != nullptr && tag->type == ASSAY_HTML_START_TAG) {
+        ++*depth;
+    } else if (depth != nullptr && tag->type == ASSAY_HTML_END_TAG) {
+        *depth -= *depth > 0;
+    }
+    reader->is_own_over |= reader->article_depth < reader->own_depth;
+    if (reader->own_depth == 0 && tag->type == ASSAY_HTML_START_TAG &&
+        assay_ascii_is(name, "h1")) {
+        reader->own_depth = reader->article_depth;
+        reader->has_password &= reader->own_depth == 0;
+    }
+}
+
+/* Lists of other posts show their dates and their forms for a password, too. */
+static void read_own_tag(struct reader *reader,
+                         const struct assay_html_token *tag)
+{
+    struct assay_buffer *value = &reader->value;
+
+    if (reader->aside_depth > 0 || reader->is_own_over ||
+        (reader->own_depth > 0 && reader->article_depth > reader->own_depth)) {
+        return;
+    }
+    if (has_word(tag, "itemprop", "datemodified", value)) {
+        note_attribute(reader, MODIFIED_ITEM, tag, "content");
+        note_attribute(reader, MODIFIED_ITEM, tag, "datetime");
+    }
+    reader->has_password |=
+        has_word(tag, "name", "post_password", value) ||
+        has_word(tag, "class", "post-password-form", value) ||
+        has_word(tag, "action", "action=postpass", value);
+}
+
 static void read_tags(struct reader *reader, struct assay_bytes page)
 {
     struct assay_html_tokenizer tokenizer = {.source = page};
@@ -167,9 +216,11 @@ static void read_tags(struct reader *reader, struct assay_bytes page)
     while (fmt_microdata_token(&tokenizer, &token)) {
         const struct assay_bytes name = token.data;
 
+        follow_nesting(reader, &token);
         if (token.type != ASSAY_HTML_START_TAG) {
             continue;
         }
+        read_own_tag(reader, &token);
         if (assay_ascii_is(name, "meta")) {
             read_meta(reader, &token);
         } else if (assay_ascii_is(name, "link") &&
@@ -183,14 +234,6 @@ static void read_tags(struct reader *reader, struct assay_bytes page)
             read_heading(reader, tokenizer);
         } else if (assay_ascii_is(name, "time")) {
             read_time(reader, &token);
-        } else if (assay_ascii_is(name, "input")) {
-            reader->has_password |=
-                has_word(&token, "name", "post_password", &reader->value);
-        } else if (assay_ascii_is(name, "form")) {
-            reader->has_password |=
-                has_word(&token, "class", "post-password-form",
-                         &reader->value) ||
-                has_word(&token, "action", "action=postpass", &reader->value);
         } else if (assay_ascii_is(name, "title") &&
                    assay_html_next(&tokenizer, &token) &&
                    token.type == ASSAY_HTML_TEXT) {
@@ -337,8 +380,8 @@ struct fmt_page_facts fmt_page_facts(struct fmt_table *table,
         .headlines = list_headlines(&reader),
         .description = best(&reader, SHARED_DESCRIPTION, DESCRIPTION),
         .published = best(&reader, ARTICLE_DATE, OTHER_DATE),
-        .modified_s =
-            fmt_listing_time(assay_bytes_of(best(&reader, MODIFIED, MODIFIED))),
+        .modified_s = fmt_listing_time(
+            assay_bytes_of(best(&reader, MODIFIED, MODIFIED_ITEM))),
         .has_password = reader.has_password,
         .language = best(&reader, LANGUAGE, LANGUAGE)};
     fmt_table_fail(table, assay_buffer_err(&reader.value));

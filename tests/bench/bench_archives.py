@@ -53,13 +53,13 @@ def main(program, checks):
     write_sheet("harbor", checks)
     write_sheet("hill", checks)
     found(program, "a")
-    measure("dry run", "a", "import", "harbor.csv", "--dry-run")
-    first = measure("import CSV", "a", "import", "harbor.csv").split()[-1]
+    measure("dry run", "a", "import", "--yes", "harbor.csv", "--dry-run")
+    first = measure("import CSV", "a", "import", "--yes", "harbor.csv").split()[-1]
     measure("import it again", "a", "import", "harbor.csv")
     measure("export CSV", "a", "export", "--csv", "-o", "out.csv")
     measure("export a DataFeed", "a", "export", "--feed=Harbor", "-o", "feed")
     measure("import another desk's, and look for matches", "a", "import",
-            "hill.csv")
+            "hill.csv", "--yes")
     measure("take an import back", "a", "retract", first, "--reason", "Test.")
     found(program, "b", "--signoffs", "1")
     assay(program, "b", "key", "new", "--name", "ben", "--no-passphrase")

@@ -31,7 +31,7 @@ const ledger = newLedger("terminal");
 ledger.run("key", "new", "--name=ann", "--no-passphrase");
 ledger.run("team", "found", "--name=Harbor", "--as=ann", "--no-passphrase");
 const terminal = await seconds(() =>
-  ledger.run("import", file, "--own", "--quiet"));
+  ledger.run("import", "--yes", file, "--own", "--quiet"));
 
 const [browser, desk] = await Promise.all([launch(), startDesk("Harbor Desk")]);
 const ann = await Person.arrive(browser, "Ann Lee");

@@ -25,7 +25,8 @@ def cost(program, ledger):
         return sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
 
     before = used()
-    subprocess.run([program, "--ledger", ledger, "import", "harbor.csv", "--quiet"], check=True)
+    subprocess.run([program, "--ledger", ledger, "import", "--yes", "harbor.csv", "--quiet"],
+                   check=True)
     return used() - before
 
 

@@ -51,7 +51,7 @@ def compare(desk, site, folder):
     source, expected = (re.sub(own, rf"\g<1>{here}", text) for text in texts)
     site.routes["/" + folder.name] = page("The ferry is free.", source, "")
     site.routes[f"/{folder.name}.txt"] = f"{site.url}/{folder.name}\n"
-    report = json.loads(desk.attempt("--json", "import", f"{site.url}/{folder.name}.txt",
+    report = json.loads(desk.attempt("--json", "import", "--yes", f"{site.url}/{folder.name}.txt",
                                      "--own", "--allow-private", "--dry-run").stdout)
     return ({key(link["url"]) for check in report["checks"] for link in check["links"]},
             {url for url in links_in(expected) if not url.startswith(here)})

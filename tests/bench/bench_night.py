@@ -131,7 +131,7 @@ class Night:
                  f"topic{chance.randrange(12)}", "en"] for row in range(count))
         self.run("key", "new", "--name", desk, "--no-passphrase")
         self.run("--as", desk, "team", "found", "--hold=no", "--name", desk, "--no-passphrase")
-        return seconds_of(self.run, "--as", desk, "import", sheet, "--own")
+        return seconds_of(self.run, "--as", desk, "import", "--yes", sheet, "--own")
 
     def fill(self, count):
         self.run("init")

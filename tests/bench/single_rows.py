@@ -64,7 +64,7 @@ def plan_all(options, assay):
             for number, (text, title) in enumerate(single_rows(path), 1):
                 if options.even and number % 2:
                     continue
-                plan = json.loads(assay("import", "-", "--dry-run", "--json", *words,
+                plan = json.loads(assay("import", "--yes", "-", "--dry-run", "--json", *words,
                                         input=text).stdout or "{}")
                 outcome = ("signed" if plan.get("new") else
                            "asked" if plan.get("waiting") else "refused")

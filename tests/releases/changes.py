@@ -20,4 +20,4 @@ def import_fares(desk, rating, *options, code=0):
     site.routes["/fares.csv"] = 200, {"Content-Type": "text/csv"}, sheet([row(1, Rating=rating)])
     env = {**(desk.env or os.environ), "ASSAY_PROXY": site.url, "no_proxy": ""}
     return desk.json("import", "http://harbor.example/fares.csv", "--own", "--publish",
-                     "--allow-private", *options, env=env, code=code)
+                     "--allow-private", "--yes", *options, env=env, code=code)

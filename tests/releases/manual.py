@@ -24,6 +24,9 @@ from driver import check, guide, json_form, main, new_desk, new_ledger, same, un
 # page, and what the changelog's upgrade step makes of them.
 CHANGED = {"corrections": [("assay retract verdict1... --reason",
                             "assay retract verdict1... --go-back --reason")],
+           "importing": [("--dry-run\n", "--dry-run --yes\n"),
+                         ("import hill-desk.csv", "import hill-desk.csv --yes"),
+                         ("sheet.map --quiet", "sheet.map --quiet --yes")],
            "private": [("--capture chat.txt", "--capture chat.txt --publish"),
                        ("--capture letter.txt", "--capture letter.txt --whole --publish")],
            "threads": [("--capture chat.txt", "--capture chat.txt --publish")],

@@ -35,7 +35,7 @@ def a_sheet_is_known_again_and_its_erased_source_stays_out(folder, _):
     for source in scene.sources:
         desk.run("erase", source, "--reason", "Court order.")
     rows[0]["Claim"] = "Boats cost nothing."
-    report = desk.json("import", "-", stdin=sheet(rows))
+    report = desk.json("import", "--yes", "-", stdin=sheet(rows))
     same([report[fate] for fate in ("new", "changed", "unchanged")], [0, 1, 1])
     same(words_at(desk, {row(1)["Sources"], "harbor.example/9"}), set())
 

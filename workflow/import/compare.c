@@ -190,8 +190,8 @@ static unsigned incidental(const struct import_job *job,
                       (entry->change->copy == NULL ? IMPORT_LANG : 0);
 
     if (!entry->change->is_strict) {
-        fields |= IMPORT_LISTS | IMPORT_CLAIM_LANG | IMPORT_DESK |
-                  (added & IMPORT_WORDING);
+        fields |= IMPORT_CLAIM_LANG | IMPORT_DESK |
+                  (job->is_site ? IMPORT_LISTS | (added & IMPORT_WORDING) : 0);
     }
     return fields;
 }
@@ -230,15 +230,12 @@ static bool rates_new_text(const struct import_job *job,
 
 /* For a row that has nothing to sign. */
 static void leave(struct import_job *job, struct import_entry *entry,
-                  unsigned taken, bool has_layout)
+                  bool has_layout)
 {
     const unsigned old = entry->change->old & ~incidental(job, entry);
     const char *remark = NULL;
 
-    if ((taken & (IMPORT_WORDING | IMPORT_LISTS)) != 0) {
-        remark = "The check is here, but its claim has fewer details. Add "
-                 "them with assay edit, or import this row alone with --force.";
-    } else if (has_layout) {
+    if (has_layout) {
         remark = "The check is here with the same words, but not with this "
                  "headline or format. To change that, use --force.";
     } else if (old != 0 && !job->is_site && !entry->known->is_reworded) {
@@ -405,12 +402,12 @@ void import_compare_keep_out(struct import_job *job, struct import_entry *entry)
     import_entry_decide(
         entry, IMPORT_ROW_STATUS_KEPT_OUT,
         "The check was withdrawn, erased or corrected here, so this "
-        "version stays out. To import it anyway, with any words that "
-        "were blacked out, add --force.");
+        "version stays out. To import it anyway, unless it was erased, add "
+        "--force.");
     entry->has_left_out = !job->is_site && entry->known == NULL &&
                           entry->pair != NULL && entry->pair->removal == 0 &&
                           !import_known_is_erased(job, entry) &&
-                          import_age_of(job, entry, 0) < IMPORT_AGE_BEHIND;
+                          !import_age_is_version(job, entry);
 }
 
 /* A report's claim may have got its new speaker or day from another check's
@@ -425,6 +422,26 @@ static bool shares_imported_wording(struct import_job *job,
                                                       &job->held.claim_id,
                                                       &wording)) &&
            import_known_is_imported(job, &wording);
+}
+
+unsigned import_compare_additions(const struct import_job *job,
+                                  const struct import_entry *entry)
+{
+    const struct fmt_check *held = &job->held.check;
+    const unsigned changed = entry->change->changed & ~incidental(job, entry);
+    unsigned added = changed & IMPORT_WORDING & ~stated_by_held(job);
+
+    if ((changed & ~(added | IMPORT_LISTS)) != 0) {
+        return 0;
+    }
+    if (import_list_has_more(&entry->check.topics, &held->topics, false)) {
+        added |= changed & IMPORT_TOPICS;
+    }
+    if (import_list_has_more(&entry->check.appearances, &held->appearances,
+                             true)) {
+        added |= changed & IMPORT_PLACES;
+    }
+    return added;
 }
 
 void import_compare_begin(struct import_job *job, struct import_entry *entry)
@@ -485,7 +502,7 @@ void import_compare_decide(struct import_job *job, struct import_entry *entry)
     }
     entry->difference.kind = kind_of(entry, &news);
     if (entry->difference.kind == IMPORT_DIFFERENCE_NEW) {
-        leave(job, entry, news.taken, news.has_layout);
+        leave(job, entry, news.has_layout);
     } else if (!stop(job, entry, &news)) {
         replace(job, entry, &news);
     }

@@ -16,6 +16,11 @@ void import_compare_keep_out(struct import_job *job,
 /* Finds the version that a paired row would replace, and what has changed. */
 void import_compare_begin(struct import_job *job, struct import_entry *entry);
 
+/* The details that the row adds to the claim in job->held, if it changes
+ * nothing else. */
+unsigned import_compare_additions(const struct import_job *job,
+                                  const struct import_entry *entry);
+
 /* Once conflicts are settled: gives the row its status, and the whole check as
  * it would be signed. */
 void import_compare_decide(struct import_job *job, struct import_entry *entry);

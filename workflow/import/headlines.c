@@ -452,37 +452,26 @@ void import_headlines_doubt(struct import_job *job,
                                          2 * tally.doubtful > tally.rated);
     struct fmt_dictionary answers =
         import_row_answers(job, IMPORT_DOUBT_HEADLINES);
-    uint64_t former_sum = 0;
 
-    group.pasts =
-        fmt_table_alloc(&job->table, rows->count, sizeof(*group.pasts));
     for (size_t i = 0; i < rows->count && import_job_goes_on(job); i++) {
         struct import_entry *entry = rows->entries[i];
 
         turn_to(&judge, entry);
         const bool is_true = is_confirmed(entry);
-        const bool is_debunk = !is_true && reads_as_debunk(&judge);
-        const bool is_asked =
-            is_true ? has_title_that(&judge, denies_claim) ||
-                          is_skipped_with_column(&judge)
-                    : is_debunk || are_all || is_doubtful(&judge) ||
-                          import_row_is_declined(&answers, entry);
+        const bool is_asked = is_true
+                                  ? has_title_that(&judge, denies_claim) ||
+                                        is_skipped_with_column(&judge)
+                                  : reads_as_debunk(&judge) || are_all ||
+                                        is_doubtful(&judge) ||
+                                        import_row_is_declined(&answers, entry);
         /* A person looks at each row of a mixed sheet anyway. */
         if (!is_asked || judge.claim.len == 0 ||
             import_entry_is_asked(entry, IMPORT_DOUBT_CLAIMS)) {
             continue;
         }
-        if (is_debunk) {
-            group.pasts[group.count] = IMPORT_PAST_IN_GROUP;
-            former_sum += import_entry_code(entry);
-        } else if (!are_denials && !has_verdict(&judge) &&
-                   (judge.denial_count == 0 || !is_headline(&judge))) {
-            group.pasts[group.count] = IMPORT_PAST_UNASKED;
-        }
         group.entries[group.count++] = entry;
         group.column = fmt_table_name(&job->table, entry->row, FMT_FIELD_CLAIM);
     }
     fmt_dictionary_clear(&answers);
-    group.former_code = (uint32_t)former_sum;
     (void)import_group_ask(job, IMPORT_DOUBT_HEADLINES, &group);
 }

@@ -367,6 +367,20 @@ struct assay_id import_identity_of_base(const struct assay_id *verdict,
     return end(&hasher);
 }
 
+struct assay_id
+import_identity_of_sheet(const struct assay_id *team,
+                         const uint8_t origin[STORE_MARK_ORIGIN_SIZE],
+                         const char *code)
+{
+    struct assay_hasher hasher;
+
+    begin(&hasher, "sheet");
+    add_id(&hasher, team);
+    add_text(&hasher, (struct assay_bytes){origin, STORE_MARK_ORIGIN_SIZE});
+    add_text(&hasher, assay_bytes_of(code));
+    return end(&hasher);
+}
+
 struct assay_id import_identity_of_trail(const struct assay_id *team,
                                          const struct assay_id *key)
 {

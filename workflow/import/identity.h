@@ -65,6 +65,12 @@ void import_identity_of_entry(const struct import_entry *entry,
 struct assay_id import_identity_of_base(const struct assay_id *verdict,
                                         unsigned field);
 
+/* The same for a file and the code of its columns (sheets.h). */
+struct assay_id
+import_identity_of_sheet(const struct assay_id *team,
+                         const uint8_t origin[STORE_MARK_ORIGIN_SIZE],
+                         const char *code);
+
 /* The same for an address or a wording on a trail (removed_checks.c). */
 struct assay_id import_identity_of_trail(const struct assay_id *team,
                                          const struct assay_id *key);

@@ -104,6 +104,8 @@ struct import_input {
     const char *feed_language;
     bool is_backlog;    /* An old article without markup. */
     bool may_be_erased; /* See struct website_article. */
+    bool is_old_copy;   /* Of a file at an address, by the server's answer. */
+    const char *confirmed; /* The code of its columns (sheets.h); or NULL. */
 };
 
 /* An article that the website did not give when it was last asked. */
@@ -161,6 +163,7 @@ enum import_obstacle {
     IMPORT_IS_COVERED,   /* Taken down or hidden. */
     IMPORT_TOUCHES_BARS, /* Or words of an erased version. */
     IMPORT_CONFLICT,
+    IMPORT_DAMAGED,
     IMPORT_RESEMBLES, /* The row may be a removed check. */
     IMPORT_OBSTACLE_COUNT
 };
@@ -194,6 +197,7 @@ struct import_entry {
     const char *remark; /* Why it is refused, or what was left out of it. */
     enum import_obstacle obstacle;
     struct import_difference difference;
+    bool is_damaged;    /* See damage.h. */
     bool has_left_out;  /* Its remark names a change that is not signed. */
     bool needs_editor;  /* It is refused only for the signer's role. */
     bool is_concealed;  /* It may have removed words, so its check is empty. */
@@ -253,9 +257,9 @@ struct import_job {
     uint64_t now_s;
     struct import_input *inputs; /* By the file of a row. */
     bool is_forced;
-    bool confirms_sheets; /* A person is there to do so (sheets.h). */
-    bool is_upset;        /* A website has changed many articles at once. */
-    bool is_site;         /* The rows are from articles. Then: */
+    bool says_yes; /* To the confirmation of a sheet (sheets.h). */
+    bool is_upset; /* A website has changed many articles at once. */
+    bool is_site;  /* The rows are from articles. Then: */
     struct assay_bytes site_url;
     const struct import_absence *absences;
     size_t absence_count;

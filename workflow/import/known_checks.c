@@ -24,7 +24,6 @@ struct import_range {
     uint64_t first_seq;
     uint64_t last_seq;
     bool is_of_site;
-    bool is_rejected; /* Another than its signer has taken it back. */
 };
 
 /* Whether a look-up has found something. Finding nothing is not an error. */
@@ -41,17 +40,12 @@ static void note_import(struct import_job *job, const struct store_item *item)
     const struct assay_id *on =
         assay_record_about(&import->record, ASSAY_REL_ON);
     struct store_row row;
-    const bool is_rejected =
-        item->is_retracted &&
-        has_found(job, store_view_by_id(view, &item->retracted_by, &row)) &&
-        row.log_lsn != import->log_lsn;
 
     if (on != NULL && has_found(job, store_view_by_id(view, on, &row))) {
         const struct assay_bytes body = import->record.body;
         const struct import_range range = {
             import->log_lsn, row.record.payload.seq, import->record.payload.seq,
-            assay_ascii_find(body, 0, "(" IMPORT_SITE_FORMAT ")") < body.len,
-            is_rejected};
+            assay_ascii_find(body, 0, "(" IMPORT_SITE_FORMAT ")") < body.len};
 
         SYSTEM_ARRAY_ADD(&job->imports, range);
     }
@@ -160,9 +154,6 @@ static void add_own(struct import_job *job, struct import_known *known)
 {
     known->state = state_of_held(job);
     known->removal = import_removed_note(job, known);
-    if (known->state == IMPORT_GONE && known->removal != 0) {
-        known->state = IMPORT_WITHDRAWN;
-    }
     if (known->state == IMPORT_REPLACED) {
         return;
     }
@@ -214,20 +205,6 @@ static bool is_discarded(struct import_job *job, const struct store_item *item)
            !import_known_is_imported(job, item->row);
 }
 
-/* Members who take back their own import of a file may import it anew. */
-static bool needs_answer_to_return(struct import_job *job)
-{
-    const struct workflow_check *held = &job->held;
-
-    if (job->is_site) {
-        return held->check.is_verdict &&
-               workflow_article_of(job->room.view, &held->row.record).has_copy;
-    }
-    const struct import_range *range = range_of(job, &held->row);
-
-    return range != NULL && range->is_rejected && !range->is_of_site;
-}
-
 static void find_of_team(struct import_job *job, struct store_view *view,
                          const struct assay_id *team)
 {
@@ -249,9 +226,7 @@ static void find_of_team(struct import_job *job, struct store_view *view,
             add_held(job, is_ours);
         } else if (is_ours) {
             (void)import_removed_note(job, NULL);
-            if (needs_answer_to_return(job)) {
-                import_undone_add(job);
-            }
+            import_undone_add(job);
         }
     }
 }

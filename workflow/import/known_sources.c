@@ -34,12 +34,12 @@ static enum import_source_state state_of(struct import_job *job,
                                            : IMPORT_SOURCE_HELD;
     }
     const bool is_undone =
-        !row->is_erased && (store_lsn_set_has(&job->undone, row->lsn) ||
-                            is_cited_again(job, view, row));
+        !row->is_erased &&
+        (job->is_forced || store_lsn_set_has(&job->undone, row->lsn) ||
+         is_cited_again(job, view, row));
     const bool is_ours =
         stage.author != NULL && assay_id_equal(&stage.author->team, &job->team);
-    return job->is_forced || is_undone || !is_ours ? IMPORT_SOURCE_NEW
-                                                   : IMPORT_SOURCE_GONE;
+    return is_undone || !is_ours ? IMPORT_SOURCE_NEW : IMPORT_SOURCE_GONE;
 }
 
 static enum import_source_state source_on(struct import_job *job,

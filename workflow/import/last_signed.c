@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "last_signed.h"
 
-#include "age.h"
 #include "cells.h"
 #include "identity.h"
 #include "known_checks.h"
@@ -17,13 +16,13 @@ enum {
     OLD_REASONS = 10,
     WAITED = 0x40,
     UPGRADED = 0x41,
-    OLD_CELLS = 0x43,
+    OLD_CELLS = 0x43, /* Ledgers may have marks with 0x42. */
     KEPT_PLACES = 0x44,
     CAUGHT_UP = 0x80
 };
 
 /* A page that no longer has these has removed them. In a file, an empty cell
- * says nothing, since formats differ in what they have. */
+ * says nothing, since formats differ in what they have; but see lacks_body. */
 #define REMOVABLE (IMPORT_REASONS | IMPORT_SAID | IMPORT_TOPICS)
 
 /* A walk from the current version back to the bases. */
@@ -44,6 +43,7 @@ struct walk {
     unsigned edited;     /* Here, since their base, */
     uint64_t erased_lsn; /* Of the last imported version whose text is gone. */
     unsigned unknown;    /* That version may be their base. */
+    bool had_body;       /* The base has reasons beside its title. */
     unsigned overtaken;  /* or since a change began to wait. */
 };
 
@@ -134,7 +134,7 @@ static struct assay_bytes title_of_held(const struct import_job *job,
 }
 
 /* Until an earlier one is found, the version in job->held is the base. */
-static void keep_bases(const struct walk *walk, const struct import_entry *copy)
+static void keep_bases(struct walk *walk, const struct import_entry *copy)
 {
     struct import_job *job = walk->job;
     struct import_change *change = walk->change;
@@ -152,6 +152,9 @@ static void keep_bases(const struct walk *walk, const struct import_entry *copy)
     if ((walk->open & IMPORT_TITLE) != 0) {
         change->title =
             copy != NULL ? copy->title : title_of_held(job, walk->entry);
+    }
+    if ((walk->open & IMPORT_BODY) != 0) {
+        walk->had_body = import_reasons_exceed(job, walk->entry->title);
     }
     if ((walk->open & IMPORT_SPEAKER) != 0) {
         change->had_speaker = base->texts[FMT_CHECK_SPEAKER].len > 0;
@@ -420,6 +423,18 @@ static unsigned find_as_erased(const struct walk *walk)
                                                            : 0);
 }
 
+/* Whether a sheet has emptied the cell that the reasons came from. */
+static bool lacks_body(const struct walk *walk)
+{
+    const struct import_entry *entry = walk->entry;
+
+    return entry->row->names != NULL &&
+           entry->row->names[FMT_FIELD_RATIONALE][0] != '\0' &&
+           entry->body.len == 0 && entry->check.is_verdict &&
+           walk->change->is_strict && walk->had_body &&
+           (walk->edited & IMPORT_BODY) == 0 && !walk->job->is_forced;
+}
+
 void import_last_signed_begin(struct import_job *job)
 {
     struct store_mark_value mark;
@@ -472,14 +487,16 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
 
     change->old =
         differing & (walk.as_base | (change->is_strict ? 0 : between));
-    change->changed = differing & ~change->old;
+    change->changed =
+        (differing & ~change->old) | (lacks_body(&walk) ? IMPORT_BODY : 0);
     change->late = change->changed & ~IMPORT_LISTS &
                    (between | walk.overtaken | walk.unknown);
     change->unknown = walk.unknown;
     change->has_kept_places = (differing & IMPORT_PLACES) != 0 &&
                               find_mark(job, &entry->first, KEPT_PLACES, &mark);
     change->caught_up =
-        known->is_reworded ? 0 : stated & agreeing & ~walk.as_base;
+        known->is_reworded ? 0
+                           : stated & agreeing & (~walk.as_base | walk.unknown);
     change->written = (change->old | (walk.edited & ~(stated & agreeing))) &
                       ~change->changed & import_reasons_parts(held);
 }
@@ -529,17 +546,7 @@ void import_last_signed_mark(struct import_job *job,
 {
     const struct import_change *change = entry->change;
 
-    if (change == NULL || entry->known == NULL) {
-        return;
-    }
-    if (verdict != NULL && entry->has_mark &&
-        !import_known_has_origin(job, entry, &entry->mark)) {
-        const struct assay_id id =
-            import_age_name(entry->mark.record, entry->mark.origin);
-
-        leave_mark(job, marker, &id, IMPORT_AGE_MARK, entry->known->lsn);
-    }
-    if (!entry->known->is_verdict) {
+    if (change == NULL || entry->known == NULL || !entry->known->is_verdict) {
         return;
     }
     const unsigned fields =

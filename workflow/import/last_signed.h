@@ -17,8 +17,6 @@
  * - Such a field has places whose removal is open or declined.
  * - The source has caught up with an edit. That version is the field's base.
  * - A change had to wait at a version. A later edit may be the last word.
- * - Another file has replaced a file's version. That file is behind, then, and
- *   doesn't go back.
  * - An erased base has left hashes (erasure_marks.h). If the row has other
  *   ones, nobody knows which side is the later.
  * - This version of Assay has begun to import. Earlier ones passed over some

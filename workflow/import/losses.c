@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "losses.h"
 
-#include "age.h"
 #include "compare.h"
 #include "identity.h"
 #include "known_checks.h"
@@ -163,50 +162,6 @@ static bool read_link(const struct store_row *row,
            source_out->check.desk.data == NULL;
 }
 
-static bool find_link(struct import_job *job, struct assay_bytes url,
-                      struct store_mark_value *mark_out, uint64_t *lsn_out)
-{
-    const struct assay_id key = import_identity_of_source(
-        &job->held.claim_id, url, IMPORT_FORM_CURRENT);
-    struct store_row row;
-
-    if (!import_job_has_found(
-            job, store_import_find_mark(job->room.view, &key, mark_out)) ||
-        !import_job_has_found(
-            job, store_view_by_id(job->room.view, &mark_out->record, &row))) {
-        return false;
-    }
-    *lsn_out = row.lsn;
-    return true;
-}
-
-/* Desks add links with partial files. Such a file has never had the sheet's
- * links, and the sheet never those that the file has added after its own. */
-static bool is_of_other_file(struct import_job *job,
-                             const struct import_entry *entry,
-                             struct assay_bytes url)
-{
-    struct store_mark_value lost;
-    struct store_mark_value kept;
-    uint64_t lost_lsn = 0;
-    uint64_t kept_lsn = 0;
-
-    if (entry->row->names == NULL || !find_link(job, url, &lost, &lost_lsn) ||
-        import_known_has_origin(job, entry, &lost)) {
-        return false;
-    }
-    bool is_apart = !may_lose(entry, FMT_FIELD_RATIONALE) &&
-                    (import_reasons_parts(&job->held.check) & IMPORT_BODY) != 0;
-
-    for (size_t i = 0; !is_apart && i < entry->check.source_count; i++) {
-        is_apart =
-            find_link(job, entry->check.sources[i].url, &kept, &kept_lsn) &&
-            kept_lsn < lost_lsn &&
-            memcmp(kept.origin, lost.origin, sizeof(lost.origin)) != 0;
-    }
-    return is_apart;
-}
-
 /* An import that is taken back signs a source anew, so the one that is lost may
  * be another. With a note, a title or a saved copy, it is somebody's own work.
  */
@@ -223,7 +178,6 @@ static void look_at_source(struct import_job *job, struct import_entry *entry,
     if (on == NULL || !read_link(row, &imported) ||
         is_cited(entry, imported.place.url) ||
         !import_known_came_alike(job, row) ||
-        is_of_other_file(job, entry, imported.place.url) ||
         is_in_page(job, entry, imported.place.url)) {
         return;
     }
@@ -273,17 +227,6 @@ static bool is_lost(const struct import_entry *entry, struct assay_bytes text)
     return loss != NULL;
 }
 
-/* A file that another has overtaken never had what that one has added. */
-static bool is_behind(struct import_job *job, const struct import_entry *entry)
-{
-    if (entry->change->is_strict) {
-        return false;
-    }
-    const enum import_age age = import_age_of(job, entry, IMPORT_ALL_FIELDS);
-
-    return !import_known_read(job, entry->known) || age == IMPORT_AGE_BEHIND;
-}
-
 bool import_losses_drops_places(const struct import_job *job,
                                 const struct import_entry *entry)
 {
@@ -294,7 +237,7 @@ bool import_losses_drops_places(const struct import_job *job,
 
 void import_losses_find(struct import_job *job, struct import_entry *entry)
 {
-    if (entry->row->is_bare || is_behind(job, entry)) {
+    if (entry->row->is_bare) {
         return;
     }
     find_speaker(job, entry);

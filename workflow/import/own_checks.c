@@ -261,47 +261,6 @@ static bool is_of_neighbour(const struct import_job *job,
            !is_our_name(profile, texts[FMT_CHECK_DESK]);
 }
 
-static bool has_row_inside(const struct import_job *job,
-                           const struct assay_profile *profile)
-{
-    for (size_t i = 0; i < job->table.row_count; i++) {
-        if (nearness_of(job, profile,
-                        job->entries[i].check.texts[FMT_CHECK_URL]) ==
-            FMT_URL_INSIDE) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Version 0.2.0 asked under this code, which stays the same while further
- * rows come from the same sites and desks. */
-static uint32_t code_of_sites(struct import_job *job,
-                              const struct import_group *group)
-{
-    uint64_t sum = 0;
-    struct fmt_dictionary seen = {.entries = NULL};
-
-    for (size_t i = 0; i < group->count && job->table.err == ASSAY_OK; i++) {
-        const struct assay_bytes *texts = group->entries[i]->check.texts;
-        const struct assay_bytes site = site_of(group->entries[i]);
-        const struct assay_bytes desk = texts[FMT_CHECK_DESK];
-        const struct assay_bytes both = assay_bytes_of(fmt_table_say(
-            &job->table, "%.*s %.*s", (int)site.len,
-            site.len > 0 ? (const char *)site.data : "", (int)desk.len,
-            desk.len > 0 ? (const char *)desk.data : ""));
-
-        if (group->pasts[i] == IMPORT_PAST_IN_GROUP &&
-            fmt_dictionary_find(&seen, both) == 0) {
-            fmt_dictionary_put(&seen, both, 1);
-            sum += import_entry_code(
-                &(struct import_entry){.check.texts[FMT_CHECK_DESK] = both});
-        }
-    }
-    fmt_dictionary_clear(&seen);
-    return (uint32_t)sum;
-}
-
 static const char *list_sites(struct import_job *job,
                               const struct import_group *group)
 {
@@ -356,32 +315,22 @@ void import_own_doubt(struct import_job *job,
     const struct survey survey = survey_of(job, is_byline);
     struct import_group group = import_group_for(job);
     struct fmt_dictionary answers = import_row_answers(job, IMPORT_DOUBT_SITES);
-    /* That version took the whole host for ours, unless the file showed more.
-     */
-    const bool took_host = job->map.is_from_0_2_0 && !job->map.is_own &&
-                           !survey.has_desks && !has_row_inside(job, profile);
 
     if (job->map.is_own && job->table.row_count > 0 &&
         job->inputs[0].saved == NULL) {
         refuse_collection(job);
     }
-    group.pasts = fmt_table_alloc(&job->table, job->table.row_count,
-                                  sizeof(*group.pasts));
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
         struct import_entry *entry = &job->entries[i];
         const bool is_unproven = lacks_proof(job, profile, entry);
-
-        if (is_unproven &&
+        const bool is_doubtful =
+            is_unproven &&
             (!job->map.is_own || is_of_collection(&survey, entry) ||
-             import_row_is_declined(&answers, entry))) {
-            group.pasts[group.count] =
-                took_host &&
-                        !fmt_url_is_platform(entry->check.texts[FMT_CHECK_URL])
-                    ? IMPORT_PAST_UNASKED
-                    : IMPORT_PAST_IN_GROUP;
-        } else if (!is_embedded(job, profile, entry) &&
-                   !(is_unproven && is_of_neighbour(job, profile, entry))) {
+             import_row_is_declined(&answers, entry) ||
+             is_of_neighbour(job, profile, entry));
+
+        if (!is_doubtful && !is_embedded(job, profile, entry)) {
             continue;
         }
         group.entries[group.count++] = entry;
@@ -391,7 +340,6 @@ void import_own_doubt(struct import_job *job,
         }
     }
     fmt_dictionary_clear(&answers);
-    group.former_code = code_of_sites(job, &group);
     struct import_question *question =
         import_group_ask(job, IMPORT_DOUBT_SITES, &group);
     if (question != NULL) {

@@ -185,7 +185,7 @@ static bool has_new_address(const struct search *search,
     const struct assay_bytes url = held_text(search, FMT_CHECK_URL);
 
     if (!is_read || row->is_verdict != check->is_verdict ||
-        (!is_ours && version->state != IMPORT_LIVE)) {
+        (!is_ours && version->state == IMPORT_REPLACED)) {
         return false;
     }
     if (row->texts[FMT_CHECK_URL].len == 0 || url.len == 0) {
@@ -419,8 +419,7 @@ static void consider_mark(struct search *search)
         return;
     }
     consider(search, import_known_after(job, &entry->mark.record));
-    if (search->found == NULL && !job->is_forced &&
-        entry->status == IMPORT_ROW_STATUS_NEW) {
+    if (search->found == NULL && entry->status == IMPORT_ROW_STATUS_NEW) {
         import_compare_keep_out(job, entry);
     }
 }
@@ -513,7 +512,9 @@ static void pair(struct search *search)
     } else if (search->rule <= CLOSE_WORDING ||
                (entry->trail == 1U << IMPORT_KEY_ADDRESS &&
                 import_known_read(search->job, check) &&
-                search->job->held.check.rating == entry->check.rating)) {
+                (search->job->held.check.rating == entry->check.rating ||
+                 (entry->check.texts[FMT_CHECK_URL].len > 0 &&
+                  is_from_source(search, check))))) {
         import_compare_keep_out(search->job, entry);
     } else {
         entry->obstacle = IMPORT_RESEMBLES;

@@ -5,6 +5,7 @@
 #include "articles.h"
 #include "cells.h"
 #include "compare.h"
+#include "damage.h"
 #include "duplicate_rows.h"
 #include "entries.h"
 #include "known_checks.h"
@@ -25,12 +26,10 @@
  *
  * - It has a text that was corrected here and not rated again: the verdict is
  *   signed for that text.
- * - It only adds details to a claim from another file, or has the same words in
- *   another format: already here, with a note.
+ * - It has the same words in another format: already here, with a note.
  * - It has a rating in another direction and a new rationale, but the old
  *   assay-headline: refused without --force.
- * - It is a version that was since replaced from another file or by hand: kept
- *   out.
+ * - It is a version that was since replaced by hand: kept out.
  * - It is in the file twice: the later date counts, with a note if a speaker or
  *   place is lost. With one date and two ratings, both rows are refused.
  *
@@ -43,8 +42,7 @@ static void begin(struct import_job *job, struct import_entry *entry)
     import_compare_begin(job, entry);
     if (entry->is_withdrawn && entry->pair != NULL &&
         (entry->pair->state == IMPORT_GONE ||
-         entry->obstacle == IMPORT_RESEMBLES ||
-         entry->pair->removal == IMPORT_COVERED)) {
+         entry->obstacle == IMPORT_RESEMBLES)) {
         import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, NULL);
         entry->obstacle = IMPORT_NO_OBSTACLE;
     }
@@ -118,6 +116,7 @@ static void make(struct import_job *job, struct store_view *view,
 
     import_pairing_find(job);
     for_each(job, begin);
+    import_damage_find(job);
     import_unrated_doubt(job, &profile);
     import_rewrites_doubt_pairs(job, &profile);
     import_waits_ask_conflicts(job);

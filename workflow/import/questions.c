@@ -50,25 +50,6 @@ static const struct {
     [IMPORT_DOUBT_MOVED] = {"moved", TAKES(IMPORT) | TAKES(ADD), false},
 };
 
-/* Whoever kept such a map has seen how its columns are read. */
-static bool was_seen(const struct import_job *job, const char *column)
-{
-    return job->map.is_from_before && column != NULL &&
-           (job->table.separator == 0 ||
-            fmt_dictionary_find(&job->map.columns, assay_bytes_of(column)) !=
-                0);
-}
-
-/* Likewise for rows of a sheet that the map's version didn't ask about. */
-static bool was_unasked(const struct import_job *job,
-                        const struct import_group *group, size_t index)
-{
-    return job->map.is_from_0_2_0 && group->pasts != NULL &&
-           group->pasts[index] == IMPORT_PAST_UNASKED &&
-           fmt_dictionary_find(&job->map.columns,
-                               assay_bytes_of(group->column)) != 0;
-}
-
 static uint32_t code_of_hash(const uint8_t hash[ASSAY_HASH_SIZE])
 {
     return (uint32_t)hash[0] << 24 | (uint32_t)hash[1] << 16 |
@@ -166,7 +147,7 @@ static void fill(struct import_asked *row, enum import_answer answer,
     }
 }
 
-/* Rules 1 to 4. */
+/* Rules 1 to 3. */
 static void answer_known_rows(struct import_job *job,
                               const struct import_group *group,
                               struct import_asked *rows)
@@ -184,15 +165,11 @@ static void answer_known_rows(struct import_job *job,
         fill(&rows[i], of_all, IMPORT_STANDING_NONE);
         fill(&rows[i], (enum import_answer)fmt_dictionary_find(&listed, code),
              IMPORT_STANDING_NONE);
-        if (group->pasts != NULL && group->pasts[i] == IMPORT_PAST_IN_GROUP) {
-            key = key_of(job, doubt, group->former_code);
-            fill(&rows[i], answer_to(job, doubt, key), IMPORT_STANDING_NONE);
-        }
     }
     fmt_dictionary_clear(&listed);
 }
 
-/* Rules 5 and 6. */
+/* Rules 4 and 5. */
 static void answer_other_rows(struct import_job *job,
                               const struct import_group *group,
                               struct import_asked *rows)
@@ -209,11 +186,6 @@ static void answer_other_rows(struct import_job *job,
     }
     for (size_t i = 0; i < group->count; i++) {
         fill(&rows[i], rest.answer, rest.standing);
-        if ((was_seen(job, group->column) || was_unasked(job, group, i)) &&
-            said_about(job, name) == NULL &&
-            said_about(job, import_asked_key(job, &rows[i])) == NULL) {
-            fill(&rows[i], IMPORT_ANSWER_IMPORT, IMPORT_STANDING_OLD_MAP);
-        }
     }
 }
 
@@ -351,10 +323,6 @@ struct import_question *import_question_get(struct import_job *job,
     question->key = fmt_table_say(&job->table, "%s%s%s", doubts[doubt].name,
                                   detail[0] != '\0' ? " " : "", detail);
     question->answer = answer_to(job, doubt, question->key);
-    if (said_about(job, question->key) == NULL && was_seen(job, column)) {
-        question->answer = IMPORT_ANSWER_IMPORT;
-        question->standing = IMPORT_STANDING_OLD_MAP;
-    }
     return question;
 }
 

@@ -11,9 +11,8 @@
  *   1. the row's own code;
  *   2. the code of all rows that raise the doubt;
  *   3. an earlier group, if the line "rows KEY = CODE ..." lists the row;
- *   4. the code under which version 0.2.0 asked about the row;
- *   5. the code of the rows that are left, which is the open question's key;
- *   6. "always" or no code at all, if the doubt takes a standing answer.
+ *   4. the code of the rows that are left, which is the open question's key;
+ *   5. "always" or no code at all, if the doubt takes a standing answer.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_QUESTIONS_H
 #define ASSAY_WORKFLOW_IMPORT_QUESTIONS_H
@@ -86,8 +85,7 @@ enum import_standing {
     IMPORT_STANDING_NONE,
     IMPORT_STANDING_ALWAYS,
     IMPORT_STANDING_CODELESS, /* It means always, but doesn't say so. */
-    IMPORT_STANDING_OLD_MAP,  /* The map is older than the question. */
-    IMPORT_STANDING_UNASKED   /* Nobody is there to confirm a sheet. */
+    IMPORT_STANDING_IMPLIED   /* By another answer. The map gets a line. */
 };
 
 /* One question about one row. */
@@ -153,22 +151,13 @@ enum import_answer import_question_ask(struct import_job *job,
                                        struct import_question *question,
                                        struct import_entry *entry);
 
-/* What version 0.2.0 did with a row. Its maps must keep working. */
-enum import_past {
-    IMPORT_PAST_NONE,
-    IMPORT_PAST_IN_GROUP, /* It asked under the group's former_code. */
-    IMPORT_PAST_UNASKED   /* It signed the row, which is likely to be right. */
-};
-
 /* The rows that one question is about. */
 struct import_group {
     struct import_entry **entries;
     size_t count;
     /* Optional: */
-    const char *column; /* A map from before questions vouches for it. */
+    const char *column; /* The one in doubt. */
     uint32_t *codes;    /* In place of those of import_entry_code. */
-    enum import_past *pasts;
-    uint32_t former_code;
 };
 
 /* An empty one with room for all rows, unless the table has failed. */

@@ -2,8 +2,8 @@
 /*
  * A row stays out if it has the claim of an erased check, or is the only one at
  * such a check's address. A row waits if it has the address or claim of a
- * hidden or taken-down check, even with --force. Without --force, it also waits
- * if it is only much like a removed check, or has blacked-out words.
+ * hidden or taken-down check, if it is only much like a removed check, or if it
+ * has blacked-out words. --force changes none of this.
  *
  * A row of a removed check may change step by step. So it leaves a trail: a
  * mark for each new address or wording, by which the next row is doubtful, too.
@@ -375,7 +375,7 @@ struct assay_bytes import_removed_bar(struct import_job *job,
     struct assay_buffer ranges = {0};
     struct assay_buffer barred = {0};
 
-    if (job->blacked_out.len == 0 || job->is_forced) {
+    if (job->blacked_out.len == 0) {
         return text;
     }
     fmt_phrases_find(&job->blacked_out, text, &ranges);
@@ -466,7 +466,7 @@ void import_removed_bar_row(struct import_job *job, struct import_entry *entry)
                                            &entry->headline};
     const size_t before = job->blacked_out.len;
 
-    if (!job->has_removals || job->is_forced) {
+    if (!job->has_removals) {
         return;
     }
     entry->as_erased = fields_as_erased(job, entry);
@@ -522,7 +522,7 @@ void import_removed_tell_once(struct import_job *job,
 void import_removed_check_row(struct import_job *job,
                               struct import_entry *entry)
 {
-    if (entry->known == NULL && !job->is_forced &&
+    if (entry->known == NULL && (!job->is_forced || job->has_removals) &&
         (is_on_trail(job, entry, IMPORT_KEY_ADDRESS) ||
          is_on_trail(job, entry, IMPORT_KEY_WORDING))) {
         entry->obstacle = IMPORT_RESEMBLES;
@@ -538,14 +538,11 @@ void import_removed_check_row(struct import_job *job,
     const bool stays_out =
         (removals & IMPORT_ERASED) != 0 && entry->known == NULL;
 
-    if (stays_out && (!job->is_forced || (removals & IMPORT_COVERED) != 0)) {
+    if (stays_out) {
         import_entry_decide(
             entry, IMPORT_ROW_STATUS_KEPT_OUT,
-            (removals & IMPORT_COVERED) != 0
-                ? "A check with this address or claim is taken down and erased "
-                  "here."
-                : "A check with this address or claim was erased here, so the "
-                  "row stays out. To import it anyway, add --force.");
+            "A check with this address or claim was erased here, so the row "
+            "stays out.");
         entry->has_left_out =
             !job->is_site && !is_on_trail(job, entry, IMPORT_KEY_WORDING) &&
             removal_by(job, &entry->check, IMPORT_MARK_WORDING) == 0;
@@ -558,8 +555,6 @@ void import_removed_check_row(struct import_job *job,
         if (entry->known != NULL) {
             entry->trail = 1U << IMPORT_KEY_WORDING;
         }
-    } else if (job->is_forced) {
-        return;
     } else if (removals != 0) {
         entry->obstacle =
             entry->known == NULL ? IMPORT_RESEMBLES : IMPORT_TOUCHES_BARS;

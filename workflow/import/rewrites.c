@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "rewrites.h"
 
+#include "../capture/job.h"
+#include "../signed_article.h"
 #include "compare.h"
 #include "identity.h"
 #include "known_checks.h"
@@ -310,19 +312,31 @@ static uint64_t find_withdrawn(struct import_job *job,
                : 0;
 }
 
-/* A cache may serve a page as it was before a correction. */
+/* A cache may serve a page or a file as it was before a correction. */
 static uint64_t find_newer(struct import_job *job,
                            const struct import_entry *entry)
 {
-    const struct import_entry *copy =
-        entry->known != NULL && job->is_site &&
-                import_known_read(job, entry->known)
-            ? import_signed_row(job, entry->pair, &job->held.row.record,
-                                entry->row->is_bare)
-            : NULL;
+    const struct import_input *input = &job->inputs[entry->row->file];
+    struct store_view *view = job->room.view;
 
-    return copy != NULL && entry->row->modified_s != 0 &&
-                   entry->row->modified_s < copy->row->modified_s
+    if (entry->known == NULL || !import_known_read(job, entry->known)) {
+        return 0;
+    }
+    if (input->saved == NULL) {
+        return input->is_old_copy ? entry->known->lsn : 0;
+    }
+    const struct assay_record *verdict = &job->held.row.record;
+    const struct workflow_article article = workflow_article_of(view, verdict);
+    const struct import_entry *copy =
+        import_signed_row(job, entry->pair, verdict, entry->row->is_bare);
+    struct workflow_age age =
+        workflow_age_of_warc(view, &input->saved->parts[CAPTURE_WARC]);
+
+    age.stated_s = entry->row->modified_s;
+    return workflow_age_is_older(
+               age,
+               workflow_age_of_copy(view, &article,
+                                    copy != NULL ? copy->row->modified_s : 0))
                ? entry->known->lsn
                : 0;
 }

@@ -4,8 +4,9 @@
  * rule can tell a finding from a rumour, or a checker from a speaker.
  *
  * A sheet is known by the names of its columns of claims and speakers, so
- * choosing another column asks again. Without job->confirms_sheets, a sheet
- * that has no answer is imported, and its question has IMPORT_STANDING_UNASKED.
+ * choosing another column asks again. Marks (store/desk/imports.h) remember the
+ * confirmation for a file. Releases up to 0.6.0 left none for it, so a file
+ * that they have imported counts as confirmed.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_SHEETS_H
 #define ASSAY_WORKFLOW_IMPORT_SHEETS_H
@@ -16,5 +17,10 @@
  * answer drop is for the caller to follow. */
 void import_sheets_doubt(struct import_job *job,
                          const struct import_group *rows);
+
+/* Leaves the marks of a row's file. */
+void import_sheets_mark(struct import_job *job,
+                        const struct import_entry *entry,
+                        const struct import_marker *marker);
 
 #endif

@@ -49,15 +49,6 @@ static bool has_later_import(const struct import_change *change, uint64_t lsn)
     return has;
 }
 
-/* Whether a field that the row changes is as in the version with an LSN. */
-static bool repeats(struct import_job *job, const struct import_entry *entry,
-                    uint64_t lsn)
-{
-    return import_known_read(job, &(struct import_known){.lsn = lsn}) &&
-           (import_fields_agreeing(job, entry, false) &
-            entry->change->changed) != 0;
-}
-
 /* An article may have several checks. */
 static bool is_version_of_known(struct import_job *job,
                                 const struct import_entry *entry, uint64_t lsn)
@@ -70,8 +61,7 @@ static bool is_version_of_known(struct import_job *job,
             assay_names_earlier(&row.record, &entry->record));
 }
 
-/* Another file's import says nothing about this row. After one, the row has to
- * repeat what was taken back, or bring only links. */
+/* Another file's import says nothing about this row. */
 static bool would_return(struct import_job *job,
                          const struct import_entry *entry, enum import_key key,
                          const struct import_undone *undone)
@@ -91,9 +81,7 @@ static bool would_return(struct import_job *job,
         !is_version_of_known(job, entry, undone->lsn)) {
         return false;
     }
-    return !has_later_import(change, undone->lsn) ||
-           (!change->is_strict &&
-            (change->changed == 0 || repeats(job, entry, undone->lsn)));
+    return !has_later_import(change, undone->lsn) || !change->is_strict;
 }
 
 static uint64_t find_under(struct import_job *job,

@@ -42,6 +42,9 @@ static const struct {
          "The row has changed, but its check was corrected here, taken down, "
          "blacked out or imported from another file, or would lose its "
          "reasons."},
+    [IMPORT_DAMAGED] = {"conflict",
+                        "Letters seem to have become question marks or other "
+                        "signs. Save the source again as UTF-8."},
     [IMPORT_RESEMBLES] = {
         "resembles",
         "This claim or address is much like one that is withdrawn, "
@@ -79,24 +82,24 @@ static bool are_apart(const struct import_job *job,
            has_other_sense(job, entry);
 }
 
-/* A rating of the other side ends the old reasons. The desk sees that only if
- * it has emptied them at the source that they came from. A check's only
- * paragraph may be the title that this source has had. */
-static bool drops_unseen_reasons(const struct import_job *job,
-                                 const struct import_entry *entry)
+/* Reasons go if their source has dropped them, and with a rating of the other
+ * side. A check's only paragraph may be the title that this source has had. */
+static bool loses_reasons(struct import_job *job,
+                          const struct import_entry *entry)
 {
     const struct import_change *change = entry->change;
-    const char *const *names = entry->row->names;
-    const bool has_column =
-        names == NULL || names[FMT_FIELD_RATIONALE][0] != '\0';
+    const unsigned dropped = change->changed & ~import_fields_stated(entry);
+    const enum assay_rating rating = import_reasons_rating(job, entry);
+    const bool changes_sides =
+        (change->changed & IMPORT_RATING) != 0 && !job->is_site &&
+        assay_rating_side(rating) != assay_rating_side(job->held.check.rating);
 
-    if (entry->body.len > 0 || job->is_site ||
-        (has_column && change->is_strict)) {
-        return false;
-    }
-    return import_reasons_exceed(job, entry->title.len > 0 && change->is_strict
-                                          ? change->title
-                                          : entry->title);
+    return (dropped & IMPORT_TITLE) != 0 ||
+           (entry->body.len == 0 && rating != 0 &&
+            (changes_sides || (dropped & IMPORT_BODY) != 0) &&
+            import_reasons_exceed(job, entry->title.len > 0 && change->is_strict
+                                           ? change->title
+                                           : entry->title));
 }
 
 /* A new title may replace the old one that a correction has left in place. */
@@ -112,7 +115,7 @@ static bool splits_finding(struct import_job *job,
     }
     if ((changed & IMPORT_RATING) != 0) {
         return ((change->written | change->old) & IMPORT_BODY) != 0 ||
-               ((change->written != 0 || drops_unseen_reasons(job, entry)) &&
+               (change->written != 0 &&
                 assay_rating_side(rating) !=
                     assay_rating_side(job->held.check.rating));
     }
@@ -147,7 +150,8 @@ static unsigned find_conflicts(struct import_job *job,
         change->contested |=
             entry->known->is_reworded ? IMPORT_ALL_FIELDS : JUDGED;
     }
-    if (splits_finding(job, entry) || (change->late & IMPORT_FINDING) != 0) {
+    if (splits_finding(job, entry) || loses_reasons(job, entry) ||
+        (change->late & IMPORT_FINDING) != 0) {
         change->contested |= IMPORT_FINDING;
     }
     return was_passed_over(job, entry)
@@ -224,31 +228,35 @@ static void add_part(struct import_job *job, struct import_group *group,
         part->remark = fmt_table_say(&job->table, "%s The check is %s.",
                                      part->remark, claim);
     }
-    if ((obstacle >= IMPORT_IS_COVERED && obstacle != IMPORT_CONFLICT) ||
+    if ((obstacle == IMPORT_DAMAGED
+             ? job->has_removals && (entry->known == NULL || entry->hides_page)
+             : obstacle >= IMPORT_IS_COVERED && obstacle != IMPORT_CONFLICT) ||
         (entry->known != NULL && find_maybe_erased(entry) != 0)) {
         conceal(part);
     }
     import_group_add(job, group, part, code);
 }
 
-/* Returns whether the row stays out as an older version from another source. */
-static bool is_older(struct import_job *job, struct import_entry *entry)
+/* Whether the row is a report that somebody has replaced by hand. */
+static bool is_overruled(struct import_job *job,
+                         const struct import_entry *entry)
 {
-    struct import_change *change = entry->change;
-    const enum import_age age =
-        change->is_strict ? IMPORT_AGE_NEW
-                          : import_age_of(job, entry, change->changed);
+    const bool is = !entry->known->is_verdict &&
+                    !import_known_is_imported(job, &job->held.row) &&
+                    import_age_is_version(job, entry);
 
-    if (age >= IMPORT_AGE_BEHIND) {
-        import_compare_keep_out(job, entry);
-    }
-    if (age == IMPORT_AGE_BEHIND) {
-        entry->remark = "Another import has signed a later version of this "
-                        "check. To go back to this one, use assay edit.";
-        entry->has_left_out = !job->is_site;
-    }
-    change->late |= age == IMPORT_AGE_MIXED ? change->changed : 0;
-    return age >= IMPORT_AGE_BEHIND;
+    return import_known_read(job, entry->known) && is;
+}
+
+/* Another file may be an old copy, or another program's export. */
+static unsigned find_unsure(struct import_job *job,
+                            const struct import_entry *entry)
+{
+    const unsigned added = import_compare_additions(job, entry);
+    const bool goes_back = import_age_goes_back(job, entry);
+
+    (void)import_known_read(job, entry->known);
+    return goes_back ? entry->change->changed : added;
 }
 
 /* A finding goes with its claim, so neither is signed if one has the words.
@@ -278,10 +286,15 @@ static void look_for_conflict(struct import_job *job,
 {
     struct import_change *change = entry->change;
 
-    if (is_older(job, entry) || entry->pair->removal == IMPORT_COVERED ||
+    if (entry->pair->removal == IMPORT_COVERED ||
         !import_known_read(job, entry->known)) {
         return;
     }
+    if (!change->is_strict && is_overruled(job, entry)) {
+        import_compare_keep_out(job, entry);
+        return;
+    }
+    change->late |= change->is_strict ? 0 : find_unsure(job, entry);
     change->barred = find_barred(job, entry);
     change->barred_code = code_of(entry, change->barred);
     change->withheld = change->barred;
@@ -290,12 +303,20 @@ static void look_for_conflict(struct import_job *job,
             ? find_conflicts(job, entry) & ~change->barred
             : change->late & ~change->barred;
 
-    if (conflicts != 0) {
+    if (conflicts != 0 && !job->is_forced && !entry->is_damaged) {
         change->withheld |= conflicts;
         add_part(job, group, entry, IMPORT_CONFLICT, code_of(entry, conflicts));
         import_compare_keep_earlier(
             job, entry->next_part != NULL ? entry->next_part : entry);
     }
+}
+
+/* The whole row waits, and raises no other question meanwhile. */
+static void hold_whole(struct import_entry *entry)
+{
+    entry->next_part->next_part = NULL;
+    entry->questions = NULL;
+    import_entry_decide(entry, IMPORT_ROW_STATUS_KEPT_OUT, NULL);
 }
 
 static void follow_answer(struct import_entry *entry)
@@ -305,6 +326,12 @@ static void follow_answer(struct import_entry *entry)
 
     if (import_answer_for(part, IMPORT_DOUBT_CONFLICT) !=
         IMPORT_ANSWER_IMPORT) {
+        if (entry->is_damaged) {
+            hold_whole(entry);
+        }
+        return;
+    }
+    if (entry->known == NULL) {
         return;
     }
     const unsigned taken =
@@ -315,6 +342,47 @@ static void follow_answer(struct import_entry *entry)
     change->changed |= change->old & taken;
     change->old &= ~taken;
     change->written &= ~taken;
+    entry->has_whole_reasons |=
+        (change->changed & IMPORT_BODY) != 0 && entry->body.len == 0;
+}
+
+/* Names a change that is blocked, whatever happens to its check meanwhile. */
+static uint32_t code_of_cells(const struct import_job *job,
+                              const struct import_entry *entry)
+{
+    struct assay_hasher hasher;
+
+    assay_hasher_init(&hasher);
+    assay_hasher_add(&hasher,
+                     (struct assay_bytes){entry->first.hash, ASSAY_ID_SIZE});
+    for (enum fmt_field field = 0; field < FMT_FIELD_COUNT; field++) {
+        const char *cell = fmt_table_cell(&job->table, entry->row, field);
+
+        assay_hasher_add(&hasher, (struct assay_bytes){(const uint8_t *)cell,
+                                                       strlen(cell) + 1});
+    }
+    return import_code_end(&hasher);
+}
+
+/* Whoever has skipped a change while it was blocked is not asked again. */
+static void ask_conflicts(struct import_job *job,
+                          const struct import_group *group)
+{
+    struct fmt_dictionary blocked =
+        import_row_answers(job, IMPORT_DOUBT_BLOCKED);
+    struct import_asked *rows =
+        import_group_find_answers(job, IMPORT_DOUBT_CONFLICT, group);
+
+    for (size_t i = 0; rows != nullptr && i < group->count; i++) {
+        if (rows[i].answer == IMPORT_ANSWER_OPEN &&
+            import_code_answer(&blocked, code_of_cells(job, rows[i].entry)) ==
+                IMPORT_ANSWER_SKIP) {
+            rows[i].answer = IMPORT_ANSWER_SKIP;
+            rows[i].standing = IMPORT_STANDING_IMPLIED;
+        }
+        import_asked_follow(&rows[i]);
+    }
+    fmt_dictionary_clear(&blocked);
 }
 
 void import_waits_ask_conflicts(struct import_job *job)
@@ -326,11 +394,15 @@ void import_waits_ask_conflicts(struct import_job *job)
         struct import_entry *entry = &job->entries[i];
 
         if (entry->status == IMPORT_ROW_STATUS_NEW && entry->known != NULL &&
-            entry->change->changed != 0 && !job->is_forced) {
+            entry->change->changed != 0) {
             look_for_conflict(job, &group, entry);
         }
+        if (entry->status == IMPORT_ROW_STATUS_NEW && entry->is_damaged) {
+            add_part(job, &group, entry, IMPORT_DAMAGED,
+                     code_of_cells(job, entry));
+        }
     }
-    (void)import_group_ask(job, IMPORT_DOUBT_CONFLICT, &group);
+    ask_conflicts(job, &group);
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
         if (job->entries[i].next_part != NULL) {
@@ -375,8 +447,6 @@ static void look_for_obstacle(struct import_job *job,
     const bool is_written = import_entry_is_written(entry);
     const struct import_change *change =
         entry->known != NULL ? entry->change : NULL;
-    const unsigned fields =
-        change != NULL ? change->changed : IMPORT_WORDING | IMPORT_URL;
 
     if (is_written && entry->obstacle == IMPORT_NO_OBSTACLE && change != NULL) {
         entry->obstacle = ask_planner(job, entry);
@@ -390,7 +460,8 @@ static void look_for_obstacle(struct import_job *job,
         const bool is_new = entry->obstacle == IMPORT_RESEMBLES;
 
         add_part(job, &groups[is_new], entry, entry->obstacle,
-                 code_of(entry, fields) ^ import_losses_code(entry, false));
+                 change != NULL ? code_of_cells(job, entry)
+                                : code_of(entry, IMPORT_WORDING | IMPORT_URL));
     } else if (change != NULL && change->barred != 0) {
         add_part(job, &groups[0], entry, IMPORT_TOUCHES_BARS,
                  change->barred_code);
@@ -412,14 +483,11 @@ void import_waits_ask_obstacles(struct import_job *job)
          i++) {
         struct import_entry *entry = &job->entries[i];
 
-        /* The whole row waits, and raises no other question meanwhile. */
         if (import_entry_is_written(entry) &&
             entry->obstacle != IMPORT_NO_OBSTACLE &&
             import_answer_for(entry->next_part, IMPORT_DOUBT_RESEMBLES) !=
                 IMPORT_ANSWER_IMPORT) {
-            entry->next_part->next_part = NULL;
-            entry->questions = NULL;
-            import_entry_decide(entry, IMPORT_ROW_STATUS_KEPT_OUT, NULL);
+            hold_whole(entry);
         }
     }
 }

@@ -7,7 +7,8 @@
  *
  * - conflict: the check was edited here, and the source's change doesn't fit.
  *   Rating, headline and reasons hold only together, and only for a claim with
- *   the same numbers and denials.
+ *   the same numbers and denials. Or the change may be none: its letters are
+ *   damaged, its reasons have vanished, or it comes from an old copy.
  * - blocked: the planner of edits would refuse, or the change touches a check
  *   or words that are removed.
  * - resembles: the row may be a removed check.

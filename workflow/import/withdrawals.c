@@ -20,8 +20,7 @@
 static bool withdraw(struct import_job *job, struct import_entry *entry,
                      struct import_known *check)
 {
-    if (check->state != IMPORT_LIVE || check->removal == IMPORT_COVERED ||
-        !import_known_read(job, check) ||
+    if (check->state != IMPORT_LIVE || !import_known_read(job, check) ||
         !(job->held.is_public || check->has_copy ||
           assay_has_earlier(&job->held.row.record) ||
           import_known_is_imported(job, &job->held.row))) {
@@ -38,7 +37,8 @@ static bool withdraw(struct import_job *job, struct import_entry *entry,
                               .record = job->held.row.record.id};
     (void)import_known_published(job, check);
     entry->check.rating = job->held.check.rating;
-    for (size_t i = 0; i < FMT_CHECK_TEXT_COUNT; i++) {
+    entry->is_concealed = check->removal == IMPORT_COVERED;
+    for (size_t i = 0; i < FMT_CHECK_TEXT_COUNT && !entry->is_concealed; i++) {
         entry->check.texts[i] = import_job_keep(job, job->held.check.texts[i]);
     }
     check->entry = entry;

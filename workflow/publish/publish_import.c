@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "publish_import.h"
 
+#include "gone_articles.h"
 #include "store/desk/imports.h"
+#include "store/handle.h"
 #include "store/publish/release.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -11,7 +13,9 @@ struct walk {
     const struct assay_authority *by;
     struct store_release *plan;
     struct assay_buffer *to_approve;
-    struct assay_id claim; /* Of the check at hand, if that goes out. */
+    struct assay_buffer gone; /* Of struct publish_gone_article. */
+    size_t gone_count;        /* Those that the walk has passed. */
+    struct assay_id claim;    /* Of the check at hand, if that goes out. */
     enum assay_err err;
 };
 
@@ -107,6 +111,17 @@ static void add_rewording(struct walk *walk, const struct assay_id *claim)
     }
 }
 
+/* The list is in the order of the walk. */
+static bool is_gone(struct walk *walk, const struct assay_id *check)
+{
+    const struct publish_gone_article *gone = system_array_items(&walk->gone);
+    const bool is = walk->gone_count < walk->gone.len / sizeof(*gone) &&
+                    assay_id_equal(&gone[walk->gone_count].check, check);
+
+    walk->gone_count += is;
+    return is;
+}
+
 /* Backwards, a check's finding comes just before its sources and link. */
 static void look_at(struct walk *walk, const struct assay_record *record,
                     const struct store_stage *stage)
@@ -126,7 +141,7 @@ static void look_at(struct walk *walk, const struct assay_record *record,
         return;
     }
     walk->claim = (struct assay_id){{0}};
-    if (!stage->is_dropped && on != NULL &&
+    if (!is_gone(walk, &record->id) && !stage->is_dropped && on != NULL &&
         has_found(walk, store_stage_find(walk->view, on, &claim, &of_claim)) &&
         !of_claim.is_dropped && is_approved(walk, record, stage->author)) {
         add_finding(walk, record);
@@ -153,11 +168,14 @@ enum assay_err publish_import(struct store_view *view,
         return err;
     }
     walk.err = store_lsn_set_init(&plan->records, store_view_last_lsn(view));
+    (void)has_found(&walk, publish_gone_articles(store_view_ledger(view), view,
+                                                 import, &walk.gone));
     struct store_row row = last;
     while (has_found(&walk, store_import_step(view, &last.record, &row)) &&
            has_found(&walk, store_stage_of(view, &row, &stage))) {
         look_at(&walk, &row.record, &stage);
     }
+    assay_buffer_clear(&walk.gone);
     if (walk.err == ASSAY_OK) {
         walk.err = store_release_check_stale(view, &by->team, plan);
     }

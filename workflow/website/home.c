@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "home.h"
 
+#include "../signed_article.h"
 #include "articles.h"
 #include "formats/feeds/signposts.h"
 #include "formats/url/split.h"
@@ -253,6 +254,22 @@ static bool file_fits(const struct website_run *run, uint64_t size)
            size - old_size <= run->budget;
 }
 
+static void note_age(struct website *site, const struct website_answer *answer)
+{
+    const struct workflow_age age =
+        workflow_age_of_head(answer->head, website_now_s());
+    const bool is_old = workflow_age_is_older(
+        age, (struct workflow_age){
+                 .modified_s = website_fact(site, WEBSITE_FACT_FILE_MODIFIED_S),
+                 .sent_s = website_fact(site, WEBSITE_FACT_FILE_SENT_S)});
+
+    website_fact_set(site, WEBSITE_FACT_FILE_IS_OLD, is_old);
+    if (!is_old) {
+        website_fact_set(site, WEBSITE_FACT_FILE_MODIFIED_S, age.modified_s);
+        website_fact_set(site, WEBSITE_FACT_FILE_SENT_S, age.sent_s);
+    }
+}
+
 static void take_file(struct website_run *run,
                       const struct website_answer *answer)
 {
@@ -269,6 +286,7 @@ static void take_file(struct website_run *run,
         website_fact_set_text(site, WEBSITE_FACT_FILE_PRINT,
                               fmt_http_field(answer->head, "content-type"));
         site->file_print = 0;
+        note_age(site, answer);
     }
 }
 

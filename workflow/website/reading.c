@@ -137,9 +137,9 @@ struct website_reading website_read_table(const struct fmt_table *table,
             reading.review_count++;
         }
         reading.has_password |= row->has_password;
-        reading.modified_s = row->modified_s > reading.modified_s
-                                 ? row->modified_s
-                                 : reading.modified_s;
+        reading.age.stated_s = row->modified_s > reading.age.stated_s
+                                   ? row->modified_s
+                                   : reading.age.stated_s;
         add_row(&hasher, row);
         add_texts(&texts, table, row);
         reading.has_own_review |= is_own;
@@ -164,6 +164,10 @@ struct website_reading website_read_page(struct website_run *run,
         capture_charset(fmt_http_field(answer->head, "content-type")));
     struct website_reading reading =
         website_read_table(&table, assay_bytes_of(answer->url));
+    const uint64_t stated_s = reading.age.stated_s;
+
+    reading.age = workflow_age_of_head(answer->head, website_now_s());
+    reading.age.stated_s = stated_s;
     if (table.err != ASSAY_OK ||
         (table.row_count == 0 &&
          assay_ascii_find(page, 0, "claimreviewed") < page.len)) {

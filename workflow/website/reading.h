@@ -6,13 +6,14 @@
 #ifndef ASSAY_WORKFLOW_WEBSITE_READING_H
 #define ASSAY_WORKFLOW_WEBSITE_READING_H
 
+#include "../signed_article.h"
 #include "ask.h"
 #include "formats/tables/table.h"
 
 struct website_reading {
     uint64_t print; /* Of the markup. 0: the page is damaged. */
     uint64_t published_s;
-    uint64_t modified_s;
+    struct workflow_age age;
     size_t review_count;
     bool has_own_review; /* One names the page as its address. */
     bool is_challenge;   /* It reads like a firewall's or maintenance page. */

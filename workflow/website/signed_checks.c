@@ -22,7 +22,6 @@ struct reader {
     struct website_run *run;
     struct store_view *view;
     struct workflow_check *held;
-    struct store_visibility room;
 };
 
 static bool has_found(const struct reader *reader, enum assay_err err)
@@ -42,19 +41,12 @@ static bool open_reader(struct website_run *run, struct reader *reader)
         (void)search_sql_ok(run->sql, ASSAY_E_NOMEM);
         return false;
     }
-    const enum assay_err err =
-        store_view_begin(site->ledger, STORE_NOW, &reader->view);
-
-    if (err == ASSAY_OK) {
-        reader->room = store_cover_visibility(reader->view, &site->team);
-    }
-    return has_found(reader, err);
+    return has_found(reader,
+                     store_view_begin(site->ledger, STORE_NOW, &reader->view));
 }
 
 static void close_reader(struct reader *reader)
 {
-    (void)search_sql_ok(reader->run->sql, reader->room.err);
-    store_visibility_clear(&reader->room);
     store_view_end(reader->view);
     if (reader->held != NULL) {
         workflow_check_clear(reader->held);
@@ -205,8 +197,9 @@ static void compare_copy(const struct reader *reader,
             copy.print == page->print && copy.texts == page->texts;
         found->has_same_texts |= copy.texts == page->texts;
         found->readable_count++;
-        found->is_newer |=
-            page->modified_s != 0 && page->modified_s < copy.modified_s;
+        found->is_newer |= workflow_age_is_older(
+            page->age,
+            workflow_age_of_copy(reader->view, article, copy.age.stated_s));
         found->had_markup |= copy.review_count > 0;
         found->has_same_title |= copy.title == page->title;
         found->is_taken_back |= website_reading_takes_back(page, &copy);
@@ -251,10 +244,8 @@ static void count_check(struct reader *reader,
         return;
     }
     found->check_count++;
-    found->may_withdraw |=
-        (held->is_public || article.has_copy ||
-         assay_has_earlier(&held->row.record)) &&
-        !store_cover_find(&reader->room, &held->row.record, NULL);
+    found->may_withdraw |= held->is_public || article.has_copy ||
+                           assay_has_earlier(&held->row.record);
     if (page != NULL && article.has_copy) {
         compare_copy(reader, &article, page, found);
         found->may_have_lost =

@@ -27,7 +27,7 @@ struct website_signed {
     size_t same_count;   /* The markup and the texts are the same. */
     bool has_same_texts; /* In any copy; see struct website_reading. */
     bool had_markup;
-    bool is_newer; /* One states a later time of modification. */
+    bool is_newer; /* One is newer than the page. */
     bool has_same_title;
     bool is_taken_back; /* See website_reading_takes_back. */
     bool may_have_lost; /* Something that any version's copy has. */

@@ -79,7 +79,10 @@ enum website_fact {
     WEBSITE_FACT_WATCHED_S,     /* These two are catch_up.c's. */
     WEBSITE_FACT_SOUGHT_ID,
     WEBSITE_FACT_HAS_REOPENED, /* See signed_checks.c. */
-    WEBSITE_FACT_IS_UPGRADED
+    WEBSITE_FACT_IS_UPGRADED,
+    WEBSITE_FACT_FILE_MODIFIED_S, /* These two are of its newest copy. */
+    WEBSITE_FACT_FILE_SENT_S,
+    WEBSITE_FACT_FILE_IS_OLD
 };
 
 struct website {

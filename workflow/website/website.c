@@ -120,6 +120,11 @@ bool website_file(struct website *site, struct assay_bytes *bytes_out)
     return site->file_print != 0;
 }
 
+bool website_file_is_old(struct website *site)
+{
+    return website_fact(site, WEBSITE_FACT_FILE_IS_OLD) != 0;
+}
+
 const struct assay_charset *website_file_charset(const struct website *site)
 {
     return site->file_charset;

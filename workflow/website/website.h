@@ -157,6 +157,9 @@ bool website_file(struct website *site, struct assay_bytes *bytes_out);
 /* After website_file: the character set that the server named, or NULL. */
 const struct assay_charset *website_file_charset(const struct website *site);
 
+/* Whether the server's answer showed the file to be older than one before. */
+bool website_file_is_old(struct website *site);
+
 /* The next pending article, the newest first. ASSAY_E_NOT_FOUND after the last.
  * Articles may be settled in between. */
 ASSAY_MUST_CHECK

@@ -3,7 +3,7 @@
 
 import concurrent.futures
 
-from integration.archives.importing import (desk_with_site, exported_column,
+from integration.archives.importing import (answers, desk_with_site, exported_column,
                                             exported_rows, newest, review, row,
                                             save_file, sheet, takes)
 from driver import check, main, same
@@ -15,10 +15,10 @@ def a_changed_row_supersedes_and_an_old_file_does_not(folder, _):
     takes(desk, sheet([row(1)]), new=1)
     claim = newest(desk, "claim")
     same(takes(desk, sheet([row(
-        1, URL="http://WWW.harbor.example/%31/?utm_source=x", Explanation="",
+        1, URL="http://WWW.harbor.example/%31/?utm_source=x",
         Claim="“ferry 1 is  free of charge”")]), unchanged=1)["import"], None)
     takes(desk, sheet([row(1, Rating="True")]), changed=1)
-    takes(desk, review(row(1)), name="old", kept_out=1)
+    answers(takes(desk, review(row(1)), name="old", waiting=1), "skip", "conflict")
     same(ratings_of(desk, claim), ["true"])
     takes(desk, sheet([row(1)]), changed=1)
     same(ratings_of(desk, claim), ["false"])
@@ -63,7 +63,7 @@ def a_richer_form_completes_a_check_once(folder, _):
     rich = review(row(1), headline="No, it isn't")
     takes(desk, poor, new=1)
     takes(desk, rich, name="rich", changed=1)
-    takes(desk, poor, unchanged=1)
+    takes(desk, poor, *answers(takes(desk, poor, waiting=1), "skip", "removed"), skipped=1)
     takes(desk, sheet([row(1)]), unchanged=1)
     takes(desk, rich, name="rich", unchanged=1)
     same(exported_column(desk, "rationale"), ["Only on Sundays."])
@@ -86,7 +86,9 @@ def what_the_desk_removed_or_corrected_stays_so(folder, _):
     desk.run("check", "--repair")
     takes(desk, sheet(rows), kept_out=3, unchanged=1)
     same(words_at(desk, {rows[1]["Claim"], rows[3]["Sources"]}), set())
-    takes(desk, sheet(rows[:1]), "--force", new=1)
+    takes(desk, sheet(rows[:2]), "--force", new=1, kept_out=1)
+    takes(desk, sheet(rows[3:]), "--force", unchanged=1)
+    same(words_at(desk, {rows[1]["Claim"], rows[3]["Sources"]}), set())
 
 
 def evidence_changes_and_becomes_our_verdict(folder, _):
@@ -96,7 +98,8 @@ def evidence_changes_and_becomes_our_verdict(folder, _):
     same(exported_column(desk, "word"), ["True"])
     desk.run("retract", change["import"], "--reason", "A slip.")
     same(exported_column(desk, "word"), ["False"])
-    takes(desk, sheet([row(1)]), "--own", changed=1)
+    again = answers(takes(desk, sheet([row(1)]), "--own", waiting=1), "import", "undone")
+    takes(desk, sheet([row(1)]), "--own", *again, changed=1)
     takes(desk, sheet([row(1, Rating="True")]), kept_out=1)
     same(exported_column(desk, "assay-record"), ["verdict"])
 
@@ -105,7 +108,7 @@ def two_imports_at_once_add_nothing_twice(folder, _):
     desk = desk_with_site(folder)
     path = save_file(desk, sheet(row(n) for n in range(40)))
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        reports = list(pool.map(desk.json, ["import"] * 2, [path] * 2))
+        reports = list(pool.map(desk.json, ["import"] * 2, [path] * 2, ["--yes"] * 2))
     check(sorted(report["new"] for report in reports) == [0, 40], reports)
 
 

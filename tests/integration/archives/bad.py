@@ -107,7 +107,8 @@ def an_unknown_column_of_addresses_can_be_named(folder, _):
     desk = desk_with_site(folder)
     rows = "The moon is cheese.,False,https://other.example/1\nThe sun is cold.,False,\n"
     path = desk.write("theirs.csv", "claim,rating,Source link\n" + rows)
-    words = ("import", path, "--dry-run", "--refused", os.path.join(folder, "refused.csv"))
+    words = ("import", path, "--yes", "--dry-run", "--refused",
+             os.path.join(folder, "refused.csv"))
     desk.refuses("--column url=NAME", *words, code=3)
     desk.refuses("row 3 is refused. The address of the check is missing. Add it", *words,
                  "--column", "url=Source link", code=3)

@@ -4,7 +4,7 @@
 import shlex
 
 from driver import check, main, same
-from integration.archives.importing import (HEADER, desk_with_site, exported_column,
+from integration.archives.importing import (HEADER, answers, desk_with_site, exported_column,
                                             exported_rows, newest, review, row, sheet, takes)
 
 MAP = "--map", "checks.map"
@@ -98,7 +98,7 @@ def with_status(status):
 def a_status_withdraws_only_with_an_answer(folder, _):
     desk = desk_with_site(folder)
     takes(desk, with_status("Published"), new=2)
-    for force in (), ("--force",), ("--yes",):
+    for force in (), ("--force",):
         key = only_question(takes(desk, with_status("Retracted"), *force, waiting=1, unchanged=1),
                             "gone")
         same(len(exported_rows(desk)), 2)
@@ -170,7 +170,7 @@ def a_renamed_file_asks_before_it_moves_or_goes_back(folder, _):
     desk = desk_with_site(folder)
     takes(desk, sheet([row(1)]), name="week0", new=1)
     takes(desk, sheet([row(1, Rating="True")]), name="week1", changed=1)
-    check("a later version" in str(takes(desk, sheet([row(1)]), name="week0", kept_out=1)), "untold")
+    only_question(takes(desk, sheet([row(1)]), name="week0", waiting=1), "conflict")
     for name, doubt, cells in (("week2", "conflict", row(1)),
                                ("week3", "moved", row(1, URL="https://harbor.example/new"))):
         key = only_question(takes(desk, sheet([cells]), name=name, waiting=1), doubt)
@@ -179,13 +179,58 @@ def a_renamed_file_asks_before_it_moves_or_goes_back(folder, _):
              [("false", cells["URL"])])
 
 
-def a_rating_of_the_same_side_keeps_the_reasons(folder, _):
+def emptied_reasons_go_only_with_an_answer(folder, _):
     desk = desk_with_site(folder)
     takes(desk, sheet([row(1)]), new=1)
-    takes(desk, sheet([row(1, Rating="Mostly false", Explanation="")]), changed=1)
-    same(exported_column(desk, "rationale"), [row(1)["Explanation"]])
-    report = takes(desk, sheet([row(1, Rating="True", Explanation="")]), changed=1)
-    check("changes sides" in str(report["remarks"]), report)
+    for rating in "True", "Mostly false", "False":
+        text = sheet([row(1, Rating=rating, Explanation="")])
+        key = only_question(takes(desk, text, waiting=1), "conflict")
+        same(exported_column(desk, "rationale"), [row(1)["Explanation"]])
+    takes(desk, text, f"--answer={key}=import", changed=1)
+    check(row(1)["Explanation"] not in str(exported_rows(desk)), "the reasons are still there")
+    takes(desk, text, unchanged=1)
+
+
+def a_renamed_file_asks_before_it_adds_a_speaker(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1, Speaker="")]), new=1)
+    key = only_question(takes(desk, sheet([row(1)]), name="copy", waiting=1), "conflict")
+    takes(desk, sheet([row(1)]), f"--answer={key}=import", name="copy", changed=1)
+    same(exported_column(desk, "speaker"), [row(1)["Speaker"]])
+
+
+def force_brings_back_no_blacked_out_words(folder, _):
+    desk = desk_with_site(folder)
+    text = sheet([row(1, Explanation="Ann Moss pays.")])
+    takes(desk, text, new=1)
+    desk.run("blackout", newest(desk, "claim"), "--words=Ann Moss")
+    takes(desk, text, "--force", unchanged=1)
+    takes(desk, sheet([row(1, Explanation="Ann Moss has paid.")]), "--force", waiting=1)
+    desk.run("retract", newest(desk, "verdict"), "--reason=We erred.")
+    takes(desk, text, "--force", waiting=1)
+    check("Moss" not in str(exported_rows(desk)), "the name is back")
+
+
+def damaged_letters_are_no_change(folder, _):
+    texts = [("Łukasz Wałęsik closed the café.", "Ida Roth", "The owner did."),
+             ("Мэр закрыл школу.", "Олена Ткач", "Школа открыта."),
+             ("The fee has doubled.", "Jiří Dvořák", "It rose by a tenth."),
+             ("市长关闭了学校。", "Bo Li", "No, he did not.")]
+    damages = [lambda text: text.encode("cp1252", "replace").decode("cp1252"),
+               *(lambda text, page=page: text.encode().decode(page, "ignore")
+                 for page in ("cp1252", "cp1251", "mac-roman"))]
+    for name, address in ("bare", ""), ("linked", "https://harbor.example/{}"):
+        desk = desk_with_site(folder, name)
+        rows = [row(n, Claim=claim, Speaker=speaker, Explanation=why, URL=address.format(n))
+                for n, (claim, speaker, why) in enumerate(texts)]
+        takes(desk, sheet(rows), "--own", new=4)
+        before = exported_rows(desk)
+        for damage, force in zip(damages, ([], ["--force"], [], [])):
+            report = takes(desk, damage(sheet(rows)), "--own", *force, waiting=4)
+            only_question(report, "conflict")
+            same(exported_rows(desk), before)
+        rows[0]["Claim"] = "Łukasz Wałęsik closed the café?"
+        takes(desk, sheet(rows), "--own", changed=1, unchanged=3)
 
 
 def a_partial_file_asks_before_it_ends_the_reasons(folder, _):
@@ -207,8 +252,9 @@ def a_renamed_file_asks_about_what_it_has_lost(folder, _):
         desk = desk_with_site(folder, f"desk{number}")
         takes(desk, sheet([first], header), "--own", new=1)
         later = sheet([{**first, column: cell}], header)
-        key = only_question(takes(desk, later, "--own", name="copy", waiting=1), "removed")
-        takes(desk, later, "--own", f"--answer={key}=import", name="copy", changed=1)
+        report = takes(desk, later, "--own", name="copy", waiting=1)
+        yes = answers(report, "import", "removed", *["conflict"] * cell.endswith("2"))
+        takes(desk, later, "--own", *yes, name="copy", changed=1)
         same(exported_column(desk, column.lower())[0].split(), cell.split())
         takes(desk, later, "--own", name="copy", unchanged=1)
 
@@ -237,7 +283,7 @@ def a_loss_under_a_new_name_outlasts_the_rest_of_its_row(folder, _):
         takes(desk, sheet([first], header), "--own", new=1)
         path = desk.write("copy", sheet([{**first, column: cell, "Rating": "True"}], header))
         for _ in range(2):
-            key = only_question(desk.json("import", path, "--own", code=5), "removed")
+            key = only_question(desk.json("import", path, "--own", "--yes", code=5), "removed")
         desk.run("import", path, "--own", f"--answer={key}=skip")
         (cells,) = exported_rows(desk)
         same(cells["assay-rating"], "true")
@@ -263,7 +309,7 @@ def force_removes_no_speaker_for_a_file_without_the_column(folder, _):
     takes(desk, sheet([row(1), row(2)]), new=2)
     desk.run("import", desk.write("a.csv", sheet([row(1)])),
              desk.write("b.csv", "Claim,Rating,URL\n{Claim},{Rating},{URL}\n".format(**row(2))),
-             "--force")
+             "--force", "--yes")
     same(exported_column(desk, "speaker"), [row(1)["Speaker"]] * 2)
 
 
@@ -323,8 +369,9 @@ def a_removed_check_is_known_by_the_rest_of_its_row(folder, _):
     only_question(report, "resembles")
     check("Zebrafinch" not in str(report), report)
     desk.run("retract", newest(desk, "verdict"), "--reason=We erred.")
-    only_question(takes(desk, sheet([row(2, Rating="True", URL="https://harbor.example/again")]),
-                        waiting=1), "resembles")
+    again = sheet([row(2, Rating="True", URL="https://harbor.example/again")])
+    only_question(takes(desk, again, name="other", waiting=1), "resembles")
+    takes(desk, again, kept_out=1)
 
 
 def a_blacked_out_link_is_no_removal(folder, _):
@@ -359,7 +406,7 @@ def a_report_and_a_verdict_part_when_their_rows_do(folder, _):
 def each_file_has_its_own_rows_in_the_inbox(folder, _):
     desk = desk_with_site(folder)
     files = [desk.write(f"{number}.csv", sheet([row(number)])) for number in range(2)]
-    desk.run("import", *files)
+    desk.run("import", *files, "--yes")
     desk.write("1.csv", sheet([row(1, Speaker="")]))
     desk.run("import", *files, "--publish", code=5)
     desk.run("import", files[0])
@@ -421,9 +468,12 @@ def a_rejection_outlasts_another_file(folder, _):
     draft = [row(1, Explanation="A draft.")]
     desk = rejected(folder, [row(1)], draft)
     links = "Claim,Rating,URL,Sources\n{Claim},False,{URL},https://new.example/".format(**row(1))
-    key = only_question(takes(desk, links, *BY_EDITOR, name="links", waiting=1), "undone")
-    takes(desk, links, *BY_EDITOR, f"--answer={key}=import", name="links", changed=1)
-    only_question(takes(desk, sheet(draft), *BY_EDITOR, waiting=1), "undone")
+    report = takes(desk, links, *BY_EDITOR, name="links", waiting=1)
+    words = [f"--answer={each['key']}={'import' if each['doubt'] == 'undone' else 'skip'}"
+             for each in report["questions"]]
+    answers(report, "skip", "removed", "undone")
+    takes(desk, links, *BY_EDITOR, *words, name="links", changed=1)
+    answers(takes(desk, sheet(draft), *BY_EDITOR, waiting=1), "skip", "removed", "undone")
 
 
 def a_rejected_row_without_an_address_is_known_by_its_words(folder, _):
@@ -511,7 +561,10 @@ main([no_other_file_ends_the_reasons_unasked, an_approval_names_a_row_that_is_re
       a_missing_column_or_row_is_no_removal,
       a_status_withdraws_only_with_an_answer, a_refused_removal_is_not_asked_again,
       a_changed_row_updates_the_report_of_a_partner, short_rows_and_quoted_tabs_are_told_apart,
-      a_renamed_file_asks_before_it_moves_or_goes_back, a_rating_of_the_same_side_keeps_the_reasons,
+      a_renamed_file_asks_before_it_moves_or_goes_back, emptied_reasons_go_only_with_an_answer,
+        a_renamed_file_asks_before_it_adds_a_speaker,
+        force_brings_back_no_blacked_out_words,
+        damaged_letters_are_no_change,
       a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
       an_import_that_an_editor_has_rejected_needs_an_answer,
       a_loss_under_a_new_name_outlasts_the_rest_of_its_row,

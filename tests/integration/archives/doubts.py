@@ -32,7 +32,7 @@ def a_column_of_yes_and_no_is_no_rating_until_a_person_says_so(folder, _):
         same(asks(takes(desk, text, "--own", "--map", "map", waiting=2)),
              {"columns": 2})
     done = desk.attempt("import", save_file(desk, sheet([row(1)]), "a.csv"),
-                        save_file(desk, text, "b.csv"), "--own", "--dry-run")
+                        save_file(desk, text, "b.csv"), "--own", "--yes", "--dry-run")
     check(done.returncode == 5 and "1 new" in done.stdout, done)
     takes(desk, text, "--map", "map", "--column", "rating=Paid?", new=2)
 
@@ -134,7 +134,7 @@ def sharing_a_host_makes_no_check_ours(folder, _):
               f"--own-site=https://{site}", **{fate: 1})
 
 
-def a_released_map_still_signs_rumours_that_are_titles(folder, _):
+def a_released_map_vouches_for_no_title(folder, _):
     desk = desk_with_site(folder)
     text = "Title,Rating\nBoats fly,False\nThe mayor did not resign,False\n"
     for _ in range(2):
@@ -142,7 +142,7 @@ def a_released_map_still_signs_rumours_that_are_titles(folder, _):
     save_file(desk, "# assay-map/2\nown = yes\ncolumn Title = claim\n", "map")
     done = try_import(desk, text, "--map=map", "--quiet")
     check(done.returncode == 5 and "Boats fly" in done.stderr, done)
-    same(exported_column(desk, "claim"), ["Boats fly"])
+    same(exported_column(desk, "claim"), [])
 
 
 def hoaxes(count):
@@ -339,7 +339,7 @@ def drafts_are_known_in_other_forms(folder, _):
     files = [save_file(desk, sheet([row(1, Status="Live")], [*HEADER, "Status"]), "a.csv"),
              save_file(desk, sheet([row(2)]), "b.csv"),
              save_file(desk, sheet([row(3)]), "drafts.csv")]
-    done = desk.attempt("import", *files, "--json")
+    done = desk.attempt("import", *files, "--yes", "--json")
     same(asks(document(done.stdout)), {"status drafts.csv": 1})
 
 
@@ -398,13 +398,13 @@ def a_second_claim_of_an_article_leaves_the_first(folder, _):
     same(exported_column(desk, "speaker"), ["Zoë Marsh", "Zoë Marsh", ""])
 
 
-def a_map_from_before_raises_no_question(folder, _):
+def a_map_from_before_answers_no_question(folder, _):
     desk = desk_with_site(folder)
     text = "Title,Rating,State\nThe mayor did not resign,False,Draft\n"
     save_file(desk, "own = yes\ncolumn Title = claim\ncolumn Rating = word\n"
               "column State = skip\nword False = false\n", "map")
     done = try_import(desk, text, "--map", "map")
-    check(done.returncode == 0 and "headlines" in done.stderr and
+    check(done.returncode == 5 and "headlines" in done.stderr and
           "status Draft" in done.stderr, done)
     save_file(desk, "", "empty")
     takes(desk, sheet([row(1)]), "--map", "empty", new=1)
@@ -437,7 +437,7 @@ def a_person_confirms_a_new_sheet_once(folder, _):
     same(exported_rows(desk), [])
     same(at_terminal(desk, sheet([row(1)]), b"drop\n")[0], 0)
     code, seen = at_terminal(desk, sheet([row(1), row(2)]), b"\n")
-    check(code == 0 and "Question" not in seen and "Nobody" not in seen, seen)
+    check(code == 0 and "Question" not in seen, seen)
     same(exported_column(desk, "speaker"), ["", ""])
     same(at_terminal(desk, sheet([row(3)]), b"\n", "--column", "claim=Explanation")[0], 5)
     same(at_terminal(desk, review(row(4)), b"\n")[0], 0)
@@ -452,18 +452,29 @@ def each_row_of_a_mixed_sheet_is_asked_about(folder, _):
          {"claims": 1})
 
 
-def a_script_is_told_what_nobody_has_confirmed(folder, _):
+def a_new_sheet_waits_in_a_script(folder, _):
     desk = desk_with_site(folder)
-    report = takes(desk, sheet([row(1)]), "--map=map", new=1)
-    [found] = report["unconfirmed"]
-    same((report["questions"], found["claim_column"], found["speaker_column"], found["count"]),
-         ([], "Claim", "Speaker", 1))
-    with open(f"{folder}/map", encoding="utf-8") as file:
-        check("answer" not in file.read(), "the map has an answer that nobody gave")
-    for words in ["--dry-run"], ["--yes", "--publish"]:
-        code, seen = at_terminal(desk, sheet([row(2)]), b"\n", *words)
-        check(code == 0 and "Nobody has confirmed" in seen and "Question" not in seen, seen)
-    same(takes(desk, sheet([row(3)]), f"--answer={found['key']}=import", new=1)["unconfirmed"], [])
+    path = save_file(desk, sheet([row(1)]))
+    for words in [], [], ["--quiet"], ["--dry-run"], ["--force"], ["--map", f"{folder}/map"]:
+        report = desk.json("import", path, *words, code=5)
+        same((asks(report), exported_rows(desk)), ({"sheet": 1}, []))
+    desk.run("import", path, "--yes", "--dry-run")
+    desk.run("import", path, answer(report, "drop"))
+    desk.run("import", path, code=5)
+    same(exported_column(desk, "speaker"), [""])
+    desk.run("import", path, answer(report, "import"))
+    same(desk.json("import", save_file(desk, sheet([row(2)])))["new"], 1)
+
+
+def a_confirmation_is_for_one_file_or_one_map(folder, _):
+    desk = desk_with_site(folder)
+    path = save_file(desk, sheet([row(1)]))
+    desk.run("import", path, "--yes", "--map", f"{folder}/map")
+    save_file(desk, sheet([row(2)]))
+    same(asks(desk.json("import", path, "--column=claim=Explanation", code=5)), {"sheet": 1})
+    other = save_file(desk, sheet([row(1), row(3)]), "other")
+    same(asks(desk.json("import", other, code=5)), {"sheet": 1})
+    same(desk.json("import", other, "--map", f"{folder}/map")["new"], 1)
 
 
 def filler_and_sentences_are_read_as_people_mean_them(folder, _):
@@ -496,7 +507,7 @@ def a_folder_accounts_for_each_file(folder, _):
     save_file(desk, sheet([row(3)]), "in/page_files/c.csv")
     save_file(desk, "<!doctype html><title>About us</title>", "in/about.html")
     save_file(desk, "GIF89a", "in/logo.gif")
-    done = desk.attempt("import", "in", "--json", cwd=folder)
+    done = desk.attempt("import", "in", "--yes", "--json", cwd=folder)
     check(done.returncode == 3 and "about.html is a web page" in done.stderr, done)
     same([(each["name"], each["rows"]) for each in document(done.stdout)["files"]],
          [("in/2019/b.json", 1), ("in/a.csv", 1), ("in/about.html", 0)])
@@ -512,8 +523,8 @@ def a_plan_needs_no_key(folder, _):
     host = new_ledger(folder, "host")
     host.run("import", f"{folder}/all")
     path = save_file(desk, sheet([row(1)]))
-    same(host.json("--team", desk.team, "import", path, "--dry-run")["digest"],
-         desk.json("import", path, "--dry-run")["digest"])
+    same(host.json("--team", desk.team, "import", path, "--yes", "--dry-run")["digest"],
+         desk.json("import", path, "--yes", "--dry-run")["digest"])
 
 
 if __name__ == "__main__":
@@ -523,7 +534,7 @@ if __name__ == "__main__":
         one_row_shows_whether_its_claim_is_a_headline,
         a_rating_is_not_taken_from_its_first_word,
         sharing_a_host_makes_no_check_ours,
-        a_released_map_still_signs_rumours_that_are_titles,
+        a_released_map_vouches_for_no_title,
         most_rows_put_the_rest_in_doubt,
         the_hint_takes_an_import_back,
         answers_stay_with_their_rows,
@@ -540,11 +551,12 @@ if __name__ == "__main__":
         impossible_dates_are_not_signed,
         a_damaged_sheet_rewrites_nothing,
         a_second_claim_of_an_article_leaves_the_first,
-        a_map_from_before_raises_no_question,
+        a_map_from_before_answers_no_question,
         a_person_at_the_terminal_is_asked_once,
         a_person_confirms_a_new_sheet_once,
         each_row_of_a_mixed_sheet_is_asked_about,
-        a_script_is_told_what_nobody_has_confirmed,
+        a_new_sheet_waits_in_a_script,
+        a_confirmation_is_for_one_file_or_one_map,
         filler_and_sentences_are_read_as_people_mean_them,
         html_in_a_claim_gets_a_note,
         a_folder_accounts_for_each_file,

@@ -55,7 +55,8 @@ def save_file(desk, content, name="checks"):
 
 
 def try_import(desk, content, *words, name="checks"):
-    return desk.attempt("import", save_file(desk, content, name), *words,
+    """Confirms the sheet."""
+    return desk.attempt("import", save_file(desk, content, name), "--yes", *words,
                         cwd=desk.folder)
 
 
@@ -68,7 +69,16 @@ def takes(desk, content, *words, name="checks", **fates):
     report = document(done.stdout)
     same({fate: report[fate] for fate in FATES if report[fate]}, fates)
     same(report["rows"], sum(fates.values()))
+    report["questions"] = [each for each in report["questions"]
+                           if (each["doubt"], each["answer"]) != ("sheet", "import")]
     return report
+
+
+def answers(report, word, *doubts):
+    """The options that answer the open questions, which must be these."""
+    asked = [each for each in report["questions"] if not each["answer"]]
+    same(sorted(each["doubt"] for each in asked), sorted(doubts))
+    return [f"--answer={each['key']}={word}" for each in asked]
 
 
 def rejects(desk, why, content, *words, code=3):

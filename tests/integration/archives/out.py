@@ -74,7 +74,7 @@ def a_dry_run_shows_the_headline(folder, _):
     desk = desk_with_site(folder)
     file = desk.write("old.csv", "claim,rating,title,rationale\n"
                       "The ferry is free.,False,Passengers pay five euros,We paid.\n")
-    said = desk.run("import", file, "--own", "--dry-run") + desk.said
+    said = desk.run("import", file, "--own", "--yes", "--dry-run") + desk.said
     check("Headline: Passengers pay five euros" in said, said)
 
 

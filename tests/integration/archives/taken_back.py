@@ -22,7 +22,8 @@ class Story:
 
     def cron(self, code=0, by="eve", words=()):
         done = self.desk.told("import", *self.desk.source(), "--own", "--map", self.desk.map,
-                              *(["--publish"] if by == "eve" else []), "--json", *words, by=by)
+                              *(["--publish"] if by == "eve" else []), "--json", "--yes", *words,
+                              by=by)
         check(done.returncode == code, done)
         return done
 
@@ -234,7 +235,7 @@ def a_stale_sheet_undoes_no_correction_of_the_website(folder, _):
     cells = f"{story.row['claim']},False,{story.desk.site.url}/bridge,"
     story.change(rating="true")
     story.desk.by("eve", "import", story.desk.write("old.csv", f"{head}{cells}Omar Vell\n"),
-                  "--own", "--publish", code=5)
+                  "--own", "--yes", "--publish", code=5)
     story.readers_get(rating="true")
 
 

@@ -6,7 +6,7 @@ import pty
 import signal
 import subprocess
 
-from integration.archives.importing import (desk_with_site, exported_column,
+from integration.archives.importing import (answers, desk_with_site, exported_column,
                                             exported_rows, newest, rejects, row,
                                             save_file, sheet, takes)
 from driver import check, main, new_ledger, same
@@ -69,11 +69,13 @@ def an_import_is_taken_back_and_a_reader_agrees(folder, _):
     reader.run("trust", "add", desk.team)
     same(ratings_of(reader, claim), ["false"])
     desk.run("check")
-    third = takes(desk, later, new=1, changed=1)["import"]
+    again = answers(takes(desk, later, waiting=2), "import", "undone")
+    third = takes(desk, later, *again, new=1, changed=1)["import"]
     desk.run("retract", first, "--reason", "The wrong file.")
     same(exported_column(desk, "word"), ["True", "False"])
     desk.run("retract", third, "--reason", "Private.", "--erase")
     takes(desk, later, kept_out=2)
+    takes(desk, later, "--force", kept_out=2)
 
 
 def a_published_archive_reaches_other_nodes(folder, start):
@@ -96,7 +98,7 @@ def ctrl_c_leaves_all_or_nothing(folder, _):
     path = save_file(desk, sheet(row(n) for n in range(count)))
     screen, terminal = pty.openpty()
     with subprocess.Popen(
-            desk.command("import", path, "--quiet"),
+            desk.command("import", path, "--quiet", "--yes"),
             stderr=terminal, env=dict(os.environ, TERM="xterm"),
             preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
     ) as process:

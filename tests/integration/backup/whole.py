@@ -215,7 +215,7 @@ def an_erased_row_stays_out(folder, _start):
     sheet, before = desk.folder / "sheet.csv", desk.folder / "before"
     sheet.write_text(f"claim,rating,url\n{SECRET},false,https://a.example/1\n")
     desk.run("backup", "--all", before)
-    desk.run("import", sheet, "--own")
+    desk.run("import", "--yes", sheet, "--own")
     desk.run("erase", desk.claims()[0], "--all", "--reason", "X")
     desk.run("export", "--all", "-o", desk.folder / "all")
     desk.run("erasures", "export", desk.folder / "list")
@@ -224,7 +224,7 @@ def an_erased_row_stays_out(folder, _start):
         new = Ledger(folder, f"new{number}")
         new.run("restore", before, "--erasures", desk.folder / source)
         new.run("import", desk.folder / "all")
-        new.attempt("import", sheet, "--own", text=False)
+        new.attempt("import", "--yes", sheet, "--own", text=False)
         check(not files_with(new.path, "Quillfeather"), source)
 
 

@@ -109,7 +109,7 @@ def a_takedown_overtakes_a_long_pass(folder, _start):
     sheet = desk.folder / "checks.csv"
     sheet.write_text("claim,rating,url\n" + "".join(
         f"Boat {number} leaks.,False,https://a.example/{number}\n" for number in range(120)))
-    desk.run("import", sheet, "--own")
+    desk.run("import", "--yes", sheet, "--own")
     desk.site()
     desk.run("team", "profile", "--name", "A name on every page")
     STORE.fault = "full"

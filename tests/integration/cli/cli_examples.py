@@ -104,12 +104,12 @@ DUNE = ("assay key new --name dora --no-passphrase && "
 # What must be done first, by the command.
 BEFORE = {
     "erasures import": "assay erasures export erasures.list",
-    "imports list": "assay import checks.csv --own",
+    "imports list": "assay import checks.csv --own --yes",
     "imports prepare": "printf '{{\"action\": \"import\", \"grant\": \"%s\", "
                        "\"files\": [{{\"name\": \"a\", \"size\": %d}}]}}' "
                        "$(assay --json log | sed -n 's/^ *\"log\": \"\\(.*\\)\",/\\1/p' | "
                        "head -1) $(wc -c <checks.csv) >request.json",
-    "imports show": "id=$(assay import checks.csv --own | sed -n '$s/.* //p')",
+    "imports show": "id=$(assay import checks.csv --own --yes | sed -n '$s/.* //p')",
     "key new": "rm .local/share/assay/keys/ann.key",
     "key import": "assay key export ann -o stick/spare.key && "
                   "rm .local/share/assay/keys/ann.key",
@@ -248,7 +248,7 @@ def every_object_is_as_documented(folder, start):
                  "team revoke ben --nothing-good", "trust add {team1}",
                  "team rotate --no-passphrase"):
         shell(folder, f"assay {line.format(**ids)} --as ann")
-    json("import checks.csv --own --as ann")
+    json("import checks.csv --own --yes --as ann")
     for record in json("log")["records"]:
         json("show " + record["id"])
     picture = Image.new("L", (500, 100), "white")

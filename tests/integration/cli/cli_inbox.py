@@ -238,7 +238,8 @@ def a_new_editor_has_an_inbox_before_signing(folder, _start):
     desk.run("team", "profile", "--signoffs=1", "--hold=yes")
     desk.run("team", "member", laptop.new_key("cem"), "--name=Cem", "--role=editor")
     desk.add_member("ben", "checker", by="desk")
-    desk.run("import", desk.write("old.csv", "claim,rating\nIt sank.,false\n"), "--own", by="ben")
+    desk.run("import", "--yes", desk.write("old.csv", "claim,rating\nIt sank.,false\n"),
+             "--own", by="ben")
     send(desk, laptop)
     same(inbox(laptop)["team"], None)
     deal_with(laptop.trust(desk.team), "approval", stays=["imports"])
@@ -425,7 +426,8 @@ def an_import_is_counted_and_buries_no_correction(folder, _start):
     desk.run("edit", claim, "--rating=true", "--correction=It is.")
     desk.run("team", "profile", "--hold=yes")
     rows = "".join(f"Ferry {n} has sunk.,false\n" for n in range(1200))
-    desk.run("import", desk.write("old.csv", "claim,rating\n" + rows), "--own", "--publish")
+    desk.run("import", "--yes", desk.write("old.csv", "claim,rating\n" + rows),
+             "--own", "--publish")
     printed = desk.run("inbox")
     for words in "1,200 new checks", "The ferry is free.", "--limit 1200":
         check(words in printed, printed)

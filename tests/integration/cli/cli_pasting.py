@@ -64,7 +64,7 @@ def the_cells_of_a_sheet(folder, _):
     desk = new_desk(folder)
     status = "hold $(touch ran)"
     sheet = desk.write("sheet.csv", f"Claim,Rating,Rationale,Status\nIt is slow.,False,No.,{status}\n".encode())
-    done = desk.attempt("import", sheet, "--own", code=5)
+    done = desk.attempt("import", "--yes", sheet, "--own", code=5)
     hint = re.search(r"--answer .*touch.*=import['\"]", done.stdout + done.stderr)
     check(hint, done.stdout + done.stderr)
     same(words_of(folder, hint[0], "--answer"), ["--answer", f"status {status}=import"])

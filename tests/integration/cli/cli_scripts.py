@@ -31,7 +31,7 @@ def a_pipe_gets_whole_texts(folder, _start):
                         (("search", "casino"), LONG.replace("casino", "[casino]"))):
         check(text in " ".join(desk.run(*words).split()), words)
     sheet = desk.write("checks.csv", f'claim,rating,url\n"{LONG}",False,https://a.example/1\n')
-    check("casino" in desk.run("import", sheet, "--dry-run"), "an import's preview")
+    check("casino" in desk.run("import", "--yes", sheet, "--dry-run"), "an import's preview")
     seen = desk.on_terminal("list", "verdicts", NO_COLOR="1")
     check("…" in seen and max(map(len, seen.splitlines())) <= 80, seen)
 

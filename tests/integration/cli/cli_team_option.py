@@ -22,7 +22,7 @@ def add_desk(ledger, name):
     """A desk with an import, a draft and a report; returns the report's id."""
     key, team = name.lower(), ledger.new_team(name)
     own = ["--team", name, "--as", key]
-    ledger.run(*own, "import", "--publish", ledger.write(
+    ledger.run(*own, "import", "--yes", "--publish", ledger.write(
         "old.csv",
         f"claim,rating,url\nThe old ferry has sunk.,false,https://{key}.example/\n"))
     ledger.run(*own, "team", "profile", "--hold", "yes")

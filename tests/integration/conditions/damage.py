@@ -182,7 +182,8 @@ def a_changed_text_holds_up_no_other_work(folder, _):
     for words in ("search", "owls"), ("list", "claims"):
         check("Jane Roe" in desk.run(*words, code=4), words)
     desk.by(root, "blackout", other, "--words=Jane Roe")
-    desk.by(root, "import", desk.write("a.csv", "claim,rating\nBats sing.,False\n"), "--own")
+    desk.by(root, "import", "--yes", desk.write("a.csv", "claim,rating\nBats sing.,False\n"),
+            "--own")
     desk.by(root, "team", "revoke", "ben", "--nothing-good")
 
 

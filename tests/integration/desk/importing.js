@@ -12,13 +12,14 @@ const desk = await newDesk("harbor", { signoffs: 0 });
 const { ann, ledger } = desk;
 const ben = await hire(desk, "Ben", "checker", 1);
 
+const CONFIRMED = "answer sheet f01e18cd = import";
 let made = 0;
 function sheet(count) {
   const rows = Array.from({ length: count }, () => made++).map(
     (n) => `Ferry ${n} is free.,False,https://harbor.example/${n}\n`,
   );
   const blob = new Blob(["Claim,Rating,URL\n", ...rows]);
-  return { files: [{ name: "checks.csv", blob }], map: ["own = yes"] };
+  return { files: [{ name: "checks.csv", blob }], map: ["own = yes", CONFIRMED] };
 }
 
 const sign = async (who, what, watch) =>
@@ -37,7 +38,9 @@ await check("the browser and the command line have the same plan", async () => {
   const file = join(scratch, "checks.csv");
   fs.writeFileSync(file, await what.files[0].blob.text());
   const words = ["--team", desk.team, "import", file, "--own", "--dry-run"];
-  assert.deepEqual(await ann.planImport(what), ledger.json(...words));
+  assert.equal((await ann.planImport({ ...what, map: ["own = yes"] })).waiting, 3);
+  assert.deepEqual(await ann.planImport(what),
+    ledger.json(...words, "--answer=sheet f01e18cd=import"));
   await sign(ann, { ...what, publish: true });
   assert.equal(published(), 3);
   assert.equal((await ann.planImport(what)).unchanged, 3);

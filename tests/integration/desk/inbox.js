@@ -304,9 +304,11 @@ await check("a member who has left is no longer on a check, but their comment st
   assert.deepEqual(await types(), ["remark"]);
 });
 
+const OWN_SHEET = ["own = yes", "answer sheet d6024241 = import"];
+
 await check("an import is one item, and so is a website", async () => {
   const blob = new Blob(["claim,rating,rationale\nOne.,false,No.\nTwo.,false,No.\n"]);
-  const what = { files: [{ name: "checks.csv", blob }], map: ["own = yes"] };
+  const what = { files: [{ name: "checks.csv", blob }], map: OWN_SHEET };
   const done = await ben.signImport(what, await ben.planImport(what));
   assert.equal((await has(ann, "approval")).route, `imported=${done.import}`);
   await ann.retractImport(done.import, "A test.");
@@ -324,7 +326,7 @@ await check("an import leaves a check in progress among the recent ones", async 
   const claim = await eve.claim({ text: "Somebody is still checking this." });
   const rows = Array.from({ length: 600 }, (_, n) => `Ferry ${n} has sunk.,false\n`);
   const blob = new Blob(["claim,rating\n", ...rows]);
-  const what = { files: [{ name: "old.csv", blob }], map: ["own = yes"], publish: true };
+  const what = { files: [{ name: "old.csv", blob }], map: OWN_SHEET, publish: true };
   await eve.signImport(what, await eve.planImport(what));
   const { claims } = await eve.overview();
   assert.deepEqual([claims[0].body.text, claims.at(-1).id], ["Ferry 599 has sunk.", claim]);

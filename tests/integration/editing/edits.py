@@ -255,7 +255,7 @@ def part(it):
 
 def take_in(it, *words):
     """Answers each question with import."""
-    words = "import", *words, "--own", "--publish"
+    words = "import", "--yes", *words, "--own", "--publish"
     plan = it.desk.attempt("--json", *words, "--dry-run", by="harbor").stdout
     it.desk.by("harbor", *words, *answers(open_questions(plan)))
     it.claim = it.desk.json("search", it.values["text"])["hits"][0]["id"]

@@ -132,7 +132,7 @@ def an_import_that_is_taken_back_stays_back(folder, _):
     desk = newsroom(folder)
     file = desk.write("checks.csv", "claim,rating,url,rationale\n"
                       f"{NAME} stole the ferry.,False,https://desk.example/a,No.\n")
-    said = desk.by("ann", "import", file, "--own", "--publish") + desk.said
+    said = desk.by("ann", "import", "--yes", file, "--own", "--publish") + desk.said
     laptop = desk.copy("laptop")
     edit(laptop, "wording", "zzoffline", *desk.claims())
     desk.by("ann", "retract", re.search(r"assay retract (\w+)", said)[1], "--all", *WHY)

@@ -356,7 +356,7 @@ def an_import_does_not_bring_the_words_back(folder, _):
     for number, (row, url) in enumerate(itertools.product(rows, ("https://d.example/1", ""))):
         desk = new_desk(folder, f"desk{number}")
         sheet = "Claim,Rating,URL,Explanation\n" + row.format(url)
-        desk.run("import", desk.write("sheet.csv", sheet), "--own")
+        desk.run("import", "--yes", desk.write("sheet.csv", sheet), "--own")
         desk.run("blackout", *desk.claims(), *NAME)
         for text in sheet, sheet.replace("the the", "the"), sheet.replace("False", "True"):
             desk.run("import", desk.write("sheet.csv", text), "--own", code=(0, 5))

@@ -79,7 +79,7 @@ def an_export_of_a_reworded_check_is_known_again(folder, _):
     desk.by("ben", "claim", "correct", claim, "--text", "Tickets cost nothing.")
     desk.run("export", "--csv", "-o", str(files[1]))
     for file in files:
-        said = desk.json("--as", "ben", "import", str(file), "--own")
+        said = desk.json("--as", "ben", "import", "--yes", str(file), "--own")
         check(said["unchanged"] == 1, said)
 
 
@@ -398,24 +398,24 @@ def a_mended_cell_undoes_no_correction(folder, _):
     for number, change in enumerate(("--rating=true", "--speaker=Ben Ito", "--clear=speaker",
                                      "--said=2026-02-03", "--rationale=Bob erred.")):
         desk = new_desk(folder, f"desk{number}")
-        desk.run("import", desk.write("a.csv", f"{row}\n"), "--own")
+        desk.run("import", "--yes", desk.write("a.csv", f"{row}\n"), "--own")
         claim = re.search(r"claim1\w+", desk.run("search", "free"))[0]
         desk.run("edit", claim, change, "--correction=We erred.")
         corrected = rows(desk)[0]
         for name in "a.csv", "b.csv":
-            desk.run("import", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet")
+            desk.run("import", "--yes", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet")
             [now] = rows(desk)
             check(f"{URL}2" in now["sources"] and all(now[cell] == corrected[cell] for cell in (
                 "assay-rating", "speaker", "said", "rationale")), (change, name, now))
             rating = "True" if number == 0 else "False"
-            desk.run("import", "--own", desk.write(
+            desk.run("import", "--yes", "--own", desk.write(
                 "c.csv", f"claim,rating,url,sources\nIt is free.,{rating},{URL}1,{URL}3\n"))
 
 
 def a_sheet_may_return_to_a_rating_that_nobody_has_corrected(folder, _):
     desk = new_desk(folder)
     for number, rating in enumerate(("False", "Misleading", "False")):
-        desk.run("import", "--own", desk.write(
+        desk.run("import", "--yes", "--own", desk.write(
             f"{number}.csv", f"claim,rating,url,rationale\nIt is free.,{rating},{URL},Why {number}.\n"))
         if number == 0:
             desk.run("edit", re.search(r"claim1\w+", desk.run("search", "free"))[0], "--headline=Hi", "--minor")

@@ -153,7 +153,7 @@ def a_removed_part_is_no_obstacle(folder, _):
 def an_import_leaves_the_speaker_of_a_split_claim_to_an_edit(folder, _):
     desk = new_desk(folder)
     row = "claim,rating,url,speaker,rationale\nIt is all.,False,https://desk.example/a,{},No.\n"
-    desk.run("import", desk.write("checks.csv", row.format("Ann Olm")), "--own")
+    desk.run("import", "--yes", desk.write("checks.csv", row.format("Ann Olm")), "--own")
     whole, = desk.claims()
     part = add_part(desk, whole, "It is one.", "Ann Olm")
     sheet = desk.write("checks.csv", row.format("Ben Elm"))

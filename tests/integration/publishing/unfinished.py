@@ -149,7 +149,8 @@ def a_manifest_and_an_import_are_finished(folder, _):
         {"text": "A Numbat.", "sources": [{**source, "note": "Wombat"}]},
         {"text": "A Quoll.", "sources": [{**source, "key": "cited"}, {**source, "note": "Bilby"}],
          "verdicts": [{"rating": "false", "rationale": "No.", "cites": ["cited"]}]}])
-    desk.run("import", desk.write("old.csv", "claim,rating\nA Dingo sank.,false\n"), "--own")
+    desk.run("import", "--yes", desk.write("old.csv", "claim,rating\nA Dingo sank.,false\n"),
+             "--own")
     words = "Numbat", "Wombat", "Quoll", "Bilby", "Dingo"
     same([at_partner(desk, *words), waiting_in(desk)], [set(words), {}])
 

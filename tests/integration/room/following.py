@@ -174,7 +174,7 @@ def long_lists_change_in_one_place(folder, _):
         sheet.write_text("claim,rating,url,published\n" + "".join(
             f"Boat {year} leaks.,False,https://a.example/{year},{year:.0f}-0{at % 9 + 1}-01\n"
             for at, year in enumerate(years)))
-        room.by("cyd", "import", str(sheet), "--own", "--publish")
+        room.by("cyd", "import", "--yes", str(sheet), "--own", "--publish")
         return room.run("site", str(room.site), "--lang", "en")
 
     add(1971 + n / 5 for n in range(250))
@@ -251,7 +251,7 @@ def a_feed_with_copied_sections_equals_a_new_one(folder, start):
     sheet = pathlib.Path(folder, "checks.csv")
     sheet.write_text("claim,rating,url\n" + "".join(
         f"Boat {n} leaks.,False,https://a.example/{n}\n" for n in range(140)))
-    room.by("cyd", "import", str(sheet), "--own", "--publish")
+    room.by("cyd", "import", "--yes", str(sheet), "--own", "--publish")
     path, last = f"api/v1/teams/{room.team}/feed.json", None
     for what in changes_to_an_archive(room, room.site / path):
         room.run("site", str(room.site), "--lang", "en", "--url", f"http://{room.address}/")

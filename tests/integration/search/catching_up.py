@@ -18,7 +18,7 @@ def is_indexing(corpus):
 
 def a_search_answers_while_the_index_is_made(folder, _):
     corpus = SearchCorpus(folder)
-    corpus.run("import", "--own", corpus.write("checks.csv",
+    corpus.run("import", "--yes", "--own", corpus.write("checks.csv",
                                                "claim,rating,url\n" + "".join(
         f"Boat {n} leaks.,False,https://a.example/{n}\n" for n in range(26000))))
     corpus.index.unlink(missing_ok=True)

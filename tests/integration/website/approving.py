@@ -4,7 +4,7 @@
 import shlex
 
 from driver import check, main, same
-from integration.website.newsdesk import BRIDGE, FERRY, Newsdesk
+from integration.website.newsdesk import FERRY, Newsdesk
 
 GONE = "/bridge is gone from the website"
 
@@ -29,7 +29,7 @@ def the_named_check_can_be_withdrawn_first(folder, _):
     same(list(desk.public()), [FERRY])
 
 
-def a_terminal_asks_and_a_script_goes_on(folder, _):
+def the_check_of_a_gone_article_is_left_out(folder, _):
     desk, waiting = waiting_import(folder)
     desk.pull("/bridge")
     desk.visit()
@@ -38,9 +38,9 @@ def a_terminal_asks_and_a_script_goes_on(folder, _):
     desk.refuses(GONE, "publish", waiting, by="ann", code=3)
     desk.by("ann", "endorse", waiting)
     same(desk.said.count(GONE), 1)
-    same(sorted(desk.public()), [FERRY, BRIDGE])
+    same(sorted(desk.public()), [FERRY])
     desk.run("imports", "show", waiting)
-    check(GONE not in desk.said, desk.said)
+    check(GONE in desk.said, desk.said)
 
 
 def a_moved_article_is_not_gone(folder, _):
@@ -52,5 +52,5 @@ def a_moved_article_is_not_gone(folder, _):
     check("gone" not in desk.said, desk.said)
 
 
-main([the_named_check_can_be_withdrawn_first, a_terminal_asks_and_a_script_goes_on,
+main([the_named_check_can_be_withdrawn_first, the_check_of_a_gone_article_is_left_out,
       a_moved_article_is_not_gone])

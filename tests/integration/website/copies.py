@@ -39,6 +39,37 @@ def an_old_copy_that_stays_is_asked_about(desk):
     desk.rests()
 
 
+def an_old_copy_is_known_by_its_headers_or_microdata(desk):
+    def serve(word, headers=(), head=""):
+        desk.put("/bridge", review(BRIDGE, word), head=head)
+        route = desk.site.routes["/bridge"]
+        desk.site.routes["/bridge"] = (200, {"Content-Type": "text/html", **dict(headers)},
+                                       route if isinstance(route, str) else route[2])
+
+    modified = "Tue, 0{} Apr 2025 10:00:00 GMT".format
+    item = '<time itemprop="dateModified" datetime="2025-04-0{}T10:00:00Z"></time>'.format
+    for word, new, old in (
+            ("True", {}, {"headers": {"Age": "7200"}}),
+            ("Mixed", *({"headers": {"Last-Modified": modified(day)}} for day in (8, 1))),
+            ("Unproven", {"head": item(8)}, {"head": item(1)})):
+        serve(word, **new)
+        desk.signs("corrected")
+        serve("False", **old)
+        desk.signs()
+        desk.asks("older", "corrected")
+        same(desk.public("assay-rating")[BRIDGE], word.lower())
+
+
+def another_posts_password_stops_no_correction(desk):
+    for word, form in (("True", f"<aside>{PASSWORD}</aside>"),
+                       ("Mixed", f"<article><h1>Ours</h1></article><article>{PASSWORD}</article>"),
+                       ("False", f"<div class='widget'>{PASSWORD}</div><article><h1>Ours</h1>")):
+        desk.put("/bridge", review(BRIDGE, word), head=form)
+        desk.signs("corrected")
+    desk.put("/private", review(PRIVATE), head=f"<article><h1>Ours</h1>{PASSWORD}</article>")
+    desk.rests()
+
+
 def a_post_behind_a_password_is_left_out(desk):
     desk.put("/private", review(PRIVATE), head=PASSWORD, title="Protected: A passport")
     desk.rests()
@@ -112,6 +143,7 @@ def an_erased_article_with_a_new_claim_and_address_is_not_signed(desk):
 
 main(with_newsdesk([
     an_old_copy_that_goes_away_is_never_asked_about, an_old_copy_that_stays_is_asked_about,
+    an_old_copy_is_known_by_its_headers_or_microdata, another_posts_password_stops_no_correction,
     a_post_behind_a_password_is_left_out, a_move_to_the_imported_domain_keeps_the_checks,
     a_redirect_to_an_unnamed_domain_is_asked_about, a_redirect_to_a_named_domain_is_a_move,
     a_copy_without_a_redirect_is_asked_about,

@@ -108,7 +108,10 @@ def each_signed_field_of_a_page_is_followed(desk):
     ]:
         part[member] = value
         desk.put("/water", markup, **page)
-        desk.signs("corrected")
+        if value is None and member in ("reviewBody", "name"):
+            desk.answer(desk.asks("conflict", "corrected"), "import")
+        else:
+            desk.signs("corrected")
         found = desk.public(column)[markup["claimReviewed"]]
         assert expected in found if column == "sources" else found == expected, (member, found)
     assert "Timmy" not in desk.run("export", "--csv")

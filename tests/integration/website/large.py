@@ -43,7 +43,8 @@ def an_unchanged_visit_costs_no_more_than_in_the_release(folder, _):
     old.run("import", site.url, "--own", "--allow-private", "--archive")
     paths = list(site.posts)[:int(sys.argv[2]) - 1000]
     if paths:
-        old.run("import", "--own", "--quiet", old.write("old.csv", "Claim,Rating,URL\n" + "".join(
+        old.run("import", "--yes", "--own", "--quiet",
+                old.write("old.csv", "Claim,Rating,URL\n" + "".join(
             f"Ferry {path} is free of charge.,False,{site.url}{path}\n" for path in paths)))
     new = old.copy("new")
     new.programs = TODAY

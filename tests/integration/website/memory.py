@@ -68,7 +68,7 @@ def a_correction_by_hand_outlives_other_changes(desk):
 
 
 def a_check_from_a_sheet_is_watched_but_not_rewritten(desk):
-    desk.run("import", "--own", desk.write(
+    desk.run("import", "--yes", "--own", desk.write(
         "old.csv", f"Claim,Rating,URL,Speaker\n{WATER},False,{desk.site.url}/water,Bob Sample\n"
         f"{BRIBES},False,{desk.site.url}/bribes,\n"))
     for path, claim in ("/water", WATER), ("/bribes", BRIBES):
@@ -259,7 +259,7 @@ def what_people_have_removed_stays_out(desk):
         desk.signs("new")
         desk.run(words[0], desk.claim(claim), *words[1:])
         desk.pull(path)
-        desk.visit(gone_urls=[])
+        desk.visit(gone=int(words[0] != "retract"))
         desk.put(path, review(claim, "True"))
         for _ in range(2):
             if words[0] != "retract":
@@ -281,8 +281,13 @@ def blacked_out_words_do_not_come_back(desk):
     desk.pull("/b")
     desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
     desk.put("/b", review(BRIDGE))
-    desk.rests()
+    question = desk.asks("restored", "restored")
     same(desk.public(), {FERRY: "/ferry"})
+    desk.answer(question, "import")
+    desk.rests()
+    same(len(desk.public()), 2)
+    assert "harbor bridge" not in str(question) + desk.run("export", "--csv")
+    same(files_with(desk.path / "captures", "harbor bridge"), [])
 
 
 def an_erased_address_does_not_come_back(desk):

@@ -87,9 +87,14 @@ def a_published_sheet_is_followed_like_a_file(desk):
     site = desk.follow(Site(), "/sheet.csv")
     text = "Claim,Rating,URL\n{},False,https://harbor.example/1\n"
     site.routes["/sheet.csv"] = text.format("Boats are free.")
-    takes(desk, new=1)
+    takes(desk, code=5, waiting=1)
+    takes(desk, "--yes", new=1)
     takes(desk, unchanged=1)
     site.routes["/sheet.csv"] = text.format("All boats are free of charge.")
+    takes(desk, changed=1)
+    site.routes["/sheet.csv"] = 200, {"Age": "7200"}, text.format("Boats are free.")
+    same(takes(desk, code=5, waiting=1)["questions"][0]["doubt"], "older")
+    site.routes["/sheet.csv"] = text.format("Boats are free.")
     takes(desk, changed=1)
 
 

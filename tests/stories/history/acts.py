@@ -27,7 +27,7 @@ def importing(ledger, rows):
     """The manual's line for cron."""
     sheet = io.StringIO()
     csv.writer(sheet).writerows([COLUMNS, *rows])
-    return ["import", ledger.write("sheet.csv", sheet.getvalue()), "--own", "--quiet",
+    return ["import", "--yes", ledger.write("sheet.csv", sheet.getvalue()), "--own", "--quiet",
             "--map", ledger.folder / "sheet.map", "--refused", ledger.folder / "refused.csv"]
 
 

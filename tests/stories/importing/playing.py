@@ -23,7 +23,7 @@ class Play:
         self.questions = []
         self.outcome = None  # What readers get, and cron's exit code. None ends the story.
         desk.keep(self.meant.source, self.bystander)
-        self.judge_readers(desk, self.cron(desk, "--quiet"))
+        self.judge_readers(desk, self.cron(desk, "--quiet", "--yes"))
 
     def act(self, desk, act):
         """Returns whether the act was possible here."""

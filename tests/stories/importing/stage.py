@@ -35,7 +35,9 @@ FEW = ["draft move approve", "draft reasons discard", "takedown rating undo", "e
        "draft retract reasons move", "edit rating takedown pull", "blackout speaker retract",
        "rename blackout move", "unlink skip edit rating", "retract number pull",
        "rating blackout", "pull draft blackout", "blackout reasons pull withdraw",
-       "edit desk.restore typo"]
+       "edit desk.restore typo", "edit typo desk.move", "edit rating desk.move",
+       "blackout desk.move rating", "draft desk.move speaker typo", "takedown pull",
+       "draft rating skip approve", "edit takedown rating skip undo", "retract rating move"]
 
 
 def imagined(meant, act):

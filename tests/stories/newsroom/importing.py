@@ -41,7 +41,7 @@ def import_row(turn, sheet, row):
         who = "editor" if turn.who == "root" else turn.who
         done = world.in_browser(who, "importSheet", text).get("value") or {}
     else:
-        words = [*turn.signer(), "--json", "import", world.office.write("sheet.csv", text),
+        words = [*turn.signer(), "--json", "import", "--yes", world.office.write("sheet.csv", text),
                  "--own", *["--publish"] * (turn.who == "root")]
         questions = open_questions(world.office.attempt(*words, "--dry-run").stdout)
         done = json.loads(world.office.attempt(*words, *answers(questions, **ANSWERS)).stdout)
@@ -51,7 +51,7 @@ def import_row(turn, sheet, row):
 
 def import_as_stranger(turn):
     text = f"Claim,Rating,URL\n{turn.text('claim').marker},True,https://harbor.example/1\n"
-    turn.attempt(False, ["import", turn.world.office.write("other.csv", text), "--own"],
+    turn.attempt(False, ["import", "--yes", turn.world.office.write("other.csv", text), "--own"],
                  ["importSheet", text])
 
 

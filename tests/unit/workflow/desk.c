@@ -245,6 +245,7 @@ const char *desk_import_file(struct desk *desk, const char *name,
                                       assay_ascii_line(&lines), &remark));
     }
     import->job->is_forced = desk->is_forced;
+    import->job->says_yes = true;
     import->inputs.name = name;
     cli_inputs_add(&import->inputs, name, bytes, name);
     assert_int_equal(cli_import_outcome(import), CLI_DONE);

@@ -572,13 +572,13 @@ static void a_mirror_keeps_an_erased_check_out_of_imports(void **state)
              desk_file(desk, "sheet.csv",
                        "Claim,Rating,URL,Explanation\n"
                        "Zora stole,False,https://h.example/1,No.\n"),
-             "--own");
+             "--own", "--yes");
     DESK_RUN(desk, "erase", desk_newest(desk, ASSAY_KIND_CLAIM).text, "--all",
              "--reason", "Order.");
     copy_to_mirror(desk);
     restore_as(desk, "restored", "backup");
     recover_from_mirror(desk);
-    DESK_RUN(desk, "import", file(desk, "sheet.csv"), "--own");
+    DESK_RUN(desk, "import", "--yes", file(desk, "sheet.csv"), "--own");
     assert_false(reads(desk, desk_newest(desk, ASSAY_KIND_CLAIM)));
 }
 

@@ -34,7 +34,7 @@ static const char *answer(struct desk *desk, const char *word)
 {
     const struct import_question *question = desk->import.job->questions;
 
-    while (question->standing == IMPORT_STANDING_UNASKED) {
+    while (question->standing == IMPORT_STANDING_IMPLIED) {
         question++;
     }
     return fmt_table_say(&desk->texts, "answer %s = %s", question->key, word);

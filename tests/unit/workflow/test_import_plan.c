@@ -29,7 +29,7 @@ static void a_known_row_writes_nothing(void **state)
         desk_import(desk,
                     HEADER FERRY "False,,Zoë Marsh,,https://port.example/1\n",
                     ""),
-        "here");
+        "waiting");
     assert_int_equal(store_view_last_lsn(desk_view(desk)), lsn);
 }
 
@@ -126,11 +126,11 @@ static void a_richer_file_completes_a_check_once(void **state)
     assert_string_equal(desk_import(desk, HEADER FERRY "False,,,,\n", ""),
                         "new");
     assert_string_equal(
-        import_other_file(desk, HEADER FERRY "False,,Zoë Marsh,,\n"), "here");
-    ASSERT_CONTAINS(desk->import.job->entries[0].remark, "fewer details");
+        import_other_file(desk, HEADER FERRY "False,,Zoë Marsh,,\n"),
+        "waiting");
     assert_string_equal(import_other_file(desk, as_false), "changed");
     assert_string_equal(desk_import(desk, HEADER FERRY "False,,,,\n", ""),
-                        "here");
+                        "waiting");
     assert_string_equal(desk_column(desk, "rationale"), "Only on Sundays.");
 }
 
@@ -179,6 +179,8 @@ static void an_import_that_was_taken_back_can_be_repeated(void **state)
     const struct desk_id import = desk_newest(desk, ASSAY_KIND_IMPORT);
     DESK_RUN(desk, "retract", import.text, "--reason", "A slip.");
     assert_string_equal(desk_column(desk, "claim"), "");
+    assert_string_equal(desk_import(desk, as_false, ""), "waiting");
+    desk->is_forced = true;
     assert_string_equal(desk_import(desk, as_false, ""), "new");
 }
 

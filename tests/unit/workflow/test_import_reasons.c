@@ -96,13 +96,15 @@ static void a_headline_is_changed_removed_and_added_in_its_cell(void **state)
     assert_string_equal(
         import_other_file(desk, NEW "false,We **paid**.,Not free,markdown\n"),
         "changed");
-    assert_string_equal(desk_import(desk, new_sheet, ""), "kept-out");
+    assert_string_equal(desk_import(desk, new_sheet, ""), "waiting");
     assert_string_equal(
         desk_import(desk, NEW "false,We **paid**.,,markdown\n", ""), "changed");
     assert_string_equal(reasons(desk), "|We **paid**.|markdown");
-    assert_string_equal(desk_import(desk, NEW "false,,Dear,\n", ""), "changed");
+    assert_string_equal(desk_import(desk, NEW "false,,Dear,\n", ""), "waiting");
+    assert_string_equal(desk_import(desk, NEW "false,We **paid**.,Dear,\n", ""),
+                        "changed");
     assert_string_equal(reasons(desk), "Dear|We **paid**.|markdown");
-    assert_string_equal(desk_import(desk, NEW "false,,,\n", ""), "here");
+    assert_string_equal(desk_import(desk, NEW "false,,,\n", ""), "waiting");
 }
 
 static void a_new_rating_inherits_no_reasons(void **state)
@@ -110,6 +112,8 @@ static void a_new_rating_inherits_no_reasons(void **state)
     struct desk *desk = *state;
 
     assert_string_equal(desk_import(desk, new_sheet, ""), "new");
+    assert_string_equal(desk_import(desk, NEW "true,,,\n", ""), "waiting");
+    desk->is_forced = true;
     assert_string_equal(desk_import(desk, NEW "true,,,\n", ""), "changed");
     assert_string_equal(reasons(desk),
                         "|Imported from the desk's archive.|plain");

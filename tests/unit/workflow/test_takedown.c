@@ -341,7 +341,8 @@ static void an_old_export_brings_nothing_erased_back(void **state)
     assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE), OWN),
                         "kept-out");
     desk->is_forced = true;
-    assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE), OWN), "new");
+    assert_string_equal(desk_import(desk, ROW(MENDED, ARTICLE), OWN),
+                        "kept-out");
 }
 
 static void a_retraction_keeps_its_article_out_of_other_ledgers(void **state)
@@ -522,7 +523,7 @@ static void the_operator_ends_the_time_aside(void **state)
     assert_false(store_erase_aside_has(desk->ledger, &check.claim.id));
 }
 
-static void an_added_fragment_needs_force(void **state)
+static void an_added_fragment_needs_an_answer(void **state)
 {
     struct desk *desk = *state;
     const char *row = ROW("Zora took bus 3", ARTICLE "#a");
@@ -540,7 +541,7 @@ static void an_added_fragment_needs_force(void **state)
     DESK_RUN(desk, "erase", check.claim.text, "--reason", "An order.");
     assert_string_equal(desk_import(desk, row, OWN), "waiting");
     desk->is_forced = true;
-    assert_string_equal(desk_import(desk, row, OWN), "new");
+    assert_string_equal(desk_import(desk, row, OWN), "waiting");
 }
 
 static void a_changed_fragment_needs_force(void **state)
@@ -606,7 +607,7 @@ int main(void)
         DESK_TEST(an_operator_covers_later_wordings_only),
         DESK_TEST(a_changed_fragment_needs_force),
         DESK_TEST(a_correction_keeps_date_and_article),
-        DESK_TEST(an_added_fragment_needs_force),
+        DESK_TEST(an_added_fragment_needs_an_answer),
         DESK_TEST(a_verdict_under_review_is_not_signed_again),
         DESK_TEST(hiding_again_frees_nothing),
         DESK_TEST(a_covered_check_is_in_no_import_or_export),

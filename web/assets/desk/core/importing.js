@@ -19,7 +19,6 @@ import { inUploadTurn, send } from "./upload.js";
  * @property {string} [url]
  * @property {string[]} [map] Its lines.
  * @property {boolean} [force]
- * @property {boolean} [confirm] A new sheet waits until it is confirmed.
  * @property {boolean} [publish]
  */
 

@@ -225,7 +225,6 @@ export class Planner {
       ...this.source,
       map: this.map.lines(),
       force: this.force,
-      confirm: true,
       publish,
     };
   }
