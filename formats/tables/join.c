@@ -51,8 +51,8 @@ static void place_columns(struct fmt_table *table, const struct fmt_table *part,
     fmt_dictionary_clear(&free_columns);
 }
 
-static const char *const *copy_fields(struct fmt_table *table,
-                                      const char *const *texts)
+static const char **copy_fields(struct fmt_table *table,
+                                const char *const *texts)
 {
     const char **copies =
         texts != NULL ? fmt_table_spread(table, FMT_FIELD_COUNT) : NULL;
@@ -133,9 +133,6 @@ static void copy_rows(struct fmt_table *table, const struct fmt_table *part)
     }
     if (table->separator == 0) {
         table->separator = part->separator;
-    }
-    if (table->remark.words[0] == '\0' && table->err == ASSAY_OK) {
-        table->remark = part->remark;
     }
     table->has_no_header |= part->has_no_header;
     place_columns(table, part, places);

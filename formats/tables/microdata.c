@@ -4,15 +4,20 @@
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
+#include "protocol/reading/markup.h"
 #include "protocol/utf8.h"
 
-/* An open element that is an item, a property, or both. */
+#define HEIGHTS ((unsigned)ASSAY_MARK_RAISED | ASSAY_MARK_LOWERED)
+
+/* An open element that is an item or a property, or marks its text. */
 struct element {
     char tag[FMT_LENIENT_JSON_NAME_MAX];
     size_t inner_count; /* Open elements inside it with the same tag. */
     struct assay_html_token start;
     json_t *item; /* NULL: its value is its text. */
     size_t text_begin;
+    unsigned marks; /* With those of the elements around it. */
+    bool only_marks;
 };
 
 struct reader {
@@ -21,6 +26,8 @@ struct reader {
     size_t depth;
     struct assay_buffer text; /* Of the page so far. */
     struct assay_buffer value;
+    bool drops_struck;
+    bool has_struck;
     bool has_failed;
 };
 
@@ -65,6 +72,9 @@ static void close_element(struct reader *reader)
     const struct fmt_lenient_json_review review = {
         element->item, element->start.data.data, false};
 
+    if (element->only_marks) {
+        return;
+    }
     if (element->item == NULL) {
         const struct assay_bytes text =
             assay_ascii_slice(assay_buffer_bytes(&reader->text),
@@ -126,6 +136,41 @@ static json_t *new_item(struct reader *reader,
     return item;
 }
 
+static unsigned open_marks(const struct reader *reader)
+{
+    return reader->depth > 0 ? reader->open[reader->depth - 1].marks : 0;
+}
+
+static bool has(struct assay_bytes style, const char *word)
+{
+    return assay_ascii_find(style, 0, word) < style.len;
+}
+
+/* Of raised and lowered, the inner one counts. */
+static unsigned marks_inside(struct reader *reader,
+                             const struct assay_html_token *tag)
+{
+    const struct assay_bytes style =
+        assay_html_attribute(tag, "style", &reader->value)
+            ? assay_buffer_bytes(&reader->value)
+            : ASSAY_BYTES_NONE;
+    const size_t begin = assay_ascii_find(style, 0, "vertical-align");
+    const struct assay_bytes align =
+        assay_ascii_slice(style, begin, assay_ascii_until(style, begin, ";"));
+    unsigned marks = open_marks(reader);
+
+    if (assay_ascii_is(tag->data, "del") || assay_ascii_is(tag->data, "s") ||
+        assay_ascii_is(tag->data, "strike") || has(style, "line-through")) {
+        marks |= ASSAY_MARK_STRUCK;
+    }
+    if (assay_ascii_is(tag->data, "sup") || has(align, "super")) {
+        return (marks & ~HEIGHTS) | ASSAY_MARK_RAISED;
+    }
+    return assay_ascii_is(tag->data, "sub") || has(align, "sub")
+               ? (marks & ~HEIGHTS) | ASSAY_MARK_LOWERED
+               : marks;
+}
+
 static void read_start(struct reader *reader,
                        const struct assay_html_token *tag)
 {
@@ -145,7 +190,10 @@ static void read_start(struct reader *reader,
     }
     fmt_lenient_json_name(tag->data, element.tag);
     struct element *same = find_open(reader, element.tag);
-    if ((is_item || is_text) && reader->depth < FMT_LENIENT_JSON_DEPTH_MAX) {
+    element.marks = marks_inside(reader, tag);
+    element.only_marks = !is_item && !is_text;
+    if ((!element.only_marks || element.marks != open_marks(reader)) &&
+        reader->depth < FMT_LENIENT_JSON_DEPTH_MAX) {
         element.item = is_item ? new_item(reader, tag) : NULL;
         reader->open[reader->depth++] = element;
     } else if (same != NULL) {
@@ -168,19 +216,40 @@ static void read_end(struct reader *reader, const struct assay_html_token *tag)
     }
 }
 
-/* Adds text with its white space collapsed, as a browser shows it. */
+/* Adds text as a browser shows it: with its white space collapsed, and its
+ * digits at their height. */
 static void add_text(struct reader *reader, struct assay_bytes piece)
 {
+    const unsigned marks = open_marks(reader);
+    const bool is_struck = (marks & ASSAY_MARK_STRUCK) != 0;
     struct assay_buffer *text = &reader->text;
 
     reader->value.len = 0;
     assay_html_decode(piece, ASSAY_HTML_DATA, &reader->value);
-    for (size_t i = 0; i < reader->value.len; i++) {
-        if (!assay_ascii_is_space(reader->value.data[i])) {
-            assay_buffer_add_byte(text, reader->value.data[i]);
-        } else if (text->len > 0 && text->data[text->len - 1] != ' ') {
+    piece = assay_buffer_bytes(&reader->value);
+    reader->has_struck |= is_struck;
+    for (size_t pos = 0; pos < piece.len; pos++) {
+        const size_t end = assay_ascii_until(piece, pos, " \t\n\f\r");
+
+        if (!is_struck || !reader->drops_struck) {
+            assay_markup_write_run(
+                piece, (struct assay_run){pos, end, marks & HEIGHTS}, end,
+                text);
+        }
+        if (end < piece.len && text->len > 0 &&
+            text->data[text->len - 1] != ' ') {
             assay_buffer_add_byte(text, ' ');
         }
+        pos = end;
+    }
+}
+
+/* A raised or lowered element that is never closed ends with its block. */
+static void end_heights(struct reader *reader)
+{
+    while ((open_marks(reader) & HEIGHTS) != 0 &&
+           reader->open[reader->depth - 1].only_marks) {
+        close_element(reader);
     }
 }
 
@@ -194,12 +263,49 @@ static void read_token(struct reader *reader,
         token->type != ASSAY_HTML_END_TAG) {
         return;
     }
-    if ((assay_element_find(token->data)->groups & ASSAY_EL_BLOCK) != 0 ||
-        assay_ascii_is(token->data, "br")) {
+    const bool is_block =
+        (assay_element_find(token->data)->groups & ASSAY_EL_BLOCK) != 0;
+
+    if (is_block) {
+        end_heights(reader);
+    }
+    if (is_block || assay_ascii_is(token->data, "br")) {
         add_text(reader, assay_bytes_of(" "));
     }
     (token->type == ASSAY_HTML_START_TAG ? read_start : read_end)(reader,
                                                                   token);
+}
+
+static void note_unstruck(struct fmt_row *row, const struct fmt_row *without)
+{
+    for (size_t i = 0; i < FMT_FIELD_COUNT; i++) {
+        if (strcmp(row->cells[i], without->cells[i]) != 0) {
+            row->unstruck = without->cells;
+        }
+    }
+    row->corrections = without->corrections;
+    row->error_notes = without->error_notes;
+}
+
+/* False if the page ends inside a review. */
+static bool read_page(struct reader *reader, struct assay_bytes page)
+{
+    struct fmt_table *table = reader->markup->table;
+    struct assay_html_tokenizer tokenizer = {.source = page};
+    struct assay_html_token token;
+
+    while (table->err == ASSAY_OK && fmt_microdata_token(&tokenizer, &token)) {
+        read_token(reader, &token);
+    }
+    const size_t whole_count = table->row_count;
+    close_up_to(reader, reader->open);
+    if (reader->has_failed || reader->text.has_failed ||
+        reader->value.has_failed) {
+        fmt_table_fail(table, ASSAY_E_NOMEM);
+    }
+    assay_buffer_clear(&reader->text);
+    assay_buffer_clear(&reader->value);
+    return table->row_count == whole_count;
 }
 
 bool fmt_microdata_token(struct assay_html_tokenizer *tokenizer,
@@ -220,21 +326,21 @@ bool fmt_microdata_token(struct assay_html_tokenizer *tokenizer,
 
 bool fmt_microdata_read(struct fmt_markup *markup, struct assay_bytes page)
 {
-    struct assay_html_tokenizer tokenizer = {.source = page};
+    struct fmt_table *table = markup->table;
     struct reader reader = {.markup = markup};
-    struct assay_html_token token;
+    const size_t first = table->row_count;
+    const bool is_whole = read_page(&reader, page);
+    const size_t count = table->row_count - first;
 
-    while (markup->table->err == ASSAY_OK &&
-           fmt_microdata_token(&tokenizer, &token)) {
-        read_token(&reader, &token);
+    /* The same reviews are read once more, without the struck-out words. */
+    if (reader.has_struck && count > 0) {
+        reader.drops_struck = true;
+        (void)read_page(&reader, page);
+        for (size_t i = first; table->err == ASSAY_OK && i < first + count;
+             i++) {
+            note_unstruck(&table->rows[i], &table->rows[i + count]);
+        }
+        fmt_table_drop(table, table->row_count - first - count);
     }
-    const size_t whole_count = markup->table->row_count;
-    close_up_to(&reader, reader.open);
-    if (reader.has_failed || reader.text.has_failed ||
-        reader.value.has_failed) {
-        fmt_table_fail(markup->table, ASSAY_E_NOMEM);
-    }
-    assay_buffer_clear(&reader.text);
-    assay_buffer_clear(&reader.value);
-    return markup->table->row_count == whole_count;
+    return is_whole;
 }

@@ -39,7 +39,7 @@ struct fmt_row {
     bool has_password; /* Its page asks for one. */
     /* If words of its fields are struck out, the text of each field without
      * them; else NULL. */
-    const char *const *unstruck;
+    const char **unstruck;
     /* What its file calls the column of each field, or "". NULL for markup. */
     const char *const *names;
     /* Of a fetched page: the article's links to other sites, a line each, at

@@ -108,6 +108,13 @@ static void complete(struct fmt_table *table, struct fmt_row *row,
     if (is_own && row->cells[FMT_FIELD_PUBLISHED][0] == '\0') {
         row->cells[FMT_FIELD_PUBLISHED] = shared(table, facts->published);
     }
+    if (row->unstruck != NULL) {
+        row->unstruck[FMT_FIELD_URL] = row->cells[FMT_FIELD_URL];
+        if (row->unstruck[FMT_FIELD_PUBLISHED][0] == '\0') {
+            row->unstruck[FMT_FIELD_PUBLISHED] =
+                row->cells[FMT_FIELD_PUBLISHED];
+        }
+    }
 }
 
 static struct fmt_page_facts read_page(struct fmt_table *table,

@@ -206,9 +206,9 @@ static const char *unstruck_text(struct fmt_table *table, enum fmt_field field,
     return text != NULL ? text : rest.text;
 }
 
-static const char *const *unstruck_fields(struct fmt_table *table,
-                                          const struct fmt_row *row,
-                                          const struct cursor *cursor)
+static const char **unstruck_fields(struct fmt_table *table,
+                                    const struct fmt_row *row,
+                                    const struct cursor *cursor)
 {
     const char *texts[FMT_FIELD_COUNT];
     bool has_struck = false;

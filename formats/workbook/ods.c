@@ -2,15 +2,15 @@
 #include "book.h"
 
 #include "../container/xml.h"
+#include "cell_text.h"
 #include "ods_styles.h"
 #include "protocol/reading/ascii.h"
 #include "system/array.h"
-#include "unstruck.h"
 
 struct reader {
     struct fmt_book *book;
     struct fmt_ods_styles styles;
-    struct assay_buffer columns; /* A byte for each: 1 if it strikes out. */
+    struct assay_buffer columns; /* A byte for each: its marks. */
     bool is_spreadsheet;
     bool is_in_sheet;
     size_t skipped_depth; /* Inside a comment, a drawing or a hidden sheet. */
@@ -19,7 +19,7 @@ struct reader {
     uint32_t row_repeats;
     size_t row_begin; /* The index of its first cell. */
     bool is_row_hidden;
-    bool is_row_struck;
+    uint8_t row_marks;
     bool is_in_cell;
     struct fmt_workbook_cell cell;
     uint32_t column;
@@ -28,10 +28,9 @@ struct reader {
     bool is_covered;
     size_t paragraph_count;
     size_t paragraph_depth;
-    struct assay_buffer text;
+    struct fmt_cell_text text;
     struct assay_buffer links;
-    bool is_struck[FMT_XML_DEPTH_MAX]; /* By paragraph_depth; 0 is the cell. */
-    struct fmt_unstruck unstruck;
+    uint8_t marks[FMT_XML_DEPTH_MAX]; /* By paragraph_depth; 0 is the cell. */
     struct assay_buffer unstruck_links;
     size_t link_len; /* Of the open link, until it is among those. */
 };
@@ -72,11 +71,11 @@ static void start_manifest(void *context, const char *name,
     }
 }
 
-static bool strikes(const struct reader *reader, const char **attributes,
-                    const char *name, bool fallback)
+static uint8_t marks_of(const struct reader *reader, const char **attributes,
+                        const char *name, uint8_t outer)
 {
-    return fmt_ods_style_strikes(
-        &reader->styles, fmt_package_attribute(attributes, name), fallback);
+    return fmt_ods_style_marks(&reader->styles,
+                               fmt_package_attribute(attributes, name), outer);
 }
 
 static void start_sheet(struct reader *reader, const char **attributes)
@@ -94,12 +93,12 @@ static void start_sheet(struct reader *reader, const char **attributes)
 
 static void start_column(struct reader *reader, const char **attributes)
 {
-    const bool is_struck =
-        strikes(reader, attributes, "default-cell-style-name", false);
+    const uint8_t marks =
+        marks_of(reader, attributes, "default-cell-style-name", 0);
 
     for (uint32_t count = count_in(attributes, "number-columns-repeated");
          count > 0 && reader->columns.len < FMT_WORKBOOK_COLUMNS_MAX; count--) {
-        assay_buffer_add_byte(&reader->columns, is_struck);
+        assay_buffer_add_byte(&reader->columns, marks);
     }
     fmt_package_fail(&reader->book->package,
                      assay_buffer_err(&reader->columns));
@@ -114,19 +113,20 @@ static void start_row(struct reader *reader, const char **attributes)
     reader->column = 0;
     reader->is_row_hidden =
         is(visibility, "collapse") || is(visibility, "filter");
-    reader->is_row_struck =
-        strikes(reader, attributes, "default-cell-style-name", false);
+    reader->row_marks =
+        marks_of(reader, attributes, "default-cell-style-name", 0);
 }
 
 /* A cell without a style has that of its row or column. */
-static bool is_cell_struck(const struct reader *reader, const char **attributes)
+static uint8_t marks_of_cell(const struct reader *reader,
+                             const char **attributes)
 {
     if (fmt_package_attribute(attributes, "style-name")[0] != '\0') {
-        return strikes(reader, attributes, "style-name", false);
+        return marks_of(reader, attributes, "style-name", 0);
     }
-    return reader->is_row_struck ||
-           assay_ascii_at(assay_buffer_bytes(&reader->columns),
-                          reader->column) == 1;
+    return reader->row_marks != 0 || reader->column >= reader->columns.len
+               ? reader->row_marks
+               : reader->columns.data[reader->column];
 }
 
 /* A number keeps the text that is shown, but a date and a truth value are the
@@ -168,16 +168,15 @@ static void start_cell(struct reader *reader, const char **attributes)
     reader->column_repeats = count_in(attributes, "number-columns-repeated");
     reader->is_in_cell = true;
     reader->paragraph_count = 0;
-    reader->text.len = 0;
     reader->links.len = 0;
     reader->unstruck_links.len = 0;
-    reader->is_struck[0] = is_cell_struck(reader, attributes);
-    fmt_unstruck_reset(&reader->unstruck);
+    reader->marks[0] = marks_of_cell(reader, attributes);
+    fmt_cell_text_reset(&reader->text);
 }
 
 static void end_cell(struct reader *reader)
 {
-    const struct assay_bytes shown = assay_buffer_bytes(&reader->text);
+    const struct assay_bytes shown = assay_buffer_bytes(&reader->text.whole);
     struct fmt_workbook_cell cell = reader->cell;
     struct fmt_book *book = reader->book;
 
@@ -193,13 +192,13 @@ static void end_cell(struct reader *reader)
     if (reader->links.len > 0) {
         cell.links = fmt_book_keep(book, assay_buffer_bytes(&reader->links));
     }
-    if (reader->unstruck.has_struck) {
+    if (reader->text.has_struck) {
         cell.unstruck =
-            fmt_book_keep(book, assay_buffer_bytes(&reader->unstruck.text));
+            fmt_book_keep(book, assay_buffer_bytes(&reader->text.unstruck));
         cell.unstruck_links = fmt_book_keep(
             book,
             assay_ascii_trim(assay_buffer_bytes(&reader->unstruck_links)));
-    } else if (shown.len == 0 && reader->is_struck[0]) {
+    } else if (shown.len == 0 && (reader->marks[0] & ASSAY_MARK_STRUCK) != 0) {
         cell.unstruck = "";
     }
     const bool is_filled = cell.text[0] != '\0' || cell.links != NULL ||
@@ -238,12 +237,12 @@ static void end_row(struct reader *reader)
 static void add_piece(struct reader *reader, struct assay_bytes piece)
 {
     const struct assay_bytes links = assay_buffer_bytes(&reader->links);
-    const bool is_struck = reader->paragraph_depth > 0 &&
-                           reader->is_struck[reader->paragraph_depth];
+    const unsigned marks = reader->paragraph_depth > 0
+                               ? reader->marks[reader->paragraph_depth]
+                               : 0;
 
-    fmt_book_gather(reader->book, &reader->text, piece);
-    fmt_unstruck_add(reader->book, &reader->unstruck, piece, is_struck);
-    if (!is_struck && reader->link_len > 0) {
+    fmt_cell_text_add(reader->book, &reader->text, piece, marks);
+    if ((marks & ASSAY_MARK_STRUCK) == 0 && reader->link_len > 0) {
         fmt_book_gather(
             reader->book, &reader->unstruck_links,
             assay_ascii_slice(links, links.len - reader->link_len, links.len));
@@ -262,8 +261,8 @@ static void start_in_paragraph(struct reader *reader, const char *name,
     const size_t outer = reader->paragraph_depth++;
     const size_t links_len = reader->links.len;
 
-    reader->is_struck[outer + 1] =
-        strikes(reader, attributes, "style-name", reader->is_struck[outer]);
+    reader->marks[outer + 1] =
+        marks_of(reader, attributes, "style-name", reader->marks[outer]);
     if (is(name, "s")) {
         for (uint32_t count = count_in(attributes, "c");
              count > 0 && fmt_package_spend(&reader->book->package, 1);
@@ -381,8 +380,7 @@ void fmt_ods_read(struct fmt_book *book)
     fmt_package_read(&book->package, "content.xml", &hooks);
     json_decref(reader.styles.by_name);
     assay_buffer_clear(&reader.columns);
-    assay_buffer_clear(&reader.unstruck.text);
     assay_buffer_clear(&reader.unstruck_links);
-    assay_buffer_clear(&reader.text);
+    fmt_cell_text_clear(&reader.text);
     assay_buffer_clear(&reader.links);
 }

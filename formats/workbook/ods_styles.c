@@ -1,6 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ods_styles.h"
 
+#include "protocol/reading/lines.h"
+
+#include <stdlib.h>
+
 /* About what jansson needs for a member, besides its texts. */
 #define MEMBER_SIZE 160
 /* Real styles have a few. The limit ends a circle of parents. */
@@ -40,6 +44,18 @@ static const char *get(const struct fmt_ods_styles *styles, const char *name,
         json_object_get(json_object_get(styles->by_name, name), key));
 }
 
+/* The position is "super", "sub" or a percentage, and then the size. */
+static uint8_t height_of(const char *position)
+{
+    const double shift = strtod(position, nullptr);
+
+    if (shift > 0 || strstr(position, "super") != nullptr) {
+        return ASSAY_MARK_RAISED;
+    }
+    return shift < 0 || strstr(position, "sub") != nullptr ? ASSAY_MARK_LOWERED
+                                                           : 0;
+}
+
 void fmt_ods_styles_read(void *context, const char *name,
                          const char **attributes)
 {
@@ -59,6 +75,7 @@ void fmt_ods_styles_read(void *context, const char *name,
     } else if (strcmp(name, "text-properties") == 0) {
         set(styles, attributes, "text-line-through-style");
         set(styles, attributes, "text-line-through-type");
+        set(styles, attributes, "text-position");
     }
 }
 
@@ -69,20 +86,27 @@ bool fmt_ods_style_hides(const struct fmt_ods_styles *styles, const char *name)
     return display != NULL && strcmp(display, "false") == 0;
 }
 
-bool fmt_ods_style_strikes(const struct fmt_ods_styles *styles,
-                           const char *name, bool fallback)
+uint8_t fmt_ods_style_marks(const struct fmt_ods_styles *styles,
+                            const char *name, uint8_t outer)
 {
-    for (size_t i = 0; name != NULL && i < PARENTS_MAX; i++) {
-        const char *line = get(styles, name, "text-line-through-style");
+    const char *line = nullptr;
+    const char *position = nullptr;
 
+    for (size_t i = 0; name != NULL && i < PARENTS_MAX; i++) {
+        line =
+            line != NULL ? line : get(styles, name, "text-line-through-style");
         /* For a part of a cell, LibreOffice writes only the type. */
-        if (line == NULL) {
-            line = get(styles, name, "text-line-through-type");
-        }
-        if (line != NULL) {
-            return strcmp(line, "none") != 0;
-        }
+        line =
+            line != NULL ? line : get(styles, name, "text-line-through-type");
+        position =
+            position != NULL ? position : get(styles, name, "text-position");
         name = get(styles, name, "parent-style-name");
     }
-    return fallback;
+    const bool is_struck = line != NULL ? strcmp(line, "none") != 0
+                                        : (outer & ASSAY_MARK_STRUCK) != 0;
+    const uint8_t height =
+        position != NULL ? height_of(position)
+                         : outer & (ASSAY_MARK_RAISED | ASSAY_MARK_LOWERED);
+
+    return is_struck ? height | ASSAY_MARK_STRUCK : height;
 }

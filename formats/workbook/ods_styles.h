@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * ods_styles.h - the styles of an .ods that hide a sheet or strike text out.
+ * ods_styles.h - the styles of an .ods that hide a sheet, or strike out, raise
+ * or lower text.
  */
 #ifndef ASSAY_FORMATS_WORKBOOK_ODS_STYLES_H
 #define ASSAY_FORMATS_WORKBOOK_ODS_STYLES_H
@@ -22,8 +23,9 @@ void fmt_ods_styles_read(void *context, const char *name,
 
 bool fmt_ods_style_hides(const struct fmt_ods_styles *styles, const char *name);
 
-/* Returns fallback if neither the style nor its parents decide. */
-bool fmt_ods_style_strikes(const struct fmt_ods_styles *styles,
-                           const char *name, bool fallback);
+/* The marks of a style's font (enum assay_mark). Those of outer count where
+ * neither the style nor its parents decide. */
+uint8_t fmt_ods_style_marks(const struct fmt_ods_styles *styles,
+                            const char *name, uint8_t outer);
 
 #endif

@@ -29,6 +29,7 @@ struct reader {
     char type[sizeof("inlineStr")];
     struct fmt_xlsx_style style;
     struct fmt_xlsx_text text;
+    struct fmt_cell_text shown;
     struct assay_buffer formula;
     bool has_formula;
     bool is_in_formula;
@@ -109,22 +110,20 @@ static void start_cell(struct reader *reader, const char **attributes)
                    fmt_package_attribute(attributes, "t"));
     reader->style = style < reader->styles.len / sizeof(*styles)
                         ? styles[style]
-                        : (struct fmt_xlsx_style){0, false};
+                        : (struct fmt_xlsx_style){};
     reader->formula.len = 0;
     reader->has_formula = false;
     reader->is_in_cell = true;
 }
 
-static struct fmt_xlsx_string shared_text(struct reader *reader,
-                                          const char *number)
+static const char *shared_text(struct reader *reader, const char *number)
 {
-    const struct fmt_xlsx_string *strings =
-        system_array_items(&reader->strings);
+    const char *const *strings = system_array_items(&reader->strings);
     const size_t index = strtoul(number, NULL, 10);
 
     if (index >= reader->strings.len / sizeof(*strings)) {
         fmt_package_refuse(&reader->book->package, FMT_PACKAGE_DAMAGED);
-        return (struct fmt_xlsx_string){.text = ""};
+        return "";
     }
     return strings[index];
 }
@@ -138,6 +137,7 @@ static void read_number(struct reader *reader, struct fmt_workbook_cell *cell)
     if (date_len > 0 &&
         fmt_workbook_day(cell->text, reader->book->sheet.is_from_1904, text)) {
         text[date_len] = '\0';
+        reader->style.marks &= ASSAY_MARK_STRUCK; /* A date has no height. */
     } else {
         cell->type = FMT_WORKBOOK_NUMBER;
         (void)snprintf(text, sizeof(text), "%.15g", strtod(cell->text, NULL));
@@ -149,9 +149,8 @@ static void end_cell(struct reader *reader)
 {
     struct fmt_book *book = reader->book;
     const char *type = reader->type;
-    struct fmt_xlsx_string string = fmt_xlsx_text_take(book, &reader->text);
     struct fmt_workbook_cell cell = {
-        .text = string.text,
+        .text = fmt_xlsx_text_take(book, &reader->text),
         .links =
             fmt_book_formula_link(book, assay_buffer_bytes(&reader->formula)),
         .row = reader->next.row,
@@ -164,15 +163,13 @@ static void end_cell(struct reader *reader)
             cell.type = FMT_WORKBOOK_UNCALCULATED;
         }
     } else if (is(type, "s")) {
-        string = shared_text(reader, cell.text);
-        cell.text = string.text;
+        cell.text = shared_text(reader, cell.text);
     } else if (is(type, "b")) {
         cell.text = strpbrk(cell.text, "1t") != NULL ? "TRUE" : "FALSE";
     } else if (is(type, "") || is(type, "n")) {
         read_number(reader, &cell);
     }
-    cell.unstruck =
-        reader->style.is_struck ? string.in_struck_cell : string.in_plain_cell;
+    fmt_xlsx_text_show(book, &reader->shown, reader->style.marks, &cell);
     cell.unstruck_links = cell.links;
     fmt_book_add(book, cell);
     reader->is_in_cell = false;
@@ -221,7 +218,7 @@ static void start_sheet(void *context, const char *name,
     struct reader *reader = context;
 
     if (reader->is_in_cell) {
-        fmt_xlsx_text_start(&reader->text, name, attributes);
+        fmt_xlsx_text_start(reader->book, &reader->text, name, attributes);
         reader->is_in_formula = is(name, "f");
         reader->has_formula |= reader->is_in_formula;
     } else if (is(name, "c")) {
@@ -320,6 +317,7 @@ void fmt_xlsx_read(struct fmt_book *book)
     assay_buffer_clear(&reader.sheets);
     assay_buffer_clear(&reader.strings);
     assay_buffer_clear(&reader.styles);
-    fmt_xlsx_text_clear(&reader.text);
+    assay_buffer_clear(&reader.text.raw);
+    fmt_cell_text_clear(&reader.shown);
     assay_buffer_clear(&reader.formula);
 }

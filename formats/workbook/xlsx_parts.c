@@ -13,6 +13,11 @@
 /* About what jansson needs for a member, besides its texts. */
 #define MEMBER_SIZE 160
 
+/* Bytes that UTF-8 lacks begin the runs of a text: this one plus the marks of
+ * the run's own font, or the one that no font gives. */
+#define OWN_FONT 0xf8U
+#define CELL_FONT (OWN_FONT | ASSAY_MARK_RAISED | ASSAY_MARK_LOWERED)
+
 #define YEAR_LEN 4
 #define MONTH_LEN 7
 #define DAY_LEN 10
@@ -22,7 +27,7 @@ struct part {
     json_t *names; /* Relationships, or number formats. */
     struct assay_buffer *out;
     struct fmt_xlsx_text text;
-    struct assay_buffer fonts; /* A byte for each: 1 if it strikes out. */
+    struct assay_buffer fonts; /* A byte for each: its marks. */
     bool is_in_fonts;
     bool is_in_list;
 };
@@ -87,7 +92,9 @@ static void start_relation(void *context, const char *name,
 static void start_string(void *context, const char *name,
                          const char **attributes)
 {
-    fmt_xlsx_text_start(&((struct part *)context)->text, name, attributes);
+    struct part *part = context;
+
+    fmt_xlsx_text_start(part->book, &part->text, name, attributes);
 }
 
 static void end_string(void *context, const char *name)
@@ -96,8 +103,7 @@ static void end_string(void *context, const char *name)
 
     fmt_xlsx_text_end(&part->text, name);
     if (strcmp(name, "si") == 0) {
-        const struct fmt_xlsx_string text =
-            fmt_xlsx_text_take(part->book, &part->text);
+        const char *text = fmt_xlsx_text_take(part->book, &part->text);
 
         if (fmt_package_spend(&part->book->package, sizeof(text))) {
             SYSTEM_ARRAY_ADD(part->out, text);
@@ -150,10 +156,23 @@ static uint8_t date_len_of_id(unsigned long id)
                : 0;
 }
 
-static bool is_strike(const char *name, const char **attributes)
+/* The marks of a font after one more of its properties. */
+static uint8_t with_property(uint8_t marks, const char *name,
+                             const char **attributes)
 {
-    return strcmp(name, "strike") == 0 &&
-           strpbrk(fmt_package_attribute(attributes, "val"), "0f") == NULL;
+    const char *value = fmt_package_attribute(attributes, "val");
+    const uint8_t level = marks & ASSAY_MARK_STRUCK;
+
+    if (strcmp(name, "strike") == 0 && strpbrk(value, "0f") == NULL) {
+        return marks | ASSAY_MARK_STRUCK;
+    }
+    if (strcmp(name, "vertAlign") != 0) {
+        return marks;
+    }
+    if (strcmp(value, "superscript") == 0) {
+        return level | ASSAY_MARK_RAISED;
+    }
+    return strcmp(value, "subscript") == 0 ? level | ASSAY_MARK_LOWERED : level;
 }
 
 static void read_font(struct part *part, const char *name,
@@ -162,8 +181,10 @@ static void read_font(struct part *part, const char *name,
     if (strcmp(name, "font") == 0 &&
         fmt_package_spend(&part->book->package, 1)) {
         assay_buffer_add_byte(&part->fonts, 0);
-    } else if (part->fonts.len > 0 && is_strike(name, attributes)) {
-        part->fonts.data[part->fonts.len - 1] = 1;
+    } else if (part->fonts.len > 0) {
+        uint8_t *font = &part->fonts.data[part->fonts.len - 1];
+
+        *font = with_property(*font, name, attributes);
     }
 }
 
@@ -192,7 +213,7 @@ static void start_style(void *context, const char *name,
         const struct fmt_xlsx_style style = {
             own != NULL ? (uint8_t)json_integer_value(own)
                         : date_len_of_id(strtoul(id, NULL, 10)),
-            font < part->fonts.len && part->fonts.data[font] != 0};
+            font < part->fonts.len ? part->fonts.data[font] : 0};
 
         SYSTEM_ARRAY_ADD(part->out, style);
     }
@@ -239,24 +260,32 @@ static const char *keep_unescaped(struct fmt_book *book,
     return kept;
 }
 
-static const char *take_unstruck(struct fmt_book *book,
-                                 struct fmt_unstruck *rest)
+static size_t run_len(const char *text)
 {
-    const char *kept =
-        rest->has_struck ? keep_unescaped(book, &rest->text) : NULL;
+    size_t len = 0;
 
-    fmt_unstruck_reset(rest);
-    return kept;
+    while (text[len] != '\0' && (uint8_t)text[len] < OWN_FONT) {
+        len++;
+    }
+    return len;
 }
 
-void fmt_xlsx_text_start(struct fmt_xlsx_text *text, const char *name,
-                         const char **attributes)
+void fmt_xlsx_text_start(struct fmt_book *book, struct fmt_xlsx_text *text,
+                         const char *name, const char **attributes)
 {
     text->is_phonetic |= strcmp(name, "rPh") == 0;
     text->has_run_font |= strcmp(name, "rPr") == 0;
-    text->is_run_struck |= is_strike(name, attributes);
     text->is_open = !text->is_phonetic &&
                     (strcmp(name, "t") == 0 || strcmp(name, "v") == 0);
+    if (text->has_run_font) {
+        text->run_marks = with_property(text->run_marks, name, attributes);
+    }
+    if (text->is_open && (text->has_run_font || text->raw.len > 0)) {
+        const uint8_t font =
+            text->has_run_font ? OWN_FONT | text->run_marks : CELL_FONT;
+
+        fmt_book_gather(book, &text->raw, (struct assay_bytes){&font, 1});
+    }
 }
 
 void fmt_xlsx_text_end(struct fmt_xlsx_text *text, const char *name)
@@ -265,7 +294,7 @@ void fmt_xlsx_text_end(struct fmt_xlsx_text *text, const char *name)
     text->is_phonetic &= strcmp(name, "rPh") != 0;
     if (strcmp(name, "r") == 0) {
         text->has_run_font = false;
-        text->is_run_struck = false;
+        text->run_marks = 0;
     }
 }
 
@@ -274,30 +303,41 @@ void fmt_xlsx_text_add(struct fmt_book *book, struct fmt_xlsx_text *text,
 {
     if (text->is_open) {
         fmt_book_gather(book, &text->raw, piece);
-        fmt_unstruck_add(book, &text->in_plain_cell, piece,
-                         text->is_run_struck);
-        fmt_unstruck_add(book, &text->in_struck_cell, piece,
-                         text->is_run_struck || !text->has_run_font);
     }
 }
 
-struct fmt_xlsx_string fmt_xlsx_text_take(struct fmt_book *book,
-                                          struct fmt_xlsx_text *text)
+const char *fmt_xlsx_text_take(struct fmt_book *book,
+                               struct fmt_xlsx_text *text)
 {
-    const struct fmt_xlsx_string string = {
-        keep_unescaped(book, &text->raw),
-        take_unstruck(book, &text->in_plain_cell),
-        take_unstruck(book, &text->in_struck_cell)};
+    const char *kept = keep_unescaped(book, &text->raw);
 
     text->raw.len = 0;
-    return string;
+    return kept;
 }
 
-void fmt_xlsx_text_clear(struct fmt_xlsx_text *text)
+void fmt_xlsx_text_show(struct fmt_book *book, struct fmt_cell_text *shown,
+                        unsigned marks, struct fmt_workbook_cell *cell)
 {
-    assay_buffer_clear(&text->raw);
-    assay_buffer_clear(&text->in_plain_cell.text);
-    assay_buffer_clear(&text->in_struck_cell.text);
+    const char *rest = cell->text;
+
+    if (marks == 0 && rest[run_len(rest)] == '\0') {
+        return;
+    }
+    fmt_cell_text_reset(shown);
+    while (*rest != '\0') {
+        const unsigned font =
+            (uint8_t)*rest >= OWN_FONT ? (uint8_t)*rest++ : CELL_FONT;
+        const struct assay_bytes run = {(const uint8_t *)rest, run_len(rest)};
+
+        fmt_cell_text_add(book, shown, run,
+                          font == CELL_FONT ? marks : font - OWN_FONT);
+        rest += run.len;
+    }
+    cell->text = fmt_book_keep(book, assay_buffer_bytes(&shown->whole));
+    if (shown->has_struck) {
+        cell->unstruck =
+            fmt_book_keep(book, assay_buffer_bytes(&shown->unstruck));
+    }
 }
 
 json_t *fmt_xlsx_relations(struct fmt_book *book, const char *path)
@@ -348,7 +388,7 @@ void fmt_xlsx_strings(struct fmt_book *book, const char *path,
 
     fmt_package_read(&book->package, path, &hooks);
     fmt_package_fail(&book->package, assay_buffer_err(strings));
-    fmt_xlsx_text_clear(&part.text);
+    assay_buffer_clear(&part.text.raw);
 }
 
 void fmt_xlsx_styles(struct fmt_book *book, const char *path,

@@ -6,7 +6,7 @@
 #ifndef ASSAY_FORMATS_WORKBOOK_XLSX_PARTS_H
 #define ASSAY_FORMATS_WORKBOOK_XLSX_PARTS_H
 
-#include "unstruck.h"
+#include "cell_text.h"
 
 #include <jansson.h>
 
@@ -16,38 +16,33 @@
 /* A text that may have runs with their own fonts, and a reading aid. */
 struct fmt_xlsx_text {
     struct assay_buffer raw;
-    /* A run without a font has the cell's, which a shared text doesn't know. */
-    struct fmt_unstruck in_plain_cell;
-    struct fmt_unstruck in_struck_cell;
     bool is_open;
     bool is_phonetic;
     bool has_run_font;
-    bool is_run_struck;
-};
-
-struct fmt_xlsx_string {
-    const char *text;
-    /* What is not struck out, by the cell's font; NULL if that is all. */
-    const char *in_plain_cell;
-    const char *in_struck_cell;
+    uint8_t run_marks;
 };
 
 struct fmt_xlsx_style {
     uint8_t date_len; /* How much of "2025-10-09" it shows; 0 for no date. */
-    bool is_struck;
+    uint8_t marks;    /* Of its font. */
 };
 
 /* Each takes an event of the XML inside a cell or a shared text. */
-void fmt_xlsx_text_start(struct fmt_xlsx_text *text, const char *name,
-                         const char **attributes);
+void fmt_xlsx_text_start(struct fmt_book *book, struct fmt_xlsx_text *text,
+                         const char *name, const char **attributes);
 void fmt_xlsx_text_end(struct fmt_xlsx_text *text, const char *name);
 void fmt_xlsx_text_add(struct fmt_book *book, struct fmt_xlsx_text *text,
                        struct assay_bytes piece);
 
-/* Keeps the text without its escapes, and empties it. */
-struct fmt_xlsx_string fmt_xlsx_text_take(struct fmt_book *book,
-                                          struct fmt_xlsx_text *text);
-void fmt_xlsx_text_clear(struct fmt_xlsx_text *text);
+/* Keeps the text without its escapes, and empties it. The result still has the
+ * fonts of its runs, since those without one take that of each cell. */
+const char *fmt_xlsx_text_take(struct fmt_book *book,
+                               struct fmt_xlsx_text *text);
+
+/* Gives such a text to a cell whose font has these marks. shown is working
+ * memory. */
+void fmt_xlsx_text_show(struct fmt_book *book, struct fmt_cell_text *shown,
+                        unsigned marks, struct fmt_workbook_cell *cell);
 
 /* The targets of a file's relationships: by their ids, and the first of each
  * type by "/" and the type's last word. NULL if there are none. */
@@ -57,7 +52,7 @@ json_t *fmt_xlsx_relations(struct fmt_book *book, const char *path);
 bool fmt_xlsx_target(const json_t *relations, const char *key, const char *base,
                      char path_out[FMT_XLSX_PATH_MAX]);
 
-/* Adds a struct fmt_xlsx_string for each shared text. */
+/* Adds what fmt_xlsx_text_take gives for each shared text. */
 void fmt_xlsx_strings(struct fmt_book *book, const char *path,
                       struct assay_buffer *strings);
 
