@@ -102,24 +102,22 @@ static bool is_path(const char *called, const char *value)
              fmt_url_split(assay_bytes_of(value)).user.len > 0));
 }
 
-/* The locale's old code page, if bytes can be in that; else NULL. */
-static const struct assay_charset *code_page_of(struct assay_bytes bytes)
+/* The locale's old code page; or NULL. */
+static const struct assay_charset *code_page()
 {
     const char *name = nl_langinfo(CODESET);
 
     /* The "C" locale says nothing about bytes beyond ASCII. */
-    if (strcmp(name, "UTF-8") == 0 || strcmp(name, "ANSI_X3.4-1968") == 0 ||
-        assay_charset_is_utf8(bytes) || fmt_encoding_utf16(bytes) != NULL) {
-        return NULL;
-    }
-    return assay_charset_find(assay_bytes_of(name));
+    return strcmp(name, "UTF-8") == 0 || strcmp(name, "ANSI_X3.4-1968") == 0
+               ? nullptr
+               : assay_charset_find(assay_bytes_of(name));
 }
 
 /* NULL if the value is to be taken as it is. */
 static char *decode_by_locale(const char *value)
 {
     const struct assay_bytes bytes = assay_bytes_of(value);
-    const struct assay_charset *charset = code_page_of(bytes);
+    const struct assay_charset *charset = code_page();
     struct fmt_remark unused;
     char *text = NULL;
 
@@ -308,7 +306,7 @@ enum cli_exit cli_values_decode(const char *option_name,
 {
     struct fmt_remark remark;
     enum assay_err err =
-        fmt_encoding_decode(bytes, code_page_of(bytes), text_out, &remark);
+        fmt_encoding_decode(bytes, code_page(), text_out, &remark);
 
     if (err == ASSAY_E_MALFORMED) {
         cli_report("the input for --%s %s", option_name, remark.words);
@@ -316,9 +314,6 @@ enum cli_exit cli_values_decode(const char *option_name,
     }
     if (err != ASSAY_OK) {
         return cli_report_err("memory", err, NULL);
-    }
-    if (remark.words[0] != '\0') {
-        cli_note("The input for --%s %s", option_name, remark.words);
     }
     fmt_chars_unify_lines(*text_out);
     drop_senders(option_name, *text_out);

@@ -116,9 +116,9 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
 
     if (texts[FMT_CHECK_CLAIM].len > 0) {
         put_finding(term, job,
-                    &(struct import_earlier){texts[FMT_CHECK_CLAIM],
-                                             texts[FMT_CHECK_WORD],
-                                             entry->check.rating});
+                    &(struct import_earlier){.claim = texts[FMT_CHECK_CLAIM],
+                                             .word = texts[FMT_CHECK_WORD],
+                                             .rating = entry->check.rating});
     } else if (entry->is_concealed) {
         cli_put(term, CLI_PLAIN, "(Its words are not shown.)");
     } else {

@@ -47,14 +47,10 @@ static enum cli_exit read_options(struct cli_import *import,
     import->inputs.name = strcmp(first, "-") == 0 ? "standard input" : first;
     import->job->is_forced = cli_args_has(args, "force");
     import->job->says_yes = cli_args_has(args, "yes");
-    if (encoding != NULL) {
-        import->inputs.charset = assay_charset_find(assay_bytes_of(encoding));
-    }
-    if (encoding != NULL && import->inputs.charset == NULL) {
-        cli_report("unknown encoding \"%s\". Use a name such as utf-8, "
-                   "windows-1250 or shift_jis.",
-                   encoding);
-        return CLI_USAGE;
+    import->inputs.charset = assay_charset_find(assay_bytes_of(encoding));
+    if (!import->context->json && !cli_args_has(args, "quiet") &&
+        cli_confirm_asks(args)) {
+        import->inputs.answers = &import->map_file;
     }
     for (size_t i = 0; i < args->positional_count; i++) {
         const char *path = cli_args_positional(args, i);
@@ -167,8 +163,7 @@ static enum cli_exit read_paths(struct cli_import *import,
     return code;
 }
 
-static enum cli_exit check_table(struct cli_import *import,
-                                 const struct cli_args *args)
+static enum cli_exit check_table(struct cli_import *import)
 {
     struct fmt_table *table = &import->job->table;
     const char *field = cli_import_lacks(import);
@@ -176,10 +171,6 @@ static enum cli_exit check_table(struct cli_import *import,
 
     if (table->err != ASSAY_OK) {
         return cli_import_outcome(import);
-    }
-    if (table->remark.words[0] != '\0' && !cli_args_has(args, "quiet")) {
-        cli_note("%s %s If that is wrong, add --encoding.", import->inputs.name,
-                 table->remark.words);
     }
     if (field == NULL) {
         return CLI_DONE;
@@ -213,7 +204,7 @@ static enum cli_exit begin(struct cli_import *import,
         code = (is_site ? read_site : read_paths)(import, args);
     }
     if (code == CLI_DONE) {
-        code = check_table(import, args);
+        code = check_table(import);
     }
     if (code == CLI_DONE && !is_site) {
         code = choose_signer(import, args);

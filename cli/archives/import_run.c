@@ -109,6 +109,9 @@ const char *cli_import_lacks(const struct cli_import *import)
 {
     const struct fmt_table *table = &import->job->table;
 
+    if (import->inputs.lacks_encoding) {
+        return "encoding";
+    }
     if (table->header.count == 0 || fmt_join_has_checks(table)) {
         return NULL;
     }

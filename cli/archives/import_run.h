@@ -35,7 +35,8 @@ void cli_import_clear(struct cli_import *import);
 /* After reading: the table's first error. */
 enum cli_exit cli_import_outcome(const struct cli_import *import);
 
-/* The field that no column has though a check needs it; or NULL. */
+/* The field that no column has though a check needs it, or for the app
+ * "encoding"; else NULL. */
 const char *cli_import_lacks(const struct cli_import *import);
 
 /* With the signer chosen: makes the checks public as soon as they are signed.

@@ -7,8 +7,10 @@
 #include "files.h"
 #include "formats/tables/detect_format.h"
 #include "formats/tables/join.h"
+#include "formats/text/encoding.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
+#include "questions.h"
 #include "system/array.h"
 #include "workflow/import/signed_pages.h"
 
@@ -150,7 +152,11 @@ static void add_article(struct cli_inputs *inputs,
     input.feed_date = fmt_table_keep(table, assay_bytes_of(article->feed_date));
     input.feed_language =
         fmt_table_keep(table, assay_bytes_of(article->feed_language));
-    fmt_table_add_page(table, article->url, article->page, article->charset);
+    fmt_table_add_page(table, article->url, article->page,
+                       article->charset == nullptr &&
+                               fmt_table_needs_encoding(article->page)
+                           ? inputs->job->map.charset
+                           : article->charset);
     note_input(inputs, input);
 }
 
@@ -275,11 +281,88 @@ static void settle_pages(const struct cli_inputs *inputs, unsigned done)
     }
 }
 
+static bool is_valid_in(const struct assay_charset *charset,
+                        struct assay_bytes bytes)
+{
+    struct fmt_remark unused;
+    char *text = nullptr;
+    const enum assay_err err =
+        fmt_encoding_decode(bytes, charset, &text, &unused);
+
+    free(text);
+    return charset != nullptr && err != ASSAY_E_MALFORMED;
+}
+
+/* Bytes that mean nothing in the encoding become U+FFFD. */
+static const char *read_sample(struct fmt_table *table,
+                               const struct assay_charset *charset,
+                               struct assay_bytes bytes)
+{
+    struct assay_buffer text = {};
+
+    (void)assay_charset_decode(
+        charset != nullptr ? charset
+                           : assay_charset_find(assay_bytes_of("utf-8")),
+        fmt_encoding_sample(bytes), &text);
+    const char *kept = fmt_table_keep(table, assay_buffer_bytes(&text));
+
+    assay_buffer_clear(&text);
+    return kept;
+}
+
+static void ask_encoding(struct cli_inputs *inputs, const char *name,
+                         struct assay_bytes bytes)
+{
+    struct import_job *job = inputs->job;
+    const struct assay_charset *charset = nullptr;
+
+    cli_note("%s is not UTF-8. Excel saves \"CSV\" as windows-1252 in Western "
+             "languages, 1250 in Central European ones, 1251 in Cyrillic, and "
+             "1254 in Turkish.",
+             name);
+    do {
+        charset = cli_questions_encoding();
+    } while (charset != nullptr && !cli_questions_is_read_right(read_sample(
+                                       &job->table, charset, bytes)));
+    if (charset == nullptr) {
+        inputs->answers = nullptr;
+        return;
+    }
+    cli_map_file_add(inputs->answers, "encoding", ASSAY_BYTES_NONE,
+                     assay_bytes_of(assay_charset_name(charset)), &job->map);
+    (void)cli_map_file_write(inputs->answers);
+    if (inputs->answers->path == nullptr) {
+        cli_note("To keep your answer for the next import, add --map FILE.");
+    }
+}
+
+static void settle_encoding(struct cli_inputs *inputs, const char *name,
+                            struct assay_bytes bytes)
+{
+    struct import_job *job = inputs->job;
+    const bool is_open = !is_valid_in(job->map.charset, bytes);
+
+    if (is_open && inputs->answers != nullptr) {
+        ask_encoding(inputs, name, bytes);
+    }
+    if (inputs->is_for_app && (is_open || inputs->sample == nullptr)) {
+        inputs->sample = read_sample(&job->table, job->map.charset, bytes);
+        inputs->lacks_encoding = is_open;
+    }
+}
+
 void cli_inputs_add(struct cli_inputs *inputs, const char *name,
                     struct assay_bytes bytes, const char *identity)
 {
     struct fmt_table *table = &inputs->job->table;
 
+    if (inputs->charset == nullptr && fmt_table_needs_encoding(bytes)) {
+        settle_encoding(inputs, inputs->are_several ? name : inputs->name,
+                        bytes);
+    }
+    if (inputs->lacks_encoding) {
+        return;
+    }
     if (inputs->are_several) {
         fmt_table_add_file(table, name, bytes, inputs->charset,
                            &inputs->job->map);

@@ -8,6 +8,7 @@
 #define ASSAY_CLI_ARCHIVES_INPUTS_H
 
 #include "../context.h"
+#include "map_file.h"
 #include "workflow/import/job.h"
 #include "workflow/website/website.h"
 
@@ -15,7 +16,13 @@
 struct cli_inputs {
     struct import_job *job;
     const struct assay_charset *charset;
-    const char *name; /* For messages. */
+    /* Where a file needs an encoding that the map lacks, a person at the
+     * terminal is asked if answers is set. The app asks for itself. */
+    struct cli_map_file *answers;
+    bool is_for_app;
+    bool lacks_encoding; /* Only for the app. */
+    const char *sample;  /* A line of such a file, as it is read; or NULL. */
+    const char *name;    /* For messages. */
     bool are_several;
     size_t ignored_count;     /* Files of other kinds in a folder. */
     struct website *site;     /* Owned; or NULL. */

@@ -9,6 +9,7 @@
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
 #include "workflow/import/cells.h"
+#include "workflow/import/unread_columns.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -267,10 +268,10 @@ static void close_answered(struct cli_map_file *file, struct import_job *job)
 }
 
 /* A guess that is in question would count as a person's word in the map. */
-static bool are_columns_open(const struct import_job *job)
+static bool is_in_doubt(const struct import_job *job, enum import_doubt doubt)
 {
     for (size_t i = 0; i < job->question_count; i++) {
-        if (job->questions[i].doubt == IMPORT_DOUBT_COLUMNS &&
+        if (job->questions[i].doubt == doubt &&
             job->questions[i].answer != IMPORT_ANSWER_IMPORT) {
             return true;
         }
@@ -372,7 +373,8 @@ static enum cli_exit follow_option(struct cli_map_file *file,
                    option);
         return CLI_USAGE;
     }
-    if (is_pair || strcmp(option, "dates") == 0) {
+    if (is_pair || strcmp(option, "dates") == 0 ||
+        strcmp(option, "encoding") == 0) {
         add_line(&file->text, option,
                  assay_ascii_slice(value, sign + 1, value.len),
                  assay_ascii_slice(value, 0, sign));
@@ -440,8 +442,10 @@ enum cli_exit cli_map_file_save(struct cli_map_file *file,
         const struct assay_bytes name = assay_bytes_of(table->header.cells[i]);
         const char *field = import_tally_field(table, i);
 
-        const bool is_open =
-            are_columns_open(job) && i + 1 == table->columns[FMT_FIELD_WORD];
+        const bool is_open = i + 1 == table->columns[FMT_FIELD_WORD]
+                                 ? is_in_doubt(job, IMPORT_DOUBT_COLUMNS)
+                                 : is_in_doubt(job, IMPORT_DOUBT_UNREAD) &&
+                                       import_unread_has_texts(job, i);
 
         if (name.len > 0 && !is_open &&
             fmt_dictionary_find(&job->map.columns, name) == 0 &&

@@ -2,6 +2,7 @@
 #include "questions.h"
 
 #include "../report.h"
+#include "../write/confirm.h"
 #include "check_text.h"
 #include "formats/text/shell.h"
 #include "formats/url/split.h"
@@ -23,11 +24,16 @@ static const struct {
                               "their names. Are the claims and ratings read "
                               "correctly?",
                               NULL, "yes, import them so"},
+    [IMPORT_DOUBT_UNREAD] = {"The long texts in ",
+                             " would be left out. If they are your reasons, "
+                             "import with --column rationale=NAME. Are the "
+                             "checks complete without them?",
+                             "yes, they are not for readers"},
     [IMPORT_DOUBT_HIDDEN] =
         {"Rows are hidden or filtered out in the workbook. Import them?", NULL,
          "yes, import them like the others"},
-    [IMPORT_DOUBT_STRUCK] = {"Rows have words that are struck out in the "
-                             "workbook. Do these words still count?",
+    [IMPORT_DOUBT_STRUCK] = {"Rows have words that are struck out. Do these "
+                             "words still count?",
                              NULL,
                              "yes, import the struck-out words as plain text"},
     [IMPORT_DOUBT_HEADLINES] =
@@ -641,6 +647,32 @@ enum cli_exit cli_questions_ask(struct cli_import *import)
     }
     fmt_dictionary_clear(&asked);
     return code;
+}
+
+const struct assay_charset *cli_questions_encoding()
+{
+    char line[LINE_SIZE];
+    struct assay_bytes typed =
+        read_line("Type its encoding, or Enter to leave the file out: ", line);
+
+    while (typed.len > 0 && assay_charset_find(typed) == nullptr) {
+        typed = read_line("Type a name such as windows-1252 or gbk: ", line);
+    }
+    return assay_charset_find(typed);
+}
+
+bool cli_questions_is_read_right(const char *line)
+{
+    struct cli_term term;
+    bool is_right = false;
+
+    cli_term_open(&term, stderr, nullptr);
+    cli_put_text(&term, CLI_BOLD, assay_bytes_of(line), CLI_LINE);
+    cli_end(&term);
+    cli_term_close(&term);
+    return cli_confirm_choose("Are all these letters right?", &is_right) ==
+               CLI_DONE &&
+           is_right;
 }
 
 void cli_questions_print(const struct cli_import *import)

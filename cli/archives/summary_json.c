@@ -15,6 +15,8 @@
 #define EXAMPLE_ROWS 100
 /* Of one question. A node takes a plan of at most 16 MiB. */
 #define ASKED_ROWS_MAX 2000
+/* Bytes that the rows of a plan share for the values of one changed field. */
+#define CHANGES_SIZE ((size_t)1 << 20)
 
 static const char *const status_names[IMPORT_ROW_STATUS_COUNT] = {
     "new",      "changed", "unchanged", "repeated",
@@ -167,14 +169,49 @@ static void put_difference(struct fmt_doc *doc, json_t *check,
     fmt_doc_put(doc, check, "removed", removed);
 }
 
+/* In a large plan, long values are cut so that the node takes it. */
+static json_t *changes_of(struct fmt_doc *doc, struct import_job *job,
+                          const struct import_entry *entry)
+{
+    const struct import_earlier *earlier = entry->earlier;
+    const size_t count = job->counts[IMPORT_ROW_STATUS_CHANGED] +
+                         job->counts[IMPORT_ROW_STATUS_WAITING] + 1;
+    const size_t len_max = EXCERPT_MAX + CHANGES_SIZE / count;
+    const struct assay_bytes *values =
+        earlier != NULL && earlier->values != NULL && !entry->is_concealed
+            ? import_preview_values(job, &entry->check)
+            : NULL;
+    json_t *list = fmt_doc_list(doc);
+
+    for (enum fmt_field i = 0; values != NULL && i < FMT_FIELD_COUNT; i++) {
+        const struct assay_bytes old = earlier->values[i];
+        const struct assay_bytes now =
+            i == FMT_FIELD_SOURCES ? earlier->new_sources : values[i];
+
+        /* A row that waits doesn't have the fields that it would inherit. */
+        if (!assay_bytes_equal(old, now) &&
+            (now.len > 0 || import_entry_is_written(entry))) {
+            json_t *change = fmt_doc_object(doc);
+
+            fmt_doc_put_word(doc, change, "field", fmt_field_name(i));
+            fmt_doc_put_text(doc, change, "old",
+                             import_cells_shorten(&job->table, old, len_max));
+            fmt_doc_put_text(doc, change, "new",
+                             import_cells_shorten(&job->table, now, len_max));
+            fmt_doc_add(doc, list, change);
+        }
+    }
+    return list;
+}
+
 static json_t *check_of(struct fmt_doc *doc, struct import_job *job,
                         const struct import_entry *entry)
 {
     const struct assay_bytes *texts = entry->check.texts;
-    json_t *check =
-        finding_of(doc, &(struct import_earlier){texts[FMT_CHECK_CLAIM],
-                                                 texts[FMT_CHECK_WORD],
-                                                 entry->check.rating});
+    json_t *check = finding_of(
+        doc, &(struct import_earlier){.claim = texts[FMT_CHECK_CLAIM],
+                                      .word = texts[FMT_CHECK_WORD],
+                                      .rating = entry->check.rating});
 
     fmt_doc_put_word(doc, check, "place", import_entry_place(job, entry));
     fmt_doc_put_word(doc, check, "outcome", status_names[entry->status]);
@@ -195,6 +232,7 @@ static json_t *check_of(struct fmt_doc *doc, struct import_job *job,
     fmt_doc_put(doc, check, "earlier",
                 entry->earlier != NULL ? finding_of(doc, entry->earlier)
                                        : json_null());
+    fmt_doc_put(doc, check, "changes", changes_of(doc, job, entry));
     put_difference(doc, check, job, entry);
     return check;
 }
@@ -367,6 +405,7 @@ enum cli_exit cli_summary_json(const struct cli_import *import)
     fmt_doc_put(&doc, top, "remarks", remarks_of(&doc, job));
     fmt_doc_put_word(&doc, top, "refused_file", import->refused_path);
     fmt_doc_put_word(&doc, top, "lacks", cli_import_lacks(import));
+    fmt_doc_put_word(&doc, top, "encoding_sample", import->inputs.sample);
     fmt_doc_put(&doc, top, "files", files_of(&doc, job));
     put_questions(&doc, top, job);
     put_preview(&doc, top, import);

@@ -97,7 +97,9 @@ static bool save(const struct cli_import *import, const struct cli_args *args,
 {
     const struct import_job *job = import->job;
     const char *argument = args->positionals[index];
-    char *path = import->inputs.site == NULL ? realpath(argument, NULL) : NULL;
+    char *path = import->inputs.site == NULL && !import->inputs.is_for_app
+                     ? realpath(argument, NULL)
+                     : NULL;
     char *map = import->map_file.path != NULL
                     ? realpath(import->map_file.path, NULL)
                     : NULL;

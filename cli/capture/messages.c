@@ -149,9 +149,9 @@ static const char *const notes[CAPTURE_NOTE_COUNT] = {
         ", and partners get all of it with a check. To keep that private, "
         "erase the copy, and cite the page without one.",
     [CAPTURE_NOTE_UNCLEAR_ENCODING] =
-        "The encoding of $1 is unclear, so quotes from it may not be found. "
-        "Capture it with a media type that names the encoding, as in "
-        "\"text/plain; charset=windows-1251\" (for a page: text/html).",
+        "$1 is not UTF-8 and names no encoding, so quotes from it may be "
+        "refused. Capture it with a media type that names the encoding, as in "
+        "\"text/plain; charset=windows-1252\" (for a page: text/html).",
     [CAPTURE_NOTE_MISLABELLED] =
         "$1 is not the video or sound that its name or media type says. It is "
         "saved anyway; check it before you cite it.",

@@ -82,6 +82,10 @@ static enum cli_exit open_file(const struct cli_thread_source *source,
         thread->problem = "This is a folder. Name a file in it, such as "
                           "result.json, messages.html or _chat.txt.";
     }
+    if (err == ASSAY_OK && thread->is_encoding_unclear) {
+        thread->problem = FMT_THREAD_UNCLEAR_ENCODING;
+        err = ASSAY_E_MALFORMED;
+    }
     if (!is_input) {
         system_files_close(fd);
     }

@@ -3,6 +3,7 @@
 #include "../archives/import_commands.h"
 #include "../archives/sign_blackout.h"
 #include "../archives/summary.h"
+#include "../archives/waiting_changes.h"
 #include "../capture/visit.h"
 #include "../report.h"
 #include "protocol/reading/ascii.h"
@@ -84,6 +85,8 @@ static enum cli_exit read_inputs(struct cli_import *import,
     const char *url = json_string_value(json_object_get(request, "url"));
     enum cli_exit code = read_map(import, json_object_get(request, "map"));
 
+    import->inputs.is_for_app = true;
+    import->job->shows_all_changes = true;
     import->job->is_forced = json_is_true(json_object_get(request, "force"));
     if (code == CLI_DONE && url == NULL) {
         code = read_files(import, json_object_get(request, "files"));
@@ -97,6 +100,22 @@ static enum cli_exit read_inputs(struct cli_import *import,
         code = cli_import_publish_at_once(import);
     }
     return code == CLI_DONE ? cli_import_outcome(import) : code;
+}
+
+/* Of more files than a command could name, the first stands for the rest. */
+static enum cli_exit tell_inbox(const struct cli_import *import,
+                                const json_t *files)
+{
+    struct cli_args args = {};
+
+    while (args.positional_count < json_array_size(files) &&
+           args.positional_count < CLI_ARGS_MAX) {
+        const json_t *file = json_array_get(files, args.positional_count);
+
+        args.positionals[args.positional_count++] =
+            fmt_table_keep(&import->job->table, fmt_doc_text(file, "name"));
+    }
+    return cli_waiting_changes_save(import, &args);
 }
 
 static enum cli_exit prepare_import(struct cli_context *context,
@@ -114,6 +133,13 @@ static enum cli_exit prepare_import(struct cli_context *context,
     }
     if (code == CLI_DONE && cli_import_lacks(&import) == NULL) {
         code = (is_signed ? cli_import_sign : cli_import_plan)(&import);
+    }
+    /* No signature follows a plan in which all changes wait. */
+    if (code == CLI_DONE && import.job->entries != NULL &&
+        (is_signed || import.job->counts[IMPORT_ROW_STATUS_NEW] +
+                              import.job->counts[IMPORT_ROW_STATUS_CHANGED] ==
+                          0)) {
+        code = tell_inbox(&import, json_object_get(request, "files"));
     }
     if (code == CLI_DONE) {
         cli_inputs_settle(&import.inputs,

@@ -163,18 +163,11 @@ static enum cli_exit decode(const char *path, struct assay_bytes bytes,
 
     enum assay_err err = fmt_encoding_decode(bytes, charset, text_out, &remark);
     if (err == ASSAY_E_MALFORMED) {
-        cli_report("%s %s Or name its encoding, as in --encoding windows-1251.",
+        cli_report("%s %s Or name its encoding, as in --encoding windows-1252.",
                    path, remark.words);
         return CLI_REFUSED;
     }
-    if (err != ASSAY_OK) {
-        return cli_report_err(path, err, NULL);
-    }
-    if (remark.words[0] != '\0') {
-        cli_note("%s %s For another code page, use --encoding.", path,
-                 remark.words);
-    }
-    return CLI_DONE;
+    return err == ASSAY_OK ? CLI_DONE : cli_report_err(path, err, NULL);
 }
 
 /* The manifest in UTF-8; malloc'ed. */

@@ -8,6 +8,7 @@
 
 #include "../render/chain_words.h"
 #include "../report.h"
+#include "formats/input/media_type.h"
 #include "formats/quote/cut.h"
 #include "formats/url/split.h"
 #include "post.h"
@@ -17,6 +18,7 @@
 #include "system/array.h"
 
 #include <stdio.h>
+#include <unistr.h>
 
 #define LISTED_MAX 5
 #define DAY_LEN (sizeof("2026-03-27") - 1)
@@ -492,10 +494,25 @@ bool cli_posts_are_private(const struct cli_posts *posts)
     return posts->thread.is_chat || posts->is_original;
 }
 
-enum cli_exit
-cli_posts_settle(struct cli_posts *posts, const struct cli_quotable *page,
-                 const struct cli_quoter *quoter, struct assay_place *place,
-                 struct assay_buffer *words, struct cli_post *post)
+static bool is_ascii(struct assay_bytes text)
+{
+    return u8_mbsnlen(text.data, text.len) == text.len;
+}
+
+static enum cli_exit refuse_encoding(const struct cli_quoter *quoter)
+{
+    cli_report("%s: the saved file is not UTF-8 and names no encoding, so its "
+               "letters can't be read. Save it as UTF-8, or capture it with "
+               "--media-type \"text/plain; charset=windows-1252\" (for a page: "
+               "text/html) and the name of its encoding.",
+               quoter->where);
+    return CLI_REFUSED;
+}
+
+static enum cli_exit
+settle_anywhere(struct cli_posts *posts, const struct cli_quotable *page,
+                const struct cli_quoter *quoter, struct assay_place *place,
+                struct assay_buffer *words, struct cli_post *post)
 {
     struct finding finding = {.posts = posts, .quoter = quoter, .place = place};
     const bool has_posts = posts->thread.post_count > 0;
@@ -515,6 +532,31 @@ cli_posts_settle(struct cli_posts *posts, const struct cli_quotable *page,
     fmt_folded_clear(&finding.scratch);
     free(finding.hits);
     return code;
+}
+
+enum cli_exit
+cli_posts_settle(struct cli_posts *posts, const struct cli_quotable *page,
+                 const struct cli_quoter *quoter, struct assay_place *place,
+                 struct assay_buffer *words, struct cli_post *post)
+{
+    const bool is_unclear =
+        page->problem == nullptr &&
+        fmt_media_is_encoding_unclear(page->saved.page.media_type,
+                                      page->saved.page.bytes);
+
+    if (is_unclear && !is_ascii(place->exact)) {
+        return refuse_encoding(quoter);
+    }
+    const enum cli_exit code =
+        settle_anywhere(posts, page, quoter, place, words, post);
+
+    /* The words around a quote are signed, too, and so is a post's copy. */
+    return code == CLI_DONE && is_unclear &&
+                   !(is_ascii(assay_buffer_bytes(words)) &&
+                     is_ascii(post->text) && is_ascii(post->capture.author) &&
+                     is_ascii(post->capture.title))
+               ? refuse_encoding(quoter)
+               : code;
 }
 
 void cli_posts_clear(struct cli_posts *posts)

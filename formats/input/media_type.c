@@ -18,6 +18,8 @@
 
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/declaration.h"
+#include "protocol/reading/document.h"
+#include "protocol/reading/headers.h"
 
 #include <strings.h>
 
@@ -114,8 +116,8 @@ static const struct format *by_text(struct assay_bytes bytes)
 {
     struct assay_buffer buffer = {0};
 
-    (void)assay_charset_decode(fmt_encoding_utf16(bytes),
-                               assay_ascii_slice(bytes, 0, HEAD_MAX), &buffer);
+    (void)assay_charset_decode(nullptr, assay_ascii_slice(bytes, 0, HEAD_MAX),
+                               &buffer);
     const struct assay_bytes head = assay_buffer_bytes(&buffer);
     const char *type = fmt_sniff_text(head);
     const bool is_text = strcmp(type, "text/plain") != 0 || !has_controls(head);
@@ -146,21 +148,18 @@ static const struct format *choose(const char *name, struct assay_bytes bytes)
 static const char *with_charset(const struct format *format,
                                 struct assay_bytes bytes)
 {
-    const struct assay_charset *utf16 = fmt_encoding_utf16(bytes);
-
-    if (utf16 != NULL) {
-        return strcmp(assay_charset_name(utf16), "utf-16le") == 0
-                   ? format->utf16le
-                   : format->utf16be;
+    if (assay_ascii_has(bytes, 0, "\xff\xfe")) {
+        return format->utf16le;
     }
-    if (!assay_charset_is_utf8(bytes)) {
-        return format->type;
+    if (assay_ascii_has(bytes, 0, "\xfe\xff")) {
+        return format->utf16be;
     }
     /* ISO-2022-JP is valid UTF-8, too, and only its escapes tell it apart. */
-    return format->utf8 == NULL || (bytes.len > 0 && memchr(bytes.data, ESCAPE,
-                                                            bytes.len) != NULL)
-               ? format->type
-               : format->utf8;
+    return format->utf8 != NULL && assay_charset_is_utf8(bytes) &&
+                   !fmt_encoding_needs_name(bytes) &&
+                   assay_ascii_until(bytes, 0, "\x1b") == bytes.len
+               ? format->utf8
+               : format->type;
 }
 
 const char *fmt_media_type(const char *name, struct assay_bytes bytes)
@@ -177,18 +176,21 @@ const char *fmt_media_type(const char *name, struct assay_bytes bytes)
     return format->utf16le == NULL ? format->type : with_charset(format, bytes);
 }
 
-bool fmt_media_is_encoding_unclear(const char *type, struct assay_bytes bytes)
+bool fmt_media_is_encoding_unclear(struct assay_bytes type,
+                                   struct assay_bytes bytes)
 {
-    const struct format *format = by_type(type);
+    const enum assay_format format = assay_format_of(type);
+    const bool is_xml = format == ASSAY_FORMAT_XHTML;
     struct assay_buffer scratch = {0};
 
-    if (format == NULL || format->utf16le == NULL ||
-        assay_charset_is_utf8(bytes)) {
+    if (format == ASSAY_FORMAT_NONE || format == ASSAY_FORMAT_MIME ||
+        assay_charset_find(assay_header_parameter(type, "charset")) != NULL ||
+        fmt_encoding_has_mark(bytes) || assay_charset_is_utf8(bytes)) {
         return false;
     }
     const bool is_declared =
-        strstr(type, "html") != NULL &&
-        assay_declaration_find(bytes, format->utf8 == NULL, &scratch) != NULL;
+        (is_xml || format == ASSAY_FORMAT_HTML) &&
+        assay_declaration_find(bytes, is_xml, &scratch) != NULL;
     assay_buffer_clear(&scratch);
-    return !is_declared && !fmt_encoding_is_western(bytes);
+    return !is_declared;
 }

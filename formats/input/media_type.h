@@ -14,7 +14,10 @@
  */
 const char *fmt_media_type(const char *name, struct assay_bytes bytes);
 
-/* Whether a file of that type is text in a code page that nothing names. */
-bool fmt_media_is_encoding_unclear(const char *type, struct assay_bytes bytes);
+/* Whether a file of that type is text in a code page that nothing names. The
+ * rules for reading signed quotes take it for windows-1252, so its letters
+ * beyond ASCII may be wrong, and must not be signed anew. */
+bool fmt_media_is_encoding_unclear(struct assay_bytes type,
+                                   struct assay_bytes bytes);
 
 #endif

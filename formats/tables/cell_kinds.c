@@ -12,6 +12,7 @@
 #define DIGITS "0123456789"
 #define DATE_LEN_MAX 48
 #define SENTENCE_WORDS_MIN 3
+#define LONG_WORDS_MIN 5
 /* Chinese, Japanese and Thai have no spaces, but three bytes a letter. */
 #define BYTES_OF_WORD 7
 
@@ -72,6 +73,11 @@ enum fmt_cell_kind fmt_cell_kind(const struct fmt_map *map, const char *cell)
     }
     return word_count(text) >= SENTENCE_WORDS_MIN ? FMT_CELL_SENTENCE
                                                   : FMT_CELL_OTHER;
+}
+
+bool fmt_cell_is_long(const char *cell)
+{
+    return word_count(assay_bytes_of(cell)) >= LONG_WORDS_MIN;
 }
 
 bool fmt_cell_is_number(struct assay_bytes text)

@@ -19,6 +19,9 @@ enum fmt_cell_kind {
 
 enum fmt_cell_kind fmt_cell_kind(const struct fmt_map *map, const char *cell);
 
+/* Whether it has more words than a name or a label would. */
+bool fmt_cell_is_long(const char *cell);
+
 /* Whether a text is digits, perhaps with a sign and a fraction. */
 bool fmt_cell_is_number(struct assay_bytes text);
 

@@ -172,6 +172,24 @@ static const struct assay_charset *declared_in(struct assay_bytes bytes)
     return charset;
 }
 
+static const char *refusal_of(struct assay_bytes bytes)
+{
+    for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
+        if (assay_ascii_has(bytes, 0, others[i].start)) {
+            return others[i].refusal;
+        }
+    }
+    return nullptr;
+}
+
+bool fmt_table_needs_encoding(struct assay_bytes bytes)
+{
+    return refusal_of(bytes) == nullptr && !fmt_workbook_begins(bytes) &&
+           fmt_encoding_needs_name(bytes) &&
+           memchr(bytes.data, 0, bytes.len) == nullptr &&
+           declared_in(bytes) == nullptr;
+}
+
 void fmt_table_read(struct fmt_table *table, struct assay_bytes bytes,
                     const struct assay_charset *charset,
                     const struct fmt_map *map)
@@ -183,26 +201,23 @@ void fmt_table_read(struct fmt_table *table, struct assay_bytes bytes,
         fmt_workbook_rows(table, bytes, map, fmt_sandboxed_workbook_read);
         return;
     }
-    for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {
-        if (assay_ascii_has(bytes, 0, others[i].start)) {
-            fmt_table_refuse(table, "%s", others[i].refusal);
-            return;
-        }
+    if (refusal_of(bytes) != nullptr) {
+        fmt_table_refuse(table, "%s", refusal_of(bytes));
+        return;
     }
+    charset = charset != NULL ? charset : declared_in(bytes);
     enum assay_err err = fmt_encoding_decode(
-        bytes, charset != NULL ? charset : declared_in(bytes), &text, &remark);
+        bytes, charset != NULL ? charset : map->charset, &text, &remark);
     if (err == ASSAY_E_MALFORMED) {
-        fmt_table_refuse(table,
-                         "is not an Assay export file, and %s Or name its "
-                         "encoding, as in --encoding windows-1251.",
-                         remark.words);
+        fmt_table_refuse(table, "%s%s", remark.words,
+                         fmt_encoding_needs_name(bytes)
+                             ? " Or name its encoding, as in --encoding "
+                               "windows-1252 for a Western sheet from Excel."
+                             : "");
     }
     fmt_table_fail(table, err);
     if (err == ASSAY_OK) {
         read_text(table, assay_bytes_of(text), map);
-    }
-    if (table->err == ASSAY_OK) {
-        table->remark = remark;
     }
     free(text);
 }
@@ -221,15 +236,38 @@ void fmt_table_add_file(struct fmt_table *table, const char *name,
     fmt_table_clear(&part);
 }
 
-/* As in a browser, a bad byte costs only its character. */
-static void decode_page(struct assay_bytes page,
+/* As in a browser, a bad byte costs only its character. Returns false if the
+ * page needs an encoding that nothing names; all such letters are then lost. */
+static bool decode_page(struct assay_bytes page,
                         const struct assay_charset *charset,
                         struct assay_buffer *text)
 {
-    (void)assay_charset_decode(charset != NULL ? charset : declared_in(page),
-                               page, text);
+    charset = charset != NULL ? charset : declared_in(page);
+    (void)assay_charset_decode(
+        charset != NULL ? charset : assay_charset_find(assay_bytes_of("utf-8")),
+        page, text);
     for (size_t i = 0; i < text->len; i++) {
         text->data[i] = text->data[i] != 0 ? text->data[i] : ' ';
+    }
+    return charset != NULL || !fmt_encoding_needs_name(page);
+}
+
+static bool has_lost_letter(const char *text)
+{
+    return text != nullptr && strstr(text, "\ufffd") != nullptr;
+}
+
+static void refuse_lost_letters(struct fmt_row *row)
+{
+    bool has_lost =
+        has_lost_letter(row->page_title) || has_lost_letter(row->corrections);
+
+    for (size_t i = 0; i < row->count; i++) {
+        has_lost |= has_lost_letter(row->cells[i]);
+    }
+    if (has_lost) {
+        row->problem = "The page is not UTF-8 and names no encoding. Correct "
+                       "the website, or name the encoding with --encoding.";
     }
 }
 
@@ -240,10 +278,14 @@ void fmt_table_add_page(struct fmt_table *table, const char *url,
     struct assay_buffer text = {0};
     struct fmt_table part;
 
-    decode_page(page, charset, &text);
+    const bool is_clear = decode_page(page, charset, &text);
+
     fmt_table_init(&part);
     fmt_table_fail(&part, assay_buffer_err(&text));
     fmt_page_read_fetched(&part, assay_buffer_bytes(&text), url);
+    for (size_t i = 0; !is_clear && i < part.row_count; i++) {
+        refuse_lost_letters(&part.rows[i]);
+    }
     fmt_join(table, url, &part);
     fmt_table_clear(&part);
     assay_buffer_clear(&text);
@@ -256,11 +298,12 @@ struct fmt_page_facts fmt_table_page_facts(struct fmt_table *table,
 {
     struct assay_buffer text = {0};
 
-    decode_page(page, charset, &text);
+    (void)decode_page(page, charset, &text);
     fmt_table_fail(table, assay_buffer_err(&text));
-    const struct fmt_page_facts facts =
+    struct fmt_page_facts facts =
         fmt_page_facts(table, assay_buffer_bytes(&text), url);
 
+    facts.title = has_lost_letter(facts.title) ? "" : facts.title;
     assay_buffer_clear(&text);
     return facts;
 }

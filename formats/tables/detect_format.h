@@ -10,8 +10,13 @@
 #include "page_facts.h"
 #include "protocol/reading/charset.h"
 
-/* Fills an empty table, or sets its err. charset may be NULL. After a success,
- * the table's remark has what was assumed about the encoding, if anything. */
+/* Whether a file is text that can only be read in an encoding that it doesn't
+ * name itself. */
+bool fmt_table_needs_encoding(struct assay_bytes bytes);
+
+/* Fills an empty table, or sets its err. For text that is not UTF-8, charset
+ * goes before the file's own declaration, and the map's after it. Both may be
+ * NULL. */
 void fmt_table_read(struct fmt_table *table, struct assay_bytes bytes,
                     const struct assay_charset *charset,
                     const struct fmt_map *map);

@@ -195,6 +195,12 @@ bool fmt_map_read_line(struct fmt_map *map, struct assay_bytes line,
             map, fmt_chars_trimmed(assay_ascii_slice(line, sign + 1, line.len)),
             remark);
     }
+    if (assay_ascii_is(kind, "encoding")) {
+        map->charset = assay_charset_find(value);
+        return map->charset != nullptr ||
+               fmt_remark_set(remark, "has an unknown encoding. Use a name "
+                                      "such as windows-1250 or shift_jis.");
+    }
     return assay_ascii_is(kind, "dates")
                ? read_dates(map, value, remark)
                : fmt_remark_set(remark, "is unclear. Write \"column NAME = "

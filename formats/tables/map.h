@@ -8,6 +8,7 @@
 #define ASSAY_FORMATS_TABLES_MAP_H
 
 #include "protocol/kinds/verdict.h"
+#include "protocol/reading/charset.h"
 #include "vocabulary.h"
 
 /* In place of a rating: rows with the word are left out. */
@@ -36,6 +37,7 @@ struct fmt_map {
     bool is_from_before; /* A person kept it before imports asked questions. */
     bool is_own;
     enum fmt_date_order dates;
+    const struct assay_charset *charset; /* Of files that need one; or NULL. */
 };
 
 void fmt_map_init(struct fmt_map *map);

@@ -119,6 +119,27 @@ static const char *const other_names[FMT_FIELD_COUNT] = {
         "κατάσταση|الحالة|وضعیت|स्थिति|অবস্থা|ステータス|状態|状态|狀態|상태",
 };
 
+/* What the desk app and the reading room call the fields, in each of their
+ * languages. These rank last. */
+static const char *const own_names[FMT_FIELD_COUNT] = {
+    [FMT_FIELD_CLAIM] = "Die Behauptung",
+    [FMT_FIELD_WORD] = "the rating|Die Bewertung",
+    [FMT_FIELD_URL] = "your article's address|address of your article|"
+                      "Adresse Ihres Artikels",
+    [FMT_FIELD_PUBLISHED] = "date of the check|Datum der Prüfung",
+    [FMT_FIELD_DESK] = "the desk that checked|Die prüfende Redaktion",
+    [FMT_FIELD_SPEAKER] = "who made the claim|Wer es behauptet hat",
+    [FMT_FIELD_APPEARANCES] =
+        "where it was claimed|where it was said|said at|Wo es behauptet wurde|"
+        "Wo es gesagt wurde|Gesagt auf|où cela a été dit|dit sur|dónde se dijo|"
+        "dicho en|onde foi dito|dito em|أين قيل|قيل في",
+    [FMT_FIELD_TITLE] = "your headline|Ihre Überschrift",
+    [FMT_FIELD_RATIONALE] = "reasons|your reasons|our reasons|the reasons|"
+                            "Ihre Begründung|Gründe|motifs|pourquoi|motivos|"
+                            "motivo|الأسباب|السبب",
+    [FMT_FIELD_STATUS] = "draft or published|Entwurf oder veröffentlicht",
+};
+
 static const char *const ratings[ASSAY_RATING_COUNT + 1] = {
     [ASSAY_RATING_TRUE] =
         "verified|verificado|vérifié|"
@@ -321,6 +342,7 @@ void fmt_vocabulary_columns(struct fmt_dictionary *columns)
 {
     /* Beside an "article url", a bare "url" is likely that of the post. */
     const size_t bare_url_rank = 14;
+    const size_t own_rank = 200;
 
     for (size_t i = 0; i < FMT_FIELD_COUNT; i++) {
         fmt_dictionary_put(columns, assay_bytes_of(fmt_columns[i].name),
@@ -329,6 +351,10 @@ void fmt_vocabulary_columns(struct fmt_dictionary *columns)
         if (other_names[i] != NULL) {
             fmt_dictionary_put_all(columns, other_names[i],
                                    i + 2 * FMT_RANK_STEP, FMT_RANK_STEP);
+        }
+        if (own_names[i] != NULL) {
+            fmt_dictionary_put_all(columns, own_names[i],
+                                   i + own_rank * FMT_RANK_STEP, FMT_RANK_STEP);
         }
     }
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * encoding.h - text files as editors, Windows and spreadsheets save them.
+ * encoding.h - text files as editors, Windows and spreadsheets save them. Text
+ * is UTF-8, or has a byte-order mark, or somebody names its encoding. Nothing
+ * is guessed.
  */
 #ifndef ASSAY_FORMATS_TEXT_ENCODING_H
 #define ASSAY_FORMATS_TEXT_ENCODING_H
@@ -9,22 +11,25 @@
 
 #include "protocol/reading/charset.h"
 
-/* UTF-16, by a byte-order mark or by where the zero bytes are; else NULL. */
-const struct assay_charset *fmt_encoding_utf16(struct assay_bytes bytes);
+bool fmt_encoding_has_mark(struct assay_bytes bytes);
 
-/* Whether bytes that are not UTF-8 make plausible words in windows-1252. Other
- * alphabets don't; other Latin code pages may. */
-bool fmt_encoding_is_western(struct assay_bytes bytes);
+/* Whether bytes need a named encoding. UTF-8 with a few damaged bytes doesn't:
+ * a code page would garble all its other letters. */
+bool fmt_encoding_needs_name(struct assay_bytes bytes);
 
 /*
- * The text of a file in UTF-8; the caller frees it. declared may be NULL, and a
- * byte-order mark overrides it. If windows-1252 is assumed, remark says so.
- * ASSAY_E_MALFORMED, with the reason in remark, for damaged text, a zero
- * character or a code page that can't be told; ASSAY_E_NOMEM.
+ * The text of a file in UTF-8; the caller frees it. named may be NULL, and only
+ * counts for bytes that need it, so it can't garble a file that was converted.
+ * ASSAY_E_MALFORMED, with the reason in remark, for text that is not valid or
+ * has a zero character; ASSAY_E_NOMEM.
  */
 ASSAY_MUST_CHECK
 enum assay_err fmt_encoding_decode(struct assay_bytes bytes,
-                                   const struct assay_charset *declared,
+                                   const struct assay_charset *named,
                                    char **text_out, struct fmt_remark *remark);
+
+/* The line, or the part of a long one, that has the most different bytes beyond
+ * ASCII. A person can judge an encoding by it. */
+struct assay_bytes fmt_encoding_sample(struct assay_bytes bytes);
 
 #endif

@@ -158,6 +158,18 @@ static void read_decoded(struct fmt_collector *collector,
     free(document.html);
 }
 
+/* A chat must be known as private even in UTF-16 that nothing names. */
+static void drop_zeros(struct assay_buffer *text)
+{
+    size_t len = 0;
+
+    for (size_t i = 0; i < text->len; i++) {
+        text->data[len] = text->data[i];
+        len += text->data[i] != 0;
+    }
+    text->len = len;
+}
+
 void fmt_thread_read_document(struct fmt_collector *collector,
                               struct assay_bytes media_type,
                               struct assay_bytes bytes)
@@ -167,9 +179,6 @@ void fmt_thread_read_document(struct fmt_collector *collector,
     struct assay_buffer text = {0};
     struct assay_bytes whole = bytes;
 
-    if (charset == NULL) {
-        charset = fmt_encoding_utf16(bytes);
-    }
     if (charset == NULL && fmt_http_is_html(media_type)) {
         charset = assay_declaration_find(bytes, false, &text);
         text.len = 0;
@@ -181,7 +190,10 @@ void fmt_thread_read_document(struct fmt_collector *collector,
     if (charset == NULL && assay_charset_is_utf8(whole)) {
         charset = assay_charset_find(assay_bytes_of("utf-8"));
     }
+    collector->thread.is_encoding_unclear |=
+        charset == NULL && !fmt_encoding_has_mark(bytes);
     (void)assay_charset_decode(charset, bytes, &text);
+    drop_zeros(&text);
     assay_buffer_add_byte(&text, 0);
     fmt_collector_fail(collector, assay_buffer_err(&text));
     if (collector->err == ASSAY_OK) {

@@ -14,6 +14,9 @@
 
 #include <stdatomic.h>
 
+#define FMT_THREAD_UNCLEAR_ENCODING                                            \
+    "The file is not UTF-8 and names no encoding. Save it as UTF-8."
+
 /* All texts are UTF-8, and empty where they are unknown. */
 struct fmt_post {
     struct assay_bytes id;
@@ -41,6 +44,8 @@ struct fmt_thread {
     bool is_transcript;   /* Its posts are the turns of speakers. */
     bool has_time_labels; /* Its file has words that nobody has said. */
     bool has_signed_in_posts; /* Also if a post only embeds such a post. */
+    /* Letters beyond ASCII may be wrong. Only fmt_thread_read sets it. */
+    bool is_encoding_unclear;
     struct assay_bytes title;
     struct assay_bytes url;
     uint8_t sha256[32];     /* Of the bytes of the file. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "captures.h"
 
+#include "formats/input/media_type.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
@@ -346,6 +347,22 @@ static enum capture_hollow hollow_of(struct web_desk_call *call,
                : capture_hollow_of(call->desk->ledger, capture);
 }
 
+bool web_desk_is_encoding_unclear(struct web_desk_call *call,
+                                  const struct assay_capture *capture)
+{
+    struct assay_bytes bytes;
+
+    if (!assay_reading_has_text(capture->media_type) ||
+        store_captures_read(call->desk->ledger, capture->sha256, &bytes) !=
+            ASSAY_OK) {
+        return false;
+    }
+    const bool is = fmt_media_is_encoding_unclear(capture->media_type, bytes);
+
+    store_captures_release(bytes);
+    return is;
+}
+
 enum assay_err web_desk_text(struct web_desk_call *call)
 {
     char id[ASSAY_ID_TEXT_MAX];
@@ -359,6 +376,10 @@ enum assay_err web_desk_text(struct web_desk_call *call)
 
     if (err != ASSAY_OK) {
         return err;
+    }
+    if (web_desk_is_encoding_unclear(call, &capture)) {
+        fmt_doc_put_word(&call->doc, call->out, "warning", "encoding");
+        return ASSAY_OK;
     }
     assay_id_format(ASSAY_ID_CAPTURE, row.record.id.hash, id);
     fmt_doc_put_word(&call->doc, call->out, "warning",

@@ -27,4 +27,8 @@ enum assay_err web_desk_save(struct web_desk_call *call);
 enum assay_err web_desk_text(struct web_desk_call *call);
 enum assay_err web_desk_bytes(struct web_desk_call *call);
 
+/* Whether its letters would be guessed. The app then gets none to quote. */
+bool web_desk_is_encoding_unclear(struct web_desk_call *call,
+                                  const struct assay_capture *capture);
+
 #endif

@@ -31,6 +31,10 @@ static enum assay_err open_capture(struct web_desk_call *call,
     if (err != ASSAY_OK) {
         return err;
     }
+    if (web_desk_is_encoding_unclear(call, &capture)) {
+        thread->problem = FMT_THREAD_UNCLEAR_ENCODING;
+        return ASSAY_E_MALFORMED;
+    }
     if (thread->is_chat && thread->post_count > 0) {
         memcpy(thread->sha256, capture.sha256, sizeof(capture.sha256));
         return ASSAY_OK;

@@ -4,6 +4,7 @@
 #include "formats/input/media_type.h"
 #include "formats/media/ffmpeg.h"
 #include "formats/media/kinds.h"
+#include "protocol/reading/reading.h"
 #include "store/captures/capture_stage.h"
 
 #include <unistd.h>
@@ -167,16 +168,17 @@ enum assay_err capture_guess_type(const struct capture_job *job,
 {
     struct assay_bytes bytes;
 
-    if (capture->media_type.data != NULL) {
+    if (capture->media_type.data != NULL &&
+        !assay_reading_has_text(capture->media_type)) {
         return ASSAY_OK;
     }
     enum assay_err err =
         store_captures_read(job->ledger, capture->sha256, &bytes);
     if (err == ASSAY_OK) {
-        const char *type = fmt_media_type(name, bytes);
-
-        capture->media_type = assay_bytes_of(type);
-        if (fmt_media_is_encoding_unclear(type, bytes)) {
+        if (capture->media_type.data == NULL) {
+            capture->media_type = assay_bytes_of(fmt_media_type(name, bytes));
+        }
+        if (fmt_media_is_encoding_unclear(capture->media_type, bytes)) {
             job->note(job->context, CAPTURE_NOTE_UNCLEAR_ENCODING,
                       name[0] != '\0' ? name : (const char *)capture->url.data,
                       0);

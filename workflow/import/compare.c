@@ -9,6 +9,8 @@
 #include "last_signed.h"
 #include "losses.h"
 #include "notes.h"
+#include "preview.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/rules/same_words.h"
 #include "protocol/text.h"
 #include "reasons.h"
@@ -196,17 +198,24 @@ static unsigned incidental(const struct import_job *job,
     return fields;
 }
 
-static bool has_new_source(struct import_job *job,
-                           const struct fmt_check *check)
+/* The addresses that the held check lacks, a line each. */
+static struct assay_bytes new_sources(struct import_job *job,
+                                      const struct fmt_check *check)
 {
+    const char *lines = "";
     struct assay_id unused;
-    bool has = false;
 
-    for (size_t i = 0; !has && i < check->source_count; i++) {
-        has = import_known_source(job, &job->held.claim_id, &check->sources[i],
-                                  &unused) == IMPORT_SOURCE_NEW;
+    for (size_t i = 0; i < check->source_count; i++) {
+        const struct fmt_check_source *source = &check->sources[i];
+
+        if (import_known_source(job, &job->held.claim_id, source, &unused) ==
+            IMPORT_SOURCE_NEW) {
+            lines = fmt_table_say(&job->table, "%s%.*s\n", lines,
+                                  (int)source->url.len,
+                                  (const char *)source->url.data);
+        }
     }
-    return has;
+    return assay_ascii_trim(assay_bytes_of(lines));
 }
 
 /* Whether the row has the corrected text, and the verdict only the old one. */
@@ -289,7 +298,7 @@ static struct news merge(struct import_job *job, struct import_entry *entry)
                       import_reasons_have_new_layout(job, entry),
         .is_of_finding =
             (entry->check.is_verdict && !entry->known->is_verdict) ||
-            has_new_source(job, &entry->check)};
+            new_sources(job, &entry->check).len > 0};
 
     import_losses_find(job, entry);
     news.taken = taken & ~(IMPORT_LISTS | IMPORT_REASONS);
@@ -517,6 +526,7 @@ void import_compare_keep_earlier(struct import_job *job,
     if (entry->earlier != NULL) {
         *entry->earlier = (struct import_earlier){
             import_job_keep(job, held->texts[FMT_CHECK_CLAIM]),
-            import_job_keep(job, held->texts[FMT_CHECK_WORD]), held->rating};
+            import_job_keep(job, held->texts[FMT_CHECK_WORD]), held->rating,
+            import_preview_values(job, held), new_sources(job, &entry->check)};
     }
 }

@@ -9,6 +9,7 @@
 #include "protocol/reading/ascii.h"
 #include "rating_words.h"
 #include "sheets.h"
+#include "unread_columns.h"
 
 #include <time.h>
 
@@ -306,6 +307,7 @@ void import_doubts_raise(struct import_job *job,
 
         doubt_columns(&doubter);
         import_sheets_doubt(job, &rows);
+        import_unread_doubt(job, &rows);
         import_headlines_doubt(job, words, &rows);
         drop_speakers_of_sheets(&doubter);
         doubt_speakers(&doubter, is_byline);

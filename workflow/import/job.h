@@ -94,6 +94,8 @@ struct import_earlier {
     struct assay_bytes claim;
     struct assay_bytes word;
     enum assay_rating rating;
+    const struct assay_bytes *values; /* By field; see import_preview_values. */
+    struct assay_bytes new_sources;   /* Of the row; a line each. */
 };
 
 /* A file or an article that rows come from. */
@@ -257,9 +259,10 @@ struct import_job {
     uint64_t now_s;
     struct import_input *inputs; /* By the file of a row. */
     bool is_forced;
-    bool says_yes; /* To the confirmation of a sheet (sheets.h). */
-    bool is_upset; /* A website has changed many articles at once. */
-    bool is_site;  /* The rows are from articles. Then: */
+    bool shows_all_changes; /* In the preview, for the app. */
+    bool says_yes;          /* To the confirmation of a sheet (sheets.h). */
+    bool is_upset;          /* A website has changed many articles at once. */
+    bool is_site;           /* The rows are from articles. Then: */
     struct assay_bytes site_url;
     const struct import_absence *absences;
     size_t absence_count;

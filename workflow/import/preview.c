@@ -2,9 +2,12 @@
 #include "preview.h"
 
 #include "identity.h"
+#include "reasons.h"
 
 /* Of a file's changed checks, and of its others. */
 #define SAMPLES 3
+/* More would not fit into the plan that a node takes. */
+#define CHANGES_MAX 2000
 
 static bool is_proposed(const struct import_entry *entry)
 {
@@ -12,7 +15,7 @@ static bool is_proposed(const struct import_entry *entry)
            entry->status == IMPORT_ROW_STATUS_WAITING;
 }
 
-static void add_checks(struct import_job *job, bool are_changed,
+static void add_checks(struct import_job *job, bool are_changed, size_t samples,
                        struct import_preview *preview)
 {
     size_t total = 0;
@@ -22,7 +25,7 @@ static void add_checks(struct import_job *job, bool are_changed,
         total += is_proposed(&job->entries[i]) &&
                  (job->entries[i].earlier != NULL) == are_changed;
     }
-    const size_t wanted = job->is_site ? total : SAMPLES;
+    const size_t wanted = job->is_site ? total : samples;
     for (size_t i = 0, seen = 0; i < job->table.row_count; i++) {
         const struct import_entry *entry = &job->entries[i];
 
@@ -137,6 +140,44 @@ static void make_digest(const struct import_job *job,
     assay_hasher_end(&hasher, digest_out);
 }
 
+static struct assay_bytes lines_of(struct import_job *job,
+                                   const struct fmt_check_texts *list)
+{
+    struct assay_buffer lines = {};
+
+    for (size_t i = 0; i < list->count; i++) {
+        assay_buffer_add(&lines, assay_bytes_of(i > 0 ? "\n" : ""));
+        assay_buffer_add(&lines, list->items[i]);
+    }
+    const struct assay_bytes kept =
+        import_job_keep(job, assay_buffer_bytes(&lines));
+
+    assay_buffer_clear(&lines);
+    return kept;
+}
+
+const struct assay_bytes *import_preview_values(struct import_job *job,
+                                                const struct fmt_check *check)
+{
+    struct assay_bytes *values =
+        fmt_table_alloc(&job->table, FMT_FIELD_COUNT, sizeof(*values));
+
+    if (values == nullptr) {
+        return nullptr;
+    }
+    for (size_t i = 0; i <= FMT_FIELD_LANG; i++) {
+        if (fmt_columns[i].is_text && i != FMT_FIELD_WORD) {
+            values[i] =
+                import_job_keep(job, i == FMT_FIELD_RATIONALE
+                                         ? import_reasons_words(job, check)
+                                         : check->texts[fmt_columns[i].text]);
+        }
+    }
+    values[FMT_FIELD_APPEARANCES] = lines_of(job, &check->appearances);
+    values[FMT_FIELD_TOPICS] = lines_of(job, &check->topics);
+    return values;
+}
+
 struct import_preview import_preview_of(struct import_job *job)
 {
     struct import_preview preview = {
@@ -145,8 +186,9 @@ struct import_preview import_preview_of(struct import_job *job)
             sizeof(struct import_entry *))};
 
     if (job->entries != NULL && preview.checks != NULL) {
-        add_checks(job, true, &preview);
-        add_checks(job, false, &preview);
+        add_checks(job, true, job->shows_all_changes ? CHANGES_MAX : SAMPLES,
+                   &preview);
+        add_checks(job, false, SAMPLES, &preview);
         count_speakers(job, &preview);
         find_date(job, &preview);
         make_digest(job, preview.digest);

@@ -29,6 +29,12 @@ struct import_preview {
     uint8_t digest[ASSAY_HASH_SIZE]; /* Of all that would be signed. */
 };
 
+/* What a check says in each field but its rating and sources, by enum
+ * fmt_field. A list has a line for each item. The table has the memory; NULL
+ * without it. */
+const struct assay_bytes *import_preview_values(struct import_job *job,
+                                                const struct fmt_check *check);
+
 struct import_preview import_preview_of(struct import_job *job);
 
 #endif

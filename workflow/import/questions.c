@@ -19,6 +19,7 @@ static const struct {
     bool takes_always;
 } doubts[IMPORT_DOUBT_COUNT] = {
     [IMPORT_DOUBT_COLUMNS] = {"columns", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_UNREAD] = {"unread", TAKES(IMPORT), false},
     [IMPORT_DOUBT_HIDDEN] = {"hidden", TAKES(IMPORT), false},
     [IMPORT_DOUBT_STRUCK] = {"struck", TAKES(IMPORT) | TAKES(DROP), false},
     [IMPORT_DOUBT_HEADLINES] = {"headlines", TAKES(IMPORT), true},

@@ -60,6 +60,7 @@ enum import_doubt {
     IMPORT_DOUBT_RESEMBLES, /* The rows may be checks that were removed. */
     IMPORT_DOUBT_OLDER,     /* A page is older than the one that was signed. */
     IMPORT_DOUBT_MOVED,     /* Checks may have moved, or be further ones. */
+    IMPORT_DOUBT_UNREAD,    /* Columns of long texts would be left out. */
     IMPORT_DOUBT_COUNT
 };
 

@@ -230,7 +230,7 @@ const kept = (speaker, status) => "Claim,Rating,Speaker,URL,Status\n" +
   `Owls deliver the post.,False,${speaker},https://harbor.example/owls,Published\n` +
   `Seals steer the ferry.,False,Al,https://harbor.example/seals,${status}\n`;
 
-async function proposed(name, key) {
+async function lookAt(name) {
   await settled();
   await ann.look(name);
   for (const size of [{ width: 390, height: 800 }, WIDE]) {
@@ -238,6 +238,10 @@ async function proposed(name, key) {
     await fits(page);
     await screenshot(page, `${name}-${size.width}`);
   }
+}
+
+async function proposed(name, key) {
+  await lookAt(name);
   await ann.press(key);
   await settled();
 }
@@ -277,6 +281,81 @@ await step("a new file that goes back to an old rating is asked about", async ()
   await sign("import.publish.one");
   await ann.sees("import.done.one");
   assert.match(exported(), /the post\.,False/);
+});
+
+const czech = (claim) => Buffer.from(
+  `Claim,Rating,Thinking\n${claim},False,Ask the lawyer before we print this.\n`, "latin1");
+
+await step("she names a sheet's encoding once, and sees a row in it", async () => {
+  await drop("czech.csv", czech("Vl\xe1da zv\xfd\x9aila dan\xec."));
+  await ann.sees("import.encoding.text");
+  await lookAt("import-encoding-open");
+  await choose(ann.t("import.encoding"), "shift_jis");
+  await ann.sees("import.encoding.wrong");
+  await choose(ann.t("import.encoding"), "windows-1250");
+  await ann.reads("Vláda zvýšila daně.,False");
+  await ann.press("import.own.yes");
+  await answer("sheet", "import");
+  await ann.sees("import.doubt.unread", { subject: "Thinking" });
+  await lookAt("import-encoding");
+  await answer("unread", "import");
+  for (const next of [czech("Ob\xe8an\xe9 spali."), "Claim,Rating\nŘeka je čistá.,True\n"]) {
+    await sign("import.publish.one");
+    await ann.sees("import.done.one");
+    await drop("czech.csv", next);
+    await ann.press("import.own.yes");
+  }
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  assert.match(exported(), /daně\.[^]*Občané spali[^]*Řeka je čistá/);
+  assert.doesNotMatch(exported(), /lawyer/);
+});
+
+const BOATS = ["Kayaks", "Barges", "Tugs", "Yachts", "Dinghies", "Trawlers"];
+const boats = (...changes) => [
+  "Claim,Rating,URL,Speaker,Date,Reasons,Sources",
+  ...BOATS.map((boat, n) => Object.values({
+    claim: `${boat} pay half the fee.`, rating: "False", url: `https://harbor.example/${boat}`,
+    speaker: "Al Roe", date: "2024-03-01", reasons: "The fee is four euros a day.",
+    sources: "https://port.example/fees", ...changes[n],
+  }).join()),
+].join("\n");
+const CHANGES = [
+  { speaker: "Bo Lund" }, { date: "2024-03-02" }, { reasons: "The fee is five euros a day." },
+  { sources: "https://port.example/fees https://port.example/list" }, { rating: "True" },
+  { claim: "Trawlers pay half the fees." },
+];
+
+await step("the plan shows every change with its old and new value", async () => {
+  await drop("boats.csv", boats());
+  await ann.press("import.own.yes");
+  await answer("sheet", "import");
+  await sign("import.publish", 6);
+  await ann.sees("import.done", { count: 6 });
+  await drop("boats.csv", boats(...CHANGES));
+  await ann.sees("import.earlier");
+  await lookAt("import-changes");
+  const [old, now] = await Promise.all(["del", "ins"].map(async (tag) =>
+    (await page.locator(`.plan ${tag}`).allInnerTexts()).join()));
+  assert.match(old, /Al Roe[^]*2024[^]*four[^]*fee/);
+  assert.match(now, /Bo Lund[^]*2024[^]*five[^]*port.example\/list[^]*fees/);
+  assert.doesNotMatch(now, /example\/fees/);
+});
+
+await step("a change that waits in the plan reaches the inbox, until it is signed", async () => {
+  const waits = () => desk.ledger.run("inbox").includes("boats.csv");
+  await drop("boats.csv", boats({ speaker: "" }));
+  await ann.sees("website.ask.removed");
+  await ann.open("today");
+  await ann.sees("inbox.import-waits.removed");
+  assert.ok(waits());
+  await drop("boats.csv", boats({ speaker: "" }));
+  await ann.press("website.ask.removed.import");
+  await settled();
+  assert.ok(waits());
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  assert.ok(!waits());
 });
 
 await browser.close();

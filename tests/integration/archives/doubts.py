@@ -471,7 +471,8 @@ def a_confirmation_is_for_one_file_or_one_map(folder, _):
     path = save_file(desk, sheet([row(1)]))
     desk.run("import", path, "--yes", "--map", f"{folder}/map")
     save_file(desk, sheet([row(2)]))
-    same(asks(desk.json("import", path, "--column=claim=Explanation", code=5)), {"sheet": 1})
+    same(asks(desk.json("import", path, "--column=claim=Explanation", code=5)),
+         {"sheet": 1, "unread": 1})
     other = save_file(desk, sheet([row(1), row(3)]), "other")
     same(asks(desk.json("import", other, code=5)), {"sheet": 1})
     same(desk.json("import", other, "--map", f"{folder}/map")["new"], 1)

@@ -3,8 +3,10 @@
 
 import csv
 import json
+from pathlib import Path
 
-from integration.archives.importing import (desk_with_site, exported_column,
+from integration.archives.doubts import asks, at_terminal
+from integration.archives.importing import (HEADER, desk_with_site, exported_column,
                                             exported_rows, feed, newest, rejects,
                                             review, row, save_file, sheet, takes,
                                             try_import)
@@ -50,13 +52,13 @@ def answer(*checks):
 FORMS = [
     lambda r: sheet([r], quoting=csv.QUOTE_ALL).encode("utf-8-sig"),
     lambda r: ("sep=;\n" + sheet([dict(r, Date="22.06.2019")], GERMAN,
-                                 delimiter=";")).encode("cp1252"),
+                                 delimiter=";")).encode(),
     lambda r: sheet([r], RUSSIAN, delimiter="\t").encode("utf-16"),
     lambda r: "[Draft] Checks, 2019\r\r" + sheet(
         [dict(r, Date="6/22/2019 8:05 PM")], lineterminator="\r") + ",,,\r",
     review,
     graph,
-    lambda r: json.dumps(feed([review(r)])).encode("utf-16-le"),
+    lambda r: json.dumps(feed([review(r)])).encode("utf-16"),
     lambda r: page(json.dumps(review(r)).replace('\\"', '"')
                    .replace("\\u00eb", "&euml;")[:-1] + ",}"),
     microdata,
@@ -171,6 +173,65 @@ def dates_and_encodings_are_not_guessed_in_silence(folder, _):
     takes(desk, old, "--encoding", "windows-1251", new=1)
 
 
+def an_encoding_is_asked_once_and_never_garbles_utf8(folder, _):
+    desk = desk_with_site(folder)
+    claims = ["Vláda zvýšila daně.", "Občané mají méně peněz.", "Řeka je čistá."]
+    rows = [row(n, Claim=claim) for n, claim in enumerate(claims)]
+    old = sheet(rows[:1]).encode("cp1250")
+    rejects(desk, "--encoding", sheet([row(9)]).encode("cp1252"))
+    same(at_terminal(desk, old, b"\n")[0], 3)
+    code, seen = at_terminal(desk, old, b"czech\nlatin1\nn\ncp1250\ny\nimport\n")
+    check(code == 0 and "danì" in seen and "such as windows-1252" in seen, seen)
+    code, seen = at_terminal(desk, sheet(rows[:2]).encode("cp1250"), b"")
+    check(code == 0 and "not UTF-8" not in seen, seen)
+    takes(desk, sheet(rows), "--map", "map", unchanged=2, new=1)
+    same(exported_column(desk, "claim"), claims)
+
+
+def microdata_keeps_heights_and_asks_about_strokes(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, "<s>Old</s>" + microdata(row(
+        1, Claim='10<sup>-6</sup> of CO<i style="vertical-align: sub">2</i> is 5')), new=1)
+    text = microdata(row(2, Explanation='It is <del>900</del> <s><b>70</b></s> 60.'))
+    report = takes(desk, text, waiting=1)
+    same(asks(report), {"struck": 1})
+    takes(desk, text, f"--answer={report['questions'][0]['key']}=drop", new=1)
+    same([(cells["claim"], cells["rationale"]) for cells in exported_rows(desk)],
+         [("10⁻⁶ of CO₂ is 5", "Only on Sundays."), (row(2)["Claim"], "It is 60.")])
+
+
+def the_apps_words_for_fields_are_known_as_columns(folder, _):
+    desk = desk_with_site(folder)
+    for path in (Path(__file__).parents[3] / "web/assets/desk/messages").glob("*.json"):
+        names = {key.removeprefix("import.field."): name
+                 for key, name in json.loads(path.read_text("utf-8")).items()
+                 if key.startswith("import.field.") and key != "import.field.skip"}
+        report = takes(desk, sheet([], names.values()), "--dry-run")
+        same([column["field"] for column in report["columns"]], list(names))
+    for name in "Reasons", "Motifs", "Motivos", "الأسباب":
+        report = takes(desk, sheet([], ["Claim", "Rating", name]), "--dry-run")
+        same(report["columns"][2]["field"], "rationale")
+
+
+def long_texts_are_left_out_only_after_a_question(folder, _):
+    desk = desk_with_site(folder)
+    rows = [row(1, Thinking="Tickets cost four euros every day.", Shift="Late"),
+            row(2, Thinking="", Shift="Early")]
+    header = [*HEADER, "Thinking", "Shift"]
+    text = sheet(rows, header)
+    for fates in {"new": 1}, {"unchanged": 1}:
+        report = takes(desk, text, "--map", "map", waiting=1, **fates)
+        same(asks(report), {"unread": 1})
+        same(report["questions"][0]["subject"], "Thinking")
+    takes(desk, text, "--column", "rationale=Thinking", "--column", "skip=Explanation",
+          "--dry-run", new=1, unchanged=1)
+    takes(desk, text, "--map", "map", f"--answer={report['questions'][0]['key']}=import",
+          new=1, unchanged=1)
+    takes(desk, sheet([row(3, Thinking="We asked the port about it.", Shift="")], header),
+          "--map", "map", new=1)
+    same(set(exported_column(desk, "rationale")), {"Only on Sundays."})
+
+
 if __name__ == "__main__":
     main([
         every_form_gives_the_same_records,
@@ -179,4 +240,8 @@ if __name__ == "__main__":
         appearances_come_in_every_shape,
         a_dry_run_fits_a_screen_and_keeps_a_map,
         dates_and_encodings_are_not_guessed_in_silence,
+        an_encoding_is_asked_once_and_never_garbles_utf8,
+        microdata_keeps_heights_and_asks_about_strokes,
+        the_apps_words_for_fields_are_known_as_columns,
+        long_texts_are_left_out_only_after_a_question,
     ])

@@ -59,7 +59,10 @@ def ods(tables, manifest=""):
         "styles.xml": '<styles><style name="Gone"><text-properties '
         'text-line-through-style="solid"/></style><style name="x" '
         'parent-style-name="Gone"/><style name="kept"><text-properties '
-        'text-line-through-type="none"/></style></styles>',
+        'text-line-through-type="none"/></style><style name="up"><text-properties '
+        'text-position="super 58%"/></style><style name="down"><text-properties '
+        'text-position="-33% 58%"/></style><style name="level"><text-properties '
+        'text-position="0% 100%"/></style></styles>',
         "content.xml": '<office:document-content><style:style style:name="h">'
         '<style:table-properties table:display="false"/></style:style>'
         f"<office:spreadsheet>{tables}</office:spreadsheet>"
@@ -246,6 +249,35 @@ def an_ods_hides_and_strikes_out_too(folder, _):
          [["It costs 52 euros.", "False", "", "https://port.example/2"]])
 
 
+def raised_and_lowered_digits_keep_their_height(folder, _):
+    def run(text, height):
+        return f'<r><rPr><vertAlign val="{height}"/></rPr><t>{text}</t></r>'
+
+    desk = desk_with_site(folder)
+    takes(desk, saved(workbook(row(1, Claim="It has 106 germs in H2O."))), new=1)
+    book = workbook(row(1, Claim="RUNS"), row(2, Claim="OWN", Speaker="Unit 7"))
+    for place in "A3", "C3", "E3":
+        book.active[place].font = Font(vertAlign="superscript")
+    runs = {"RUNS": f"<r><t>It has 10</t></r>{run('_x0036_', 'superscript')}<r><t> germs in H"
+                    f"</t></r>{run('2', 'subscript')}{run('O.', 'baseline')}",
+            "OWN": f"<r><t>14</t></r>{run('C is 5 years old.', 'baseline')}"}
+    with zipfile.ZipFile(io.BytesIO(saved(book))) as archive:
+        raised = zipped({name: re.sub("<t>(RUNS|OWN)</t>", lambda found: runs[found[1]],
+                                      archive.read(name).decode())
+                         for name in archive.namelist()})
+    same(takes(desk, raised, changed=1, new=1)["checks"][0]["changes"],
+         [{"field": "claim", "old": "It has 106 germs in H2O.",
+           "new": "It has 10⁶ germs in H₂O."}])
+    takes(desk, ods(table(line(
+        cell('Air has 10<span style-name="up">-3</span> CO<span style-name="down">2</span>.'),
+        cell("False"), cell("https://harbor.example/3"), cell(""),
+        cell('3<span style-name="level">He 4</span>', 'style-name="up"')))), name="ods", new=1)
+    same(sorted(columns(desk, "url", "claim", "speaker")),
+         [["https://harbor.example/1", "It has 10⁶ germs in H₂O.", "Zoë Marsh"],
+          ["https://harbor.example/2", "¹⁴C is 5 years old.", "Unit ⁷"],
+          ["https://harbor.example/3", "Air has 10⁻³ CO₂.", "³He 4"]])
+
+
 def a_merged_claim_is_one_check_with_all_its_sources(folder, _):
     desk = desk_with_site(folder)
     book = workbook(row(1), *(row(n, URL=None) for n in (2, 3, 4)), row(5))
@@ -345,6 +377,7 @@ if __name__ == "__main__":
         struck_words_wait_and_can_be_dropped,
         a_later_answer_leaves_signed_struck_words_alone,
         an_ods_hides_and_strikes_out_too,
+        raised_and_lowered_digits_keep_their_height,
         a_merged_claim_is_one_check_with_all_its_sources,
         names_in_the_zip_may_have_backslashes,
         our_own_workbook_comes_back_whole,

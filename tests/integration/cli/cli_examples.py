@@ -346,6 +346,8 @@ NOT_SEEN |= {"origin", "trace", "part of a claim"}
 # tests/integration/archives/doubts.py and tests/integration/website/signing.py have these.
 NOT_SEEN |= {"imported file", "imported speaker", "offered link",
              "proposed finding", "question", "asked row"}
+# tests/integration/archives/workbooks.py has this one.
+NOT_SEEN |= {"changed field"}
 # tests/integration/website/differences.py has this one.
 NOT_SEEN |= {"removed part"}
 # tests/integration/desk/takedowns.js has these.

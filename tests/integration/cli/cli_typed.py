@@ -11,9 +11,9 @@ import unicodedata
 from driver import attempt
 
 SENTENCE = "Le café coûte 5 € à l’été."
-UNICODE = [("\ufeff", "utf-8"), ("\ufeff", "utf-16-le"), ("\ufeff", "utf-16-be"),
-           ("", "utf-16-le")]
-SAVED = UNICODE + [("", "cp1252")]
+UNICODE = [("\ufeff", "utf-8"), ("\ufeff", "utf-16-le"), ("\ufeff", "utf-16-be")]
+UNNAMED = [(SENTENCE, "cp1252"), (SENTENCE, "utf-16-le"), ("Vláda zvýšila daně", "cp1250"),
+           ("Мост закрыт", "cp1251"), ("橋は閉鎖", "shift_jis")]
 
 
 def run(*words, code=0, given=b""):
@@ -78,18 +78,18 @@ def quotes_and_paths_keep_their_spaces():
 
 
 def standard_input_is_decoded():
-    for form in SAVED:
+    for form in UNICODE:
         data = save("text", f"{SENTENCE}\nFin.\n", *form)
         holds(assay("claim", "add", "--text", "-", given=data),
               text=f"{SENTENCE}\nFin.")
-    _, said = run("claim", "add", "--text", "-", code=3,
-                  given="Мост закрыт".encode("cp1251"))
-    assert "Save it as UTF-8" in said, said
+    for text, encoding in UNNAMED:
+        _, said = run("claim", "add", "--text", "-", code=3, given=text.encode(encoding))
+        assert "Save it as UTF-8" in " ".join(said.split()), said
 
 
 def a_manifest_is_read_however_it_was_saved():
     os.mkdir("pages")
-    for form in SAVED:
+    for form in UNICODE:
         page = save("pages/news.php", f"<!doctype html>\n<p>{SENTENCE}", *form)
         digest = hashlib.sha256(page).hexdigest()
         save("m.json", manifest(links=None, captures=[
@@ -101,7 +101,6 @@ def a_manifest_is_read_however_it_was_saved():
              "verdicts": [{"key": "v", "rating": False, "rationale": "Non."}]}
         ]), *form)
         ids, said = load()
-        assert ('as in "café"' in said) == (form not in UNICODE), said
         assert "not checked" not in said, said
         holds(ids["1"], sha256=digest, published="2024", author=None)
         holds(ids["c"], text=SENTENCE, said="2024-03-25", lang="fr-FR",
@@ -110,14 +109,24 @@ def a_manifest_is_read_however_it_was_saved():
 
 
 def another_code_page_is_named():
-    for text, encoding in [("Мост закрыт", "cp1251"), ("橋は閉鎖", "shift_jis")]:
+    for text, encoding in UNNAMED:
         save("m.json", manifest(claims=[{"key": "c", "text": text}]), "",
              encoding)
         assert "--encoding" in run("load", "m.json", code=3)[1]
-        holds(load("--encoding", encoding)[0]["c"], text=text)
+        holds(load("--encoding", encoding.replace("-le", "le"))[0]["c"], text=text)
     assert "windows-1251" in run("load", "m.json", "--encoding", "x", code=2)[1]
     save("note", "Мост закрыт", "", "cp1251")
     assert "charset=" in run("capture", "note")[1]
+    save("note.txt", "It is 35.\nVláda zvýšila daně.\n", "", "cp1250")
+    claim = ("claim", "add", "--text", "A", "--url", "a.example", "--capture")
+    for typed in "zvýšila daně", "zvýšila danì":
+        assert "charset=" in run(*claim, "note.txt", "--quote", typed, code=3)[1]
+    page = assay("capture", "note.txt", "--url", "a.example")
+    assay(*claim, page, "--quote", "It is 35.", "--whole")
+    run(*claim, page, "--quote", "zvýšila danì", code=3)
+    named = assay("capture", "note.txt", "--media-type", "text/plain; charset=cp1250")
+    assay(*claim, named, "--quote", "zvýšila daně")
+    assert "UTF-8" in run("thread", "note.txt", code=3)[1]
 
 
 def a_manifest_is_told_what_is_wrong():

@@ -249,6 +249,7 @@ def a_chat_whose_senders_cannot_be_read_stays(folder, _):
              "a.txt": f"From: Ann\nType: incoming\nSent: Fri, 27 Mar 2026 21:20:00\n\n{SECRET}\n" * 2,
              "android.txt": chinese.replace("[", "").replace(":00]", " -").encode("gbk"),
              "sent.txt": f"From: You\r\nType: outgoing\r\nSent: Fri\r\n\r\n{SECRET}".encode("utf-16"),
+             "wide.txt": f"From: You\nType: outgoing\nSent: Fri\n\n{SECRET}".encode("utf-16-le"),
              "late.html": "<!doctype html>".ljust(65520) + f'<div data-pre-plain-text="Ann">{SECRET}</div>',
              "mail.txt": f"See this.\n\n> 27/03/2026, 21:20 - Ann: Hi.\n\n> 27/03/2026, 21:22 - Bob: {SECRET}\n"}
     for name, data in files.items():

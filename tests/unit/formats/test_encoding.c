@@ -31,34 +31,33 @@ static void refuses(struct assay_bytes bytes, const char *why)
     assert_non_null(strstr(remark.words, why));
 }
 
-static void unicode_is_read_with_or_without_its_mark(void **state)
+static void unicode_needs_no_name(void **state)
 {
     (void)state;
     gives("", SAVED(""), "");
     gives("", SAVED("\ufeffné \ufffd\x1a"), "né \ufffd");
     gives("", SAVED("\xff\xfen\0\xe9\0"), "né");
-    gives("", SAVED("n\0\xe9\0"), "né");
-    gives("", SAVED("\0n\0\xe9"), "né");
     gives("koi8-r", SAVED("\xfe\xff\0n\0\xe9"), "né");
-    assert_string_equal(remark.words, "");
 }
 
-static void western_text_is_read_with_a_remark(void **state)
-{
-    (void)state;
-    gives("", SAVED("A na\xe7\xe3o \x93l\x92\xc9tat\x94 \x80"),
-          "A nação “l’État” €");
-    assert_non_null(strstr(remark.words, "windows-1252, as in \"nação\""));
-}
-
-static void other_code_pages_must_be_named(void **state)
+static void other_encodings_must_be_named(void **state)
 {
     (void)state;
     gives("windows-1251", SAVED("\xec\xee\xf1\xf2"), "мост");
-    refuses(SAVED("\n\xec\xee\xf1\xf2"), "line 2, and its encoding is unclear");
-    refuses(SAVED("by\xb3o"), "unclear");      /* Polish. */
-    refuses(SAVED("caf\x8e"), "unclear");      /* A Mac's. */
-    refuses(SAVED("été, caf\xe9"), "unclear"); /* Partly UTF-8. */
+    gives("windows-1252", SAVED("na\xe7\xe3o \x80"), "nação €");
+    gives("utf-16le", SAVED("n\0o\0"), "no");
+    gives("iso-2022-jp", SAVED("\x1b$B66\x1b(B"), "橋");
+    refuses(SAVED("\n\xec\xee\xf1\xf2"), "not valid UTF-8 in line 2");
+    refuses(SAVED("na\xe7\xe3o"), "not valid UTF-8");
+    refuses(SAVED("n\0o\0"), "UTF-16 without a byte-order mark");
+}
+
+static void a_name_never_garbles_utf8(void **state)
+{
+    (void)state;
+    gives("windows-1252", SAVED("daně"), "daně");
+    gives("utf-16le", SAVED("no"), "no");
+    assert_false(fmt_encoding_needs_name(SAVED("мост \xe9")));
 }
 
 static void damaged_text_is_refused(void **state)
@@ -66,16 +65,25 @@ static void damaged_text_is_refused(void **state)
     (void)state;
     refuses(SAVED("one\0"), "zero byte");
     refuses(SAVED("\xff\xfen\0o"), "not valid utf-16le in line 1");
-    refuses(SAVED("\ufeff\n\xe9"), "not valid utf-8 in line 2");
+    refuses(SAVED("\ufeff\n\xe9"), "not valid UTF-8 in line 2");
+}
+
+static void the_sample_has_the_most_different_letters(void **state)
+{
+    (void)state;
+    assert_true(assay_bytes_equal(
+        fmt_encoding_sample(SAVED("A\r\n\xe1\xe1\xe1\r\nob\xe8 \xec\r\nZ")),
+        SAVED("ob\xe8 \xec")));
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(unicode_is_read_with_or_without_its_mark),
-        cmocka_unit_test(western_text_is_read_with_a_remark),
-        cmocka_unit_test(other_code_pages_must_be_named),
+        cmocka_unit_test(unicode_needs_no_name),
+        cmocka_unit_test(other_encodings_must_be_named),
+        cmocka_unit_test(a_name_never_garbles_utf8),
         cmocka_unit_test(damaged_text_is_refused),
+        cmocka_unit_test(the_sample_has_the_most_different_letters),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -69,8 +69,8 @@ static void documents_are_known_by_name_and_by_first_bytes(void **state)
         assert_type("news.php?id=7", cases[i][1], cases[i][2]);
     }
     assert_string_equal(
-        fmt_media_type("",
-                       (struct assay_bytes){(const uint8_t *)"\0<\0p\0>", 6}),
+        fmt_media_type(
+            "", (struct assay_bytes){(const uint8_t *)"\xfe\xff\0<\0p\0>", 8}),
         "text/html; charset=utf-16be");
 }
 

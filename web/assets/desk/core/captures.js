@@ -480,7 +480,7 @@ export async function captureText({ call }, id) {
     id,
     lines: marked.map((line) => line.replaceAll("\f", "")),
     pages: marked.flatMap((line, i) => line.match(/\f/g)?.map(() => i) ?? []),
-    /** @type {"empty" | "forwards" | "consent" | null} */
+    /** @type {"empty" | "forwards" | "consent" | "encoding" | null} */
     warning: warning ?? null,
     title: body.title,
     url: body.url,

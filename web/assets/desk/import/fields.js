@@ -13,7 +13,7 @@ import {
 } from "../page/controls.js";
 import { acts, h, said } from "../page/dom.js";
 import { form } from "../page/form.js";
-import { day, say, section, t } from "../page/words.js";
+import { day, language, say, section, t } from "../page/words.js";
 import { excerpt } from "../show/finding.js";
 import { proposal } from "./proposal.js";
 
@@ -46,6 +46,24 @@ const FIELDS = [
   "desk",
   "status",
 ];
+// Each with the languages that people know it by.
+const ENCODINGS = {
+  "windows-1252": ["en", "de", "fr", "es", "pt"],
+  "windows-1250": ["cs", "pl", "hu", "ro"],
+  "windows-1251": ["ru", "uk", "bg"],
+  "windows-1253": ["el"],
+  "windows-1254": ["tr"],
+  "windows-1255": ["he"],
+  "windows-1256": ["ar", "fa"],
+  "windows-1257": ["et", "lv", "lt"],
+  "windows-1258": ["vi"],
+  "windows-874": ["th"],
+  shift_jis: ["ja"],
+  gbk: ["zh-Hans"],
+  big5: ["zh-Hant"],
+  "euc-kr": ["ko"],
+  macintosh: ["en", "de", "fr", "es", "pt"],
+};
 const WORDS_MAX = 100;
 const EXAMPLE_MAX = 70;
 
@@ -79,6 +97,26 @@ export const radios = (key, value, options, choose) =>
     };
     return h("label", "tick", h("input", radio), text);
   });
+
+/** @param {Editing} editing Shows a line of a file that is not UTF-8. */
+export function encodingField(editing) {
+  const { encoding_sample: sample, lacks } = editing.plan;
+  const chosen = editing.get("encoding") ?? "";
+  const names = new Intl.DisplayNames(language, { type: "language" });
+  /** @type {[string, string][]} */
+  const options = Object.entries(ENCODINGS).map(([name, tags]) =>
+    [name, `${tags.map((tag) => names.of(tag)).join(", ")} (${name})`]);
+  const isOpen = lacks === "encoding";
+  return sample && h(
+    "fieldset",
+    isOpen ? "question encoding open" : "question encoding",
+    h("legend", "", t("import.encoding.text")),
+    menu(editing, "encoding", t("import.encoding"), chosen,
+      [["", t("import.words.unknown")], ...options]),
+    h("p", { class: "sample", dir: "auto" }, said(sample)),
+    chosen && say(isOpen ? "import.encoding.wrong" : "import.encoding.check"),
+  );
+}
 
 /** @param {Editing} editing */
 export function ownField(editing) {

@@ -139,7 +139,9 @@ const speakers = ({ speakers: all }) =>
 
 /** @type {(editing: Editing, wanted: (check: Json) => unknown) => Json[]} */
 const checksOf = ({ plan }, wanted) =>
-  plan.checks.filter(wanted).slice(0, SHOWN_MAX);
+  plan.checks.filter(wanted).filter(
+    (/** @type {Json} */ check, /** @type {number} */ i) =>
+      check.earlier || i < SHOWN_MAX);
 
 /** @param {Editing} editing The checks that would be signed. */
 export function proposed(editing) {
@@ -380,12 +382,16 @@ export function wholePlan(planner) {
   const isIdle = writtenIn(plan) + plan.waiting + plan.refused === 0;
   if (plan.lacks) {
     return [
-      h("p", "notice", t(`import.lacks.${plan.lacks}`)),
-      fields.columnFields(editing),
+      fields.encodingField(editing),
+      plan.lacks !== "encoding" && [
+        notice(`import.lacks.${plan.lacks}`),
+        fields.columnFields(editing),
+      ],
       planner.status,
     ];
   }
   const main = [
+    fields.encodingField(editing),
     counts(plan),
     isIdle && say("import.nothing"),
     (isOwnOpen || ["yes", "no"].includes(editing.get("own") ?? "")) &&

@@ -4,6 +4,7 @@
 import { byline, h, outsideLink, said } from "../page/dom.js";
 import { day, t } from "../page/words.js";
 import { badge, excerpt, quoted } from "../show/finding.js";
+import { swap, textChanges } from "../show/verdict.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
@@ -21,14 +22,28 @@ export const siteLink = (url) =>
 /** @type {(key: string, content: unknown) => HTMLElement} */
 const line = (key, content) => h("div", "earlier", t(key), " ", content);
 
+/** @param {Json} change Of one field. */
+function fieldChange({ field, old, new: now }) {
+  const isDate = ["published", "said"].includes(field);
+  const show = ["claim", "rationale", "topics"].includes(field) ? textChanges : swap;
+  return h(
+    "div",
+    "earlier change",
+    h("b", "", t(`import.field.${field}`)),
+    isDate ? swap(old && day(old), now && day(now)) : show(old, now),
+  );
+}
+
 /** @param {Json} check What differs from the signed one. */
 function differences(check) {
   const { difference, earlier, earlier_url: oldUrl, url, removed = [] } = check;
-  const isOtherFinding = earlier &&
-    ["claim", "rating", "word"].some((key) => earlier[key] !== check[key]);
+  const isOtherRating = earlier &&
+    ["rating", "word"].some((key) => earlier[key] !== check[key]);
   return [
-    (difference ? isOtherFinding : earlier) &&
-      line("import.earlier", findingOf(earlier)),
+    isOtherRating && line("import.earlier", findingOf(earlier)),
+    check.changes
+      .filter((/** @type {Json} */ { field }) => field !== "url" || !oldUrl)
+      .map(fieldChange),
     oldUrl && line("website.address.old", said(oldUrl)),
     oldUrl && line("website.address.new", said(url)),
     difference === "withdrawn" && check.page &&
@@ -41,6 +56,10 @@ function differences(check) {
 }
 
 /** @param {Json} check */
+export const hasNewReasons = ({ changes }) =>
+  changes.some((/** @type {Json} */ { field }) => field === "rationale");
+
+/** @param {Json} check */
 export function proposal(check) {
   const { earlier, url, speaker, rationale } = check;
   const kind = check.difference ?? (earlier && "corrected");
@@ -51,7 +70,7 @@ export function proposal(check) {
     check.obstacle &&
       h("div", "earlier", t(`import.obstacle.${check.obstacle}`)),
     differences(check),
-    rationale && h("p", { dir: "auto" }, said(rationale)),
+    rationale && !hasNewReasons(check) && h("p", { dir: "auto" }, said(rationale)),
     byline(
       speaker && t("import.said-by", { name: speaker }),
       check.said && t("import.claimed", { date: day(check.said) }),

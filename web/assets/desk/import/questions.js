@@ -7,7 +7,7 @@ import { h, list, said } from "../page/dom.js";
 import { say, section, t } from "../page/words.js";
 import { isAboutArticles } from "./articles.js";
 import { radios, ratingField } from "./fields.js";
-import { proposal } from "./proposal.js";
+import { hasNewReasons, proposal } from "./proposal.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("./fields.js").Editing} Editing */
@@ -30,9 +30,8 @@ function shown(doubt, check) {
       h("small", "", t("import.full-rating", { word: check.word })),
     ];
   }
-  // The reasons may be all that changes.
   const hasReasons = ["retitled", "changes", "unrated", "conflict", "older"]
-    .includes(doubt);
+    .includes(doubt) && !hasNewReasons(check);
   return [
     proposal(check),
     hasReasons && check.rationale && h("small", "", said(check.rationale)),

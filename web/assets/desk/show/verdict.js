@@ -153,12 +153,12 @@ const edit = (tag, content) =>
   h(tag, "", h("span", "unseen", `${t(`changes.${tag}`)} `), content);
 
 /** @type {(old: string | null, now: string | null) => unknown} */
-const swap = (old, now) =>
+export const swap = (old, now) =>
   (old || "") !== (now || "") &&
   h("p", "", old && edit("del", said(old)), now && edit("ins", said(now)));
 
 /** @type {(old: string | null, now: string | null) => unknown} */
-function textChanges(old, now) {
+export function textChanges(old, now) {
   if ((old ?? "") === (now ?? "")) return undefined;
   const text = difference(old ?? "", now ?? "").map(([kind, words]) =>
     kind === "same" ? tame(words) : edit(kind, tame(words)),
