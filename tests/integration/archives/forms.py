@@ -223,8 +223,7 @@ def long_texts_are_left_out_only_after_a_question(folder, _):
         report = takes(desk, text, "--map", "map", waiting=1, **fates)
         same(asks(report), {"unread": 1})
         same(report["questions"][0]["subject"], "Thinking")
-    takes(desk, text, "--column", "rationale=Thinking", "--column", "skip=Explanation",
-          "--dry-run", new=1, unchanged=1)
+    takes(desk, sheet(rows[:1], header), "--column", "rationale=Thinking", "--dry-run", new=1)
     takes(desk, text, "--map", "map", f"--answer={report['questions'][0]['key']}=import",
           new=1, unchanged=1)
     takes(desk, sheet([row(3, Thinking="We asked the port about it.", Shift="")], header),

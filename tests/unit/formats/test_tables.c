@@ -487,6 +487,26 @@ static void only_a_plainly_wrong_language_does_not_fit(void **state)
     assert_true(fits("", ""));
 }
 
+static void a_fetched_page_gets_no_guessed_letters(void **state)
+{
+    const struct assay_bytes page = assay_bytes_of(
+        "<title>Dan\xec</title><script type=application/ld+json>"
+        "[{\"@type\":\"ClaimReview\",\"claimReviewed\":\"Dan\xec\"},"
+        "{\"@type\":\"ClaimReview\",\"claimReviewed\":\"Dan\\u011b\","
+        "\"url\":\"https://a.example/2\"}]</script>");
+    struct fmt_table pages;
+
+    (void)state;
+    fmt_table_init(&pages);
+    fmt_table_add_page(&pages, "https://a.example/1", page, nullptr);
+    assert_int_equal(pages.row_count, 2);
+    assert_non_null(strstr(pages.rows[0].problem, "names no encoding"));
+    assert_null(pages.rows[1].problem);
+    assert_string_equal(fmt_table_page_facts(&pages, "", page, nullptr).title,
+                        "");
+    fmt_table_clear(&pages);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {

@@ -25,7 +25,8 @@ const line = (key, content) => h("div", "earlier", t(key), " ", content);
 /** @param {Json} change Of one field. */
 function fieldChange({ field, old, new: now }) {
   const isDate = ["published", "said"].includes(field);
-  const show = ["claim", "rationale", "topics"].includes(field) ? textChanges : swap;
+  const isText = ["claim", "rationale", "topics"].includes(field);
+  const show = isText ? textChanges : swap;
   return h(
     "div",
     "earlier change",
@@ -70,7 +71,8 @@ export function proposal(check) {
     check.obstacle &&
       h("div", "earlier", t(`import.obstacle.${check.obstacle}`)),
     differences(check),
-    rationale && !hasNewReasons(check) && h("p", { dir: "auto" }, said(rationale)),
+    rationale && !hasNewReasons(check) &&
+      h("p", { dir: "auto" }, said(rationale)),
     byline(
       speaker && t("import.said-by", { name: speaker }),
       check.said && t("import.claimed", { date: day(check.said) }),
