@@ -527,6 +527,7 @@ int main(void)
         cmocka_unit_test(a_printed_list_has_escapes),
         cmocka_unit_test(a_source_keeps_all_of_its_note),
         cmocka_unit_test(only_a_plainly_wrong_language_does_not_fit),
+        cmocka_unit_test(a_fetched_page_gets_no_guessed_letters),
     };
 
     fmt_map_init(&map);
