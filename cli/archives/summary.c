@@ -423,13 +423,6 @@ bool cli_summary_refusals(const struct cli_import *import)
             (++count <= REFUSALS_MAX || import->refused_path == NULL)) {
             cli_report("%s is refused. %s", import_entry_place(job, entry),
                        entry->remark);
-        } else if (entry->status == IMPORT_ROW_STATUS_CHANGED &&
-                   entry->is_unrelated && !entry->is_wording_asked &&
-                   !job->is_forced) {
-            cli_note(
-                "Look at %s: its claim is very different from the one that "
-                "it replaces.",
-                import_entry_place(job, entry));
         }
     }
     if (total > 0 && import->refused_path != NULL) {

@@ -3,6 +3,7 @@
 
 #include "../feeds/listing.h"
 #include "../url/compare.h"
+#include "../warc/http_exchange.h"
 #include "microdata.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
@@ -61,6 +62,9 @@ struct reader {
     size_t article_depth;
     size_t own_depth; /* Of the first article that has an h1; or 0. */
     bool is_own_over;
+    uint64_t post; /* WordPress's number for the page's own post; or 0. */
+    bool has_own_box;
+    bool has_other_box;
     struct assay_buffer value;
 };
 
@@ -188,6 +192,37 @@ static void follow_nesting(struct reader *reader,
     }
 }
 
+/* The number after a word in an attribute; 0 if there is none. */
+static uint64_t number_in(const struct assay_html_token *tag, const char *name,
+                          const char *word, struct assay_buffer *value)
+{
+    uint64_t number = 0;
+
+    if (has_word(tag, name, word, value)) {
+        const struct assay_bytes text = assay_buffer_bytes(value);
+        const size_t start = assay_ascii_find(text, 0, word) + strlen(word);
+
+        (void)fmt_http_number(
+            assay_ascii_slice(text, start, assay_ascii_until(text, start, " ")),
+            &number);
+    }
+    return number;
+}
+
+/* WordPress says which post a box for a password belongs to. */
+static void read_post_number(struct reader *reader,
+                             const struct assay_html_token *tag)
+{
+    if (assay_ascii_is(tag->data, "body")) {
+        reader->post = number_in(tag, "class", "postid-", &reader->value);
+    } else if (reader->post != 0 && assay_ascii_is(tag->data, "input")) {
+        const uint64_t post = number_in(tag, "id", "pwbox-", &reader->value);
+
+        reader->has_own_box |= post == reader->post;
+        reader->has_other_box |= post != 0 && post != reader->post;
+    }
+}
+
 /* Lists of other posts show their dates and their forms for a password, too. */
 static void read_own_tag(struct reader *reader,
                          const struct assay_html_token *tag)
@@ -203,9 +238,11 @@ static void read_own_tag(struct reader *reader,
         note_attribute(reader, MODIFIED_ITEM, tag, "datetime");
     }
     reader->has_password |=
-        has_word(tag, "name", "post_password", value) ||
-        has_word(tag, "class", "post-password-form", value) ||
-        has_word(tag, "action", "action=postpass", value);
+        (assay_ascii_is(tag->data, "form") ||
+         assay_ascii_is(tag->data, "input")) &&
+        (has_word(tag, "name", "post_password", value) ||
+         has_word(tag, "class", "post-password-form", value) ||
+         has_word(tag, "action", "action=postpass", value));
 }
 
 static void read_tags(struct reader *reader, struct assay_bytes page)
@@ -220,6 +257,7 @@ static void read_tags(struct reader *reader, struct assay_bytes page)
         if (token.type != ASSAY_HTML_START_TAG) {
             continue;
         }
+        read_post_number(reader, &token);
         read_own_tag(reader, &token);
         if (assay_ascii_is(name, "meta")) {
             read_meta(reader, &token);
@@ -382,7 +420,8 @@ struct fmt_page_facts fmt_page_facts(struct fmt_table *table,
         .published = best(&reader, ARTICLE_DATE, OTHER_DATE),
         .modified_s = fmt_listing_time(
             assay_bytes_of(best(&reader, MODIFIED, MODIFIED_ITEM))),
-        .has_password = reader.has_password,
+        .has_password = reader.has_own_box ||
+                        (reader.has_password && !reader.has_other_box),
         .language = best(&reader, LANGUAGE, LANGUAGE)};
     fmt_table_fail(table, assay_buffer_err(&reader.value));
     assay_buffer_clear(&reader.value);

@@ -15,6 +15,8 @@ KNOWN = [
     Known("drafts", "chain.json has an edit that missed a correction, though the desk is told "
           "that readers don't get it.", "/chain.json",
           ["published: minor+ blackout amend overrule|approve"]),
+    Known("importing", "A black-out erases what a website said before an edit, so its next "
+          "rating is a conflict.", "waits without a reason", ["rename blackout rating"]),
 ]
 
 

@@ -658,7 +658,9 @@ bool import_known_is_from_source(struct import_job *job,
             return import_known_has_origin(job, entry, &mark);
         }
     }
-    return entry->has_mark &&
-           assay_names_earlier(&job->held.row.record, &entry->mark.record) &&
-           import_known_has_origin(job, entry, &entry->mark);
+    /* The mark may be of a version that is erased. */
+    mark = entry->mark;
+    return (entry->has_mark || find_mark(job, &job->held.check, &mark)) &&
+           assay_names_earlier(&job->held.row.record, &mark.record) &&
+           import_known_has_origin(job, entry, &mark);
 }

@@ -2,6 +2,7 @@
 #include "last_signed.h"
 
 #include "cells.h"
+#include "erasure_marks.h"
 #include "identity.h"
 #include "known_checks.h"
 #include "protocol/reading/ascii.h"
@@ -423,6 +424,17 @@ static unsigned find_as_erased(const struct walk *walk)
                                                            : 0);
 }
 
+/* Whether an erased version has had the address of a check. */
+static bool was_erased_at(struct import_job *job, const struct fmt_check *check)
+{
+    struct assay_id key;
+
+    return import_job_has_found(
+               job,
+               import_mark_key(IMPORT_MARK_ARTICLE, &job->team, check, &key)) &&
+           import_job_has_found(job, import_mark_find(job->room.view, &key));
+}
+
 /* Whether a sheet has emptied the cell that the reasons came from. */
 static bool lacks_body(const struct walk *walk)
 {
@@ -477,8 +489,8 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
     const unsigned differing = stated & ~agreeing;
 
     find_taken_back(&walk, stated, differing);
-    /* The erased version had the check's address. */
-    if ((entry->as_erased & (IMPORT_RATING | IMPORT_URL)) == IMPORT_RATING) {
+    if (walk.unknown != 0 && was_erased_at(job, held) &&
+        !was_erased_at(job, &entry->check)) {
         walk.unknown &= ~(unsigned)IMPORT_URL;
     }
     walk.as_base |=

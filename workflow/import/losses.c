@@ -307,25 +307,13 @@ uint32_t import_losses_code(const struct import_entry *entry, bool with_cells)
     return with_cells ? code_with_cells(entry) : code;
 }
 
-/* An answer outlasts changes to other cells. Released versions asked under a
- * code of all of them. */
-static uint32_t question_code(const struct fmt_dictionary *answers,
-                              const struct import_entry *entry)
-{
-    const uint32_t former = import_losses_code(entry, true);
-
-    return import_code_answer(answers, former) != IMPORT_ANSWER_OPEN
-               ? former
-               : import_losses_code(entry, false);
-}
-
 bool import_losses_are_declined(struct import_job *job,
                                 const struct import_entry *entry)
 {
     struct fmt_dictionary answers =
         import_row_answers(job, IMPORT_DOUBT_REMOVED);
     const enum import_answer answer =
-        import_code_answer(&answers, question_code(&answers, entry));
+        import_code_answer(&answers, import_losses_code(entry, false));
 
     fmt_dictionary_clear(&answers);
     return answer == IMPORT_ANSWER_SKIP;
@@ -371,8 +359,6 @@ static void settle_removal(struct import_job *job, struct import_entry *entry)
 void import_losses_ask(struct import_job *job)
 {
     const size_t count = job->table.row_count;
-    struct fmt_dictionary answers =
-        import_row_answers(job, IMPORT_DOUBT_REMOVED);
     struct import_group group = import_group_for(job);
 
     for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
@@ -381,7 +367,7 @@ void import_losses_ask(struct import_job *job)
         if (import_entry_is_written(entry) &&
             entry->difference.losses != NULL &&
             !import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
-            const uint32_t code = question_code(&answers, entry);
+            const uint32_t code = import_losses_code(entry, false);
 
             import_group_add(job, &group,
                              import_entry_is(entry, IMPORT_DIFFERENCE_REMOVED)
@@ -390,7 +376,6 @@ void import_losses_ask(struct import_job *job)
                              code);
         }
     }
-    fmt_dictionary_clear(&answers);
     if (!(job->is_forced && job->is_site) && import_job_goes_on(job)) {
         (void)import_group_ask(job, IMPORT_DOUBT_REMOVED, &group);
     }

@@ -3,6 +3,7 @@
 
 #include "articles.h"
 #include "compare.h"
+#include "fields.h"
 #include "identity.h"
 #include "known_checks.h"
 #include "removed_checks.h"
@@ -194,9 +195,14 @@ static bool has_new_address(const struct search *search,
     if (!is_ours && has_own_place(search, url)) {
         return false;
     }
-    return (((is_ours || check->removal == IMPORT_BLACKED_OUT) &&
-             search->rule == MOVED_AND_RENAMED) ||
-            may_be_speaker(search)) &&
+    /* The version that had a blacked-out speaker is erased. */
+    const bool is_barred = check->removal == IMPORT_BLACKED_OUT;
+    const bool was_speaker =
+        is_barred && import_text_has_bar(import_removed_bar(
+                         search->job, row->texts[FMT_CHECK_SPEAKER]));
+
+    return (((is_ours || is_barred) && search->rule == MOVED_AND_RENAMED) ||
+            was_speaker || may_be_speaker(search)) &&
            is_same_day(search) &&
            (row->is_verdict ||
             fmt_url_is_same_site(url, row->texts[FMT_CHECK_URL]));

@@ -70,12 +70,11 @@ static bool is_suspect(struct import_job *job, const struct import_words *words,
     if (entry->pairing != IMPORT_PAIR_SURE) {
         return likeness != IMPORT_TYPO || is_rated_otherwise(entry);
     }
-    return (!entry->is_unrelated &&
-            (import_words_occur(words, IMPORT_WORDS_DENIAL, claim) !=
-                 import_words_occur(words, IMPORT_WORDS_DENIAL, held) ||
-             has_other_prefix(claim, held) || has_other_prefix(held, claim))) ||
-           (is_of_another_check && likeness != IMPORT_TYPO) ||
-           (entry->is_unrelated && (job->is_site || is_rated_otherwise(entry)));
+    return entry->is_unrelated ||
+           import_words_occur(words, IMPORT_WORDS_DENIAL, claim) !=
+               import_words_occur(words, IMPORT_WORDS_DENIAL, held) ||
+           has_other_prefix(claim, held) || has_other_prefix(held, claim) ||
+           (is_of_another_check && likeness != IMPORT_TYPO);
 }
 
 static struct assay_bytes day_of(const struct fmt_check *check)
@@ -170,7 +169,6 @@ static void doubt_wordings(struct import_job *job)
 {
     struct import_group group = import_group_for(job);
     struct import_words words;
-    size_t suspect_count = 0;
 
     fmt_table_fail(&job->table,
                    import_words_init(&words) ? ASSAY_OK : ASSAY_E_NOMEM);
@@ -183,15 +181,12 @@ static void doubt_wordings(struct import_job *job)
             !import_known_read(job, entry->known)) {
             continue;
         }
-        const bool is_doubtful = is_suspect(job, &words, entry);
-        suspect_count += is_doubtful;
-        if (is_doubtful || entry->is_unrelated) {
+        if (is_suspect(job, &words, entry)) {
             group.entries[group.count++] = entry;
         }
     }
     import_words_clear(&words);
-    /* In a file, one claim written anew under the same rating is an edit. */
-    if (job->is_forced || (group.count <= 1 && suspect_count == 0)) {
+    if (job->is_forced) {
         return;
     }
     (void)import_group_ask(job, IMPORT_DOUBT_WORDING, &group);

@@ -47,7 +47,7 @@ def an_edited_claim_or_address_stays_one_check(folder, _):
     desk = desk_with_site(folder)
     cells = row(1, URL="")
     takes(desk, sheet([cells]), "--own", new=1)
-    for edit in ({"URL": row(1)["URL"]}, {"Claim": "Boats cost nothing."},
+    for edit in ({"URL": row(1)["URL"]}, {"Claim": "Ferry 1 is free on Sundays."},
                  {"Speaker": "Ole Berg"}, {"URL": row(2)["URL"]}):
         cells.update(edit)
         takes(desk, sheet([cells]), changed=1)
@@ -81,7 +81,7 @@ def what_the_desk_removed_or_corrected_stays_so(folder, _):
     desk.run("verdict", "add", claims[2], "--rating", "true", "--rationale",
              "So.", "--review-url", rows[2]["URL"], "--supersedes", verdicts[2])
     desk.run("erase", sources[3], "--reason", "Court order.")
-    rows[3]["Claim"] = "Boats cost nothing."
+    rows[3]["Claim"] = "Ferry 3 is free on Sundays."
     takes(desk, sheet(rows), kept_out=3, changed=1)
     desk.run("check", "--repair")
     takes(desk, sheet(rows), kept_out=3, unchanged=1)

@@ -392,9 +392,8 @@ def a_second_claim_of_an_article_leaves_the_first(folder, _):
     add = answer(takes(desk, adults, name="c", waiting=1), "add")
     takes(desk, adults, add, name="c", new=1)
     takes(desk, sheet([row(2)]), name="d", new=1)
-    done = try_import(desk, sheet([row(2, Claim="Boats sank.", Speaker="")]), "--quiet",
-                      name="d")
-    check(done.returncode == 0 and "very different" in done.stderr, done)
+    sank = sheet([row(2, Claim="Boats sank.", Speaker="")])
+    takes(desk, sank, answer(takes(desk, sank, name="d", waiting=1), "import"), name="d", changed=1)
     same(exported_column(desk, "speaker"), ["Zoë Marsh", "Zoë Marsh", ""])
 
 
@@ -512,7 +511,7 @@ def a_folder_accounts_for_each_file(folder, _):
     check(done.returncode == 3 and "about.html is a web page" in done.stderr, done)
     same([(each["name"], each["rows"]) for each in document(done.stdout)["files"]],
          [("in/2019/b.json", 1), ("in/a.csv", 1), ("in/about.html", 0)])
-    takes(desk, sheet([row(1, Claim="Boats cost nothing.")]), name="in/a.csv",
+    takes(desk, sheet([row(1, Claim="Ferry 1 is free on Sundays.")]), name="in/a.csv",
           changed=1)
     done = desk.attempt("import", "in/a.csv", "in/2019/b.json", cwd=folder)
     check(done.returncode == 0 and "2 already here" in done.stdout, done)

@@ -61,7 +61,9 @@ def an_old_copy_is_known_by_its_headers_or_microdata(desk):
 
 
 def another_posts_password_stops_no_correction(desk):
-    for word, form in (("True", f"<aside>{PASSWORD}</aside>"),
+    boxed = '<body class="single postid-7"><{}><input name="post_password" id="pwbox-{}">'.format
+    desk.put("/protected", review(PRIVATE), head=boxed("aside", 7))
+    for word, form in (("True", f"<aside>{PASSWORD}</aside>"), ("Unproven", boxed("li", 71)),
                        ("Mixed", f"<article><h1>Ours</h1></article><article>{PASSWORD}</article>"),
                        ("False", f"<div class='widget'>{PASSWORD}</div><article><h1>Ours</h1>")):
         desk.put("/bridge", review(BRIDGE, word), head=form)

@@ -96,23 +96,23 @@ static void an_edited_claim_speaker_or_address_stays_one_check(void **state)
     assert_string_equal(desk_import(desk, as_false, ""), "changed");
     assert_string_equal(desk_import(desk,
                                     HEADER
-                                    "Boats cost nothing.,"
+                                    "The ferry is free today.,"
                                     "https://harbor.example/1,False" DETAILS,
                                     ""),
                         "changed");
     assert_string_equal(desk_import(desk,
                                     HEADER
-                                    "Boats cost nothing.,"
+                                    "The ferry is free today.,"
                                     "https://harbor.example/2,False" DETAILS,
                                     ""),
                         "changed");
     assert_string_equal(
         desk_import(desk,
-                    HEADER "Boats cost nothing.,"
+                    HEADER "The ferry is free today.,"
                            "https://harbor.example/2,False,,Ole Berg,,\n",
                     ""),
         "changed");
-    assert_string_equal(desk_column(desk, "claim"), "Boats cost nothing.");
+    assert_string_equal(desk_column(desk, "claim"), "The ferry is free today.");
     assert_string_equal(desk_column(desk, "url"), "https://harbor.example/2");
     assert_string_equal(desk_column(desk, "speaker"), "Ole Berg");
     assert_string_equal(desk_column(desk, "rationale"), "Only on Sundays.");
