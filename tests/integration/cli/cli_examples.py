@@ -214,8 +214,8 @@ def every_example_runs(folder, start):
         before = BEFORE.get(command, "true").format(**ids)
         passphrase = {"ASSAY_NEW_PASSPHRASE_FILE": file.name} if (
             command == "key passphrase") else {}
-        shell(home, f"{before} && {line}", int(command in SAYS_NO),
-              **passphrase)
+        code = 5 if command == "import" else int(command in SAYS_NO)  # A new sheet waits.
+        shell(home, f"{before} && {line}", code, **passphrase)
         if command in NEEDS_NODE:
             node.end()
         shutil.rmtree(home)

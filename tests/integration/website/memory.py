@@ -259,7 +259,7 @@ def what_people_have_removed_stays_out(desk):
         desk.signs("new")
         desk.run(words[0], desk.claim(claim), *words[1:])
         desk.pull(path)
-        desk.visit(gone=int(words[0] != "retract"))
+        same(desk.site.url + path in desk.visit()["gone_urls"], words[0] != "retract")
         desk.put(path, review(claim, "True"))
         for _ in range(2):
             if words[0] != "retract":
