@@ -402,23 +402,28 @@ def a_mended_cell_undoes_no_correction(folder, _):
         claim = re.search(r"claim1\w+", desk.run("search", "free"))[0]
         desk.run("edit", claim, change, "--correction=We erred.")
         corrected = rows(desk)[0]
-        for name in "a.csv", "b.csv":
-            desk.run("import", "--yes", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet")
+        for name, code in ("a.csv", 0), ("b.csv", 5):  # Each later file lacks a source.
+            desk.run("import", "--yes", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet",
+                     code=code)
             [now] = rows(desk)
             check(f"{URL}2" in now["sources"] and all(now[cell] == corrected[cell] for cell in (
                 "assay-rating", "speaker", "said", "rationale")), (change, name, now))
             rating = "True" if number == 0 else "False"
             desk.run("import", "--yes", "--own", desk.write(
-                "c.csv", f"claim,rating,url,sources\nIt is free.,{rating},{URL}1,{URL}3\n"))
+                "c.csv", f"claim,rating,url,sources\nIt is free.,{rating},{URL}1,{URL}3\n"), code=5)
 
 
-def a_sheet_may_return_to_a_rating_that_nobody_has_corrected(folder, _):
+def another_sheet_returns_to_a_rating_only_with_an_answer(folder, _):
     desk = new_desk(folder)
     for number, rating in enumerate(("False", "Misleading", "False")):
-        desk.run("import", "--yes", "--own", desk.write(
-            f"{number}.csv", f"claim,rating,url,rationale\nIt is free.,{rating},{URL},Why {number}.\n"))
+        words = "import", "--yes", "--own", desk.write(
+            f"{number}.csv", f"claim,rating,url,rationale\nIt is free.,{rating},{URL},Why {number}.\n")
+        desk.run(*words, code=5 if number == 2 else 0)
+        asked = desk.said
         if number == 0:
             desk.run("edit", re.search(r"claim1\w+", desk.run("search", "free"))[0], "--headline=Hi", "--minor")
+    check("Why 1." in str(rows(desk)), rows(desk))
+    desk.run(*words, "--answer", re.search(r"conflict \w+=import", asked)[0])
     check("Why 2." in str(rows(desk)), rows(desk))
 
 
@@ -563,7 +568,7 @@ if __name__ == "__main__":
         a_mended_correction_keeps_its_note,
         ids_from_before_an_edit_mislead_nobody,
         a_mended_cell_undoes_no_correction,
-        a_sheet_may_return_to_a_rating_that_nobody_has_corrected,
+        another_sheet_returns_to_a_rating_only_with_an_answer,
         no_new_verdict_takes_along_the_source_of_an_abandoned_edit,
         an_old_wording_gets_no_correction_that_would_not_count,
         the_export_keeps_the_rating_of_the_newer_wording,
