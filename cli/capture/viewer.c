@@ -215,7 +215,7 @@ static enum cli_exit print_text(struct store_ledger *ledger,
                                 const struct assay_capture *capture,
                                 bool marks_pages)
 {
-    struct cli_quotable page = {0};
+    struct capture_quotable page = {0};
     enum cli_exit exit_code = cli_quotable_open(&page, ledger, capture);
 
     if (exit_code == CLI_DONE && page.problem != NULL) {
@@ -228,7 +228,7 @@ static enum cli_exit print_text(struct store_ledger *ledger,
                                 : ASSAY_BYTES_NONE);
         exit_code = cli_report_output();
     }
-    cli_quotable_close(&page);
+    capture_quotable_close(&page);
     return exit_code;
 }
 

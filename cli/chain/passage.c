@@ -55,5 +55,5 @@ void cli_passage_write(struct cli_term *term, const struct store_place *place)
         cli_put(term, CLI_PLAIN, "the passage around this quote was changed");
     }
     cli_end(term);
-    cli_page_words_write(term, place->page_words);
+    cli_flaw_write(term, place);
 }

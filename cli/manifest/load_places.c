@@ -15,7 +15,7 @@ struct checking {
     struct cli_load *load;
     size_t index;
     bool is_whole;
-    struct cli_quotable page; /* Opened for the first quote. */
+    struct capture_quotable page; /* Opened for the first quote. */
     struct cli_posts posts;
     enum cli_exit exit_code;
 };
@@ -35,7 +35,7 @@ static enum cli_exit settle_quote(struct checking *checking,
     const struct cli_quoter quoter = {
         .where = where, .is_manifest = true, .is_in_source = place->in_source};
 
-    if (!checking->page.is_open) {
+    if (checking->page.text == NULL) {
         const enum cli_exit code =
             cli_quotable_open(&checking->page, checking->load->context->ledger,
                               &checking->posts.file);
@@ -134,7 +134,7 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
     }
     load->captures[index].stays_in_desk =
         !checking.is_whole || checking.posts.thread.is_chat;
-    cli_quotable_close(&checking.page);
+    capture_quotable_close(&checking.page);
     cli_posts_clear(&checking.posts);
     return checking.exit_code;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "advice.h"
 
+#include "../render/chain_words.h"
 #include "../report.h"
 #include "../terminal/term.h"
 #include "formats/pdf/rows.h"
@@ -40,12 +41,16 @@ static struct fmt_range find_nearest(struct assay_bytes text,
     return (struct fmt_range){offset, offset + len};
 }
 
-static void report_absent(const struct cli_quoter *quoter,
-                          struct assay_bytes words, struct assay_bytes text,
-                          struct fmt_range nearest)
+static const char *searched(const struct cli_quoter *quoter)
 {
-    const char *what = quoter->is_in_source ? "the source of the saved copy"
-                                            : "the saved copy";
+    return quoter->is_in_source ? "the source of the saved copy"
+                                : "the saved copy";
+}
+
+static bool report_nearest(const struct cli_quoter *quoter,
+                           struct assay_bytes words, struct assay_bytes text,
+                           struct fmt_range nearest)
+{
     struct assay_buffer lines = {0};
 
     if (nearest.end > nearest.begin) {
@@ -54,18 +59,25 @@ static void report_absent(const struct cli_quoter *quoter,
             words, assay_ascii_slice(text, nearest.begin, nearest.end),
             quoter->is_in_source, &lines);
     }
-    if (lines.len == 0) {
-        cli_report("%s: the quote is not in %s, and nothing there is similar. "
-                   "Check that it is the right capture. If scripts fill in the "
-                   "page, save it with: assay capture --browser URL",
-                   quoter->where, what);
-    } else {
+    const bool has_any = lines.len > 0;
+
+    if (has_any) {
         cli_report("%s: the quote is not in %s. Use the page's words; the "
                    "closest passage differs in the [marked] ones:\n%.*s",
-                   quoter->where, what, (int)lines.len,
+                   quoter->where, searched(quoter), (int)lines.len,
                    (const char *)lines.data);
     }
     assay_buffer_clear(&lines);
+    return has_any;
+}
+
+static enum cli_exit report_absent(const struct cli_quoter *quoter)
+{
+    cli_report("%s: the quote is not in %s, and nothing there is similar. "
+               "Check that it is the right capture. If scripts fill in the "
+               "page, save it with: assay capture --browser URL",
+               quoter->where, searched(quoter));
+    return CLI_REFUSED;
 }
 
 static void add_piece(struct assay_buffer *line, struct assay_bytes text,
@@ -157,9 +169,9 @@ static struct assay_bytes mend_words(struct assay_bytes text,
     return assay_buffer_bytes(out);
 }
 
-enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
-                                     const struct fmt_folded *text,
-                                     const struct assay_place *typed)
+bool cli_advice_if_near(const struct cli_quoter *quoter,
+                        const struct fmt_folded *text,
+                        const struct assay_place *typed)
 {
     struct assay_bytes page = text->original;
     struct assay_buffer mended = {0};
@@ -177,11 +189,20 @@ enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
             nearest = (struct fmt_range){0, page.len};
         }
     }
-    report_absent(quoter, folded.original, page, nearest);
+    const bool has_any = report_nearest(quoter, folded.original, page, nearest);
+
     assay_buffer_clear(&mended);
     fmt_folded_clear(&folded);
     assay_buffer_clear(&words);
-    return CLI_REFUSED;
+    return has_any;
+}
+
+enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
+                                     const struct fmt_folded *text,
+                                     const struct assay_place *typed)
+{
+    return cli_advice_if_near(quoter, text, typed) ? CLI_REFUSED
+                                                   : report_absent(quoter);
 }
 
 enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
@@ -191,8 +212,29 @@ enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
     struct assay_buffer joined = {0};
     struct assay_bytes words = join(typed, "", &joined);
 
-    report_absent(quoter, words, bytes, find_nearest(bytes, words));
+    if (!report_nearest(quoter, words, bytes, find_nearest(bytes, words))) {
+        (void)report_absent(quoter);
+    }
     assay_buffer_clear(&joined);
+    return CLI_REFUSED;
+}
+
+enum cli_exit
+cli_advice_if_flawed(const struct cli_quoter *quoter,
+                     const struct store_quote_difference *difference)
+{
+    const struct assay_bytes shown = assay_buffer_bytes(&difference->words);
+
+    if (difference->flaw == STORE_FLAW_NONE) {
+        return CLI_DONE;
+    }
+    cli_report("%s: %s. Quote only words that stand as they are written, and "
+               "describe the rest in your own.",
+               quoter->where, cli_flaw_words(difference->flaw));
+    if (shown.len > 0) {
+        cli_note("The page has: %.*s", (int)shown.len,
+                 (const char *)shown.data);
+    }
     return CLI_REFUSED;
 }
 

@@ -8,12 +8,14 @@
 
 #include "../command.h"
 #include "formats/quote/matches.h"
+#include "store/captures/flaw.h"
 
 /* Who gave a quote, and how. */
 struct cli_quoter {
     const char *where; /* Begins each message: "--quote", "claims[2]". */
     bool is_manifest;  /* Has fields in place of options, and can't be asked. */
     bool is_in_source; /* Means the page's bytes, not its text. */
+    bool is_for_copy;  /* The words go into a copy, which keeps their styles. */
     bool is_trial; /* The quote is settled again, and gets its notes then. */
     struct assay_bytes speaker; /* Optional; chooses among posts. */
 };
@@ -26,6 +28,16 @@ enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
 enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
                                        struct assay_bytes bytes,
                                        const struct assay_place *typed);
+
+/* Shows the passage of a text that is nearest to a quote, if there is one. */
+bool cli_advice_if_near(const struct cli_quoter *quoter,
+                        const struct fmt_folded *text,
+                        const struct assay_place *typed);
+
+/* Refuses a quote that has a flaw; else CLI_DONE. */
+enum cli_exit
+cli_advice_if_flawed(const struct cli_quoter *quoter,
+                     const struct store_quote_difference *difference);
 
 /* Warns if a quote begins or ends inside a word or number. It isn't refused:
  * the text joins words that only a style sheet sets apart. */

@@ -277,7 +277,7 @@ static enum cli_exit settle_in_copy(struct finding *finding,
                                     struct assay_buffer *words, bool has_told,
                                     struct cli_post *post)
 {
-    struct cli_quotable page = {.text = &finding->scratch};
+    struct capture_quotable page = {.text = &finding->scratch};
     struct cli_quoter quoter = *finding->quoter;
     struct assay_place *place = finding->place;
 
@@ -293,6 +293,8 @@ static enum cli_exit settle_in_copy(struct finding *finding,
                             .bytes = post->text,
                             .text = post->text};
     assay_reading_root(post->text, page.saved.page.root);
+    page.saved.marked = page.saved.page;
+    page.saved.shown = post->text;
     fmt_fold(&finding->scratch, post->text);
     quoter.is_trial |= has_told;
     quoter.is_in_source = false; /* A copy has no source but its text. */
@@ -331,7 +333,7 @@ static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
 
 /* For a private file without posts. The quote is first settled in the file. */
 static enum cli_exit settle_in_excerpt(struct finding *finding,
-                                       const struct cli_quotable *page,
+                                       const struct capture_quotable *page,
                                        struct assay_buffer *words,
                                        struct cli_post *post)
 {
@@ -339,22 +341,23 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
     struct assay_place *place = finding->place;
     struct assay_place found = *place;
     struct assay_buffer found_words = {0};
-    enum cli_exit code =
-        cli_quote_settle(page, finding->quoter, &found, &found_words);
-    const struct assay_text_quote seen = cli_place_words(&found);
+    struct cli_quoter quoter = *finding->quoter;
+    const bool is_checked = page->problem == NULL && !quoter.is_in_source;
+
+    quoter.is_for_copy = true;
+    enum cli_exit code = cli_quote_settle(page, &quoter, &found, &found_words);
     const struct assay_place quote = {
-        .exact = seen.exact, .prefix = seen.prefix, .suffix = seen.suffix};
+        .exact = found.exact, .prefix = found.prefix, .suffix = found.suffix};
 
     if (code == CLI_DONE) {
-        code = page->problem == NULL
-                   ? cli_post_of_excerpt(
-                         posts, words_to_copy(page->text, &quote), post)
-                   : cli_post_of_private(posts, post);
+        code = is_checked ? cli_post_of_excerpt(
+                                posts, words_to_copy(page->text, &quote), post)
+                          : cli_post_of_private(posts, post);
     }
     assay_buffer_clear(&found_words);
     /* Typed words were not checked. The note that stands for the file is not
      * signed as text, so that nobody looks for them in it. */
-    if (code != CLI_DONE || page->problem != NULL) {
+    if (code != CLI_DONE || !is_checked) {
         post->capture.media_type = assay_bytes_of("application/octet-stream");
         return code;
     }
@@ -369,7 +372,8 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
 
 /* Words that a transcript has once, or that no turn has, are quoted from the
  * file. Others were joined from cues, or repeat there as captions roll. */
-static bool is_in_file(struct finding *finding, const struct cli_quotable *page)
+static bool is_in_file(struct finding *finding,
+                       const struct capture_quotable *page)
 {
     struct fmt_matches matches = {.count = 0};
 
@@ -382,7 +386,7 @@ static bool is_in_file(struct finding *finding, const struct cli_quotable *page)
 }
 
 static enum cli_exit settle_in_transcript(struct finding *finding,
-                                          const struct cli_quotable *page,
+                                          const struct capture_quotable *page,
                                           struct assay_buffer *words,
                                           struct cli_post *post)
 {
@@ -452,7 +456,7 @@ static enum cli_exit settle_in_hit(struct finding *finding,
 }
 
 static enum cli_exit settle(struct finding *finding,
-                            const struct cli_quotable *page,
+                            const struct capture_quotable *page,
                             struct assay_buffer *words, struct cli_post *post)
 {
     struct assay_place *place = finding->place;
@@ -510,7 +514,7 @@ static enum cli_exit refuse_encoding(const struct cli_quoter *quoter)
 }
 
 static enum cli_exit
-settle_anywhere(struct cli_posts *posts, const struct cli_quotable *page,
+settle_anywhere(struct cli_posts *posts, const struct capture_quotable *page,
                 const struct cli_quoter *quoter, struct assay_place *place,
                 struct assay_buffer *words, struct cli_post *post)
 {
@@ -524,10 +528,16 @@ settle_anywhere(struct cli_posts *posts, const struct cli_quotable *page,
         fold_posts(&finding);
     }
     fmt_fold(&finding.typed, place->exact);
-    const enum cli_exit code =
-        has_posts ? settle(&finding, page, words, post)
-                  : settle_in_excerpt(&finding, page, words, post);
+    enum cli_exit code = has_posts
+                             ? settle(&finding, page, words, post)
+                             : settle_in_excerpt(&finding, page, words, post);
 
+    /* Posts are read without the styles of their page. */
+    if (code == CLI_DONE && has_posts && post->text.len > 0 &&
+        (capture_quotable_is_pdf(page) || page->saved.styles.adds_marks ||
+         page->saved.styles.formulas.len > 0)) {
+        code = cli_quote_compare(page, quoter, cli_place_words(place).exact);
+    }
     fmt_folded_clear(&finding.typed);
     fmt_folded_clear(&finding.scratch);
     free(finding.hits);
@@ -535,7 +545,7 @@ settle_anywhere(struct cli_posts *posts, const struct cli_quotable *page,
 }
 
 enum cli_exit
-cli_posts_settle(struct cli_posts *posts, const struct cli_quotable *page,
+cli_posts_settle(struct cli_posts *posts, const struct capture_quotable *page,
                  const struct cli_quoter *quoter, struct assay_place *place,
                  struct assay_buffer *words, struct cli_post *post)
 {

@@ -40,7 +40,7 @@ bool cli_posts_are_private(const struct cli_posts *posts);
  * outside the posts. Otherwise it fills in post, and gives place the permalink.
  */
 enum cli_exit
-cli_posts_settle(struct cli_posts *posts, const struct cli_quotable *page,
+cli_posts_settle(struct cli_posts *posts, const struct capture_quotable *page,
                  const struct cli_quoter *quoter, struct assay_place *place,
                  struct assay_buffer *words, struct cli_post *post);
 void cli_posts_clear(struct cli_posts *posts);

@@ -5,16 +5,10 @@
 
 #include "formats/quote/signed_words.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/reading/reading.h"
 
 /* Words around a quote, in bytes, that are added to tell two places apart. */
 #define CONTEXT_LEN_MIN 16
 #define CONTEXT_LEN_MAX 4096
-
-static bool is_pdf(const struct cli_quotable *page)
-{
-    return page->pdf.text.len > 0;
-}
 
 /* An empty text is left out of a record. */
 static struct assay_bytes piece(struct assay_bytes text, size_t begin,
@@ -71,7 +65,7 @@ static void set_text_quote(const struct store_page *saved,
                            struct assay_text_quote quote,
                            struct assay_place *place)
 {
-    const bool is_marked = saved->markup.changes.len > 0 &&
+    const bool is_marked = saved->marked.text.data != saved->page.text.data &&
                            !suits_first_rule(saved, whole, &quote);
 
     quote.rule = is_marked ? ASSAY_MARKUP_RULE : ASSAY_READING_RULE;
@@ -80,26 +74,54 @@ static void set_text_quote(const struct store_page *saved,
     place->text_quote = quote;
 }
 
-/* Replaces the typed words of a place by the page's. */
-static enum cli_exit take_match(const struct cli_quotable *page,
-                                const struct cli_quoter *quoter,
-                                struct fmt_match match,
-                                struct assay_place *place,
-                                struct assay_buffer *words)
+/* Moves a match from the shown text to that of rule 3, in which it is signed.
+ * That rule knows no styles. */
+static enum cli_exit move_to_rule(const struct store_page *saved,
+                                  const struct cli_quoter *quoter,
+                                  struct fmt_match *match)
 {
-    if (capture_pdf_mixes_rows(
-            &page->pdf, &(struct fmt_matches){.list = {match}, .count = 1})) {
-        return cli_advice_mixed_rows(quoter, page->text->original, match.exact);
-    }
-    if (!make_unique(page->text->original, &match)) {
+    const struct assay_text_span exact = store_page_marked_span(
+        saved, (struct assay_text_span){match->exact.begin, match->exact.end});
+    const struct assay_text_span whole = store_page_marked_span(
+        saved, (struct assay_text_span){match->whole.begin, match->whole.end});
+    struct store_quote_difference difference = {};
+
+    store_page_judge(saved, &saved->marked, exact, &difference);
+    const enum cli_exit code = cli_advice_if_flawed(quoter, &difference);
+
+    *match = (struct fmt_match){.exact = {exact.begin, exact.end},
+                                .whole = {whole.begin, whole.end}};
+    assay_buffer_clear(&difference.words);
+    if (code == CLI_DONE && !make_unique(saved->marked.text, match)) {
         cli_report("%s: the page has this passage several times, with the same "
                    "text around it. Choose its first or last occurrence.",
                    quoter->where);
         return CLI_REFUSED;
     }
+    return code;
+}
+
+/* Replaces the typed words of a place by the page's. No rule gives the text of
+ * a PDF or of a copy that is still to be made, so such a quote is a plain one.
+ * The words around it are not signed, since a PDF may cover them. */
+static enum cli_exit take_match(const struct capture_quotable *page,
+                                const struct cli_quoter *quoter,
+                                struct fmt_match match,
+                                struct assay_place *place,
+                                struct assay_buffer *words)
+{
+    const bool is_plain = capture_quotable_is_pdf(page) || quoter->is_for_copy;
+    const struct assay_bytes text =
+        is_plain ? page->text->original : page->saved.marked.text;
+    const struct fmt_range shown = match.exact;
+
+    if (is_plain) {
+        match.whole = match.exact;
+    } else if (move_to_rule(&page->saved, quoter, &match) != CLI_DONE) {
+        return CLI_REFUSED;
+    }
     size_t begin = match.whole.begin;
-    assay_buffer_add(words,
-                     piece(page->text->original, begin, match.whole.end));
+    assay_buffer_add(words, piece(text, begin, match.whole.end));
     if (words->has_failed) {
         return cli_report_err(quoter->where, ASSAY_E_NOMEM, NULL);
     }
@@ -113,64 +135,71 @@ static enum cli_exit take_match(const struct cli_quotable *page,
                    quoter->where);
         return CLI_REFUSED;
     }
-    cli_advice_if_cut(quoter, page->text->original, match.exact);
+    cli_advice_if_cut(quoter, page->text->original, shown);
     cli_advice_if_struck(quoter, quote.exact);
-    /* No rule gives the text of a PDF, so its quote is a plain one. */
-    place->exact = is_pdf(page) ? quote.exact : ASSAY_BYTES_NONE;
-    place->prefix = is_pdf(page) ? quote.prefix : ASSAY_BYTES_NONE;
-    place->suffix = is_pdf(page) ? quote.suffix : ASSAY_BYTES_NONE;
-    if (!is_pdf(page)) {
+    place->exact = is_plain ? quote.exact : ASSAY_BYTES_NONE;
+    place->prefix = ASSAY_BYTES_NONE;
+    place->suffix = ASSAY_BYTES_NONE;
+    if (!is_plain) {
         set_text_quote(&page->saved, match.whole, quote, place);
-    } else if (place->page == 0) {
-        place->page = capture_pdf_page_at(&page->pdf, match.exact.begin);
+    } else if (capture_quotable_is_pdf(page)) {
+        cli_advice_if_across_rows(quoter, quote.exact);
+        place->page = place->page != 0
+                          ? place->page
+                          : capture_pdf_page_at(&page->pdf, shown.begin);
     }
     return CLI_DONE;
 }
 
-static enum cli_exit refuse(const struct cli_quotable *page,
+/* What the page shows goes before any advice about its source. */
+static enum cli_exit refuse(const struct capture_quotable *page,
                             const struct cli_quoter *quoter,
                             const struct assay_place *typed)
 {
     const char *option = cli_advice_in_source(quoter);
+    struct store_quote_difference difference = {};
+    const bool is_known =
+        capture_quotable_compare(page, typed, &difference) == ASSAY_OK &&
+        difference.flaw != STORE_FLAW_NONE;
 
-    if (is_pdf(page)) {
+    assay_buffer_clear(&difference.words);
+    if (difference.flaw == STORE_FLAW_HIDDEN) {
+        return cli_advice_if_flawed(quoter, &difference);
+    }
+    if (is_known || capture_quotable_is_pdf(page) ||
+        assay_quote_find(page->saved.page.bytes, typed, false).count == 0) {
         (void)cli_advice_not_in_text(quoter, page->text, typed);
-        cli_note("If %s misreads the PDF, add %s to sign the quote unchecked.",
-                 page->pdf.reader, option);
+        if (!is_known && capture_quotable_is_pdf(page)) {
+            cli_note(
+                "If %s misreads the PDF, add %s to sign the quote unchecked.",
+                page->pdf.reader, option);
+        }
         return CLI_REFUSED;
     }
-    if (assay_quote_find(page->saved.page.bytes, typed, false).count == 0) {
-        return cli_advice_not_in_text(quoter, page->text, typed);
-    }
+    (void)cli_advice_if_near(quoter, page->text, typed);
     cli_report(
         "%s: these words are only in the page's source, such as a comment, a "
         "script or an &amp;, where readers don't see them. Quote what the page "
-        "shows, or "
-        "add %s to sign them as a quote from the source code.",
+        "shows, or add %s to sign them as a quote from the source code.",
         quoter->where, option);
     cli_note("If a script shows them, save the page with: assay capture "
              "--browser URL");
     return CLI_REFUSED;
 }
 
-/* Words that stand go before the same words that are struck out. */
-static enum assay_err find_matches(const struct fmt_folded *text,
-                                   const struct assay_place *typed,
-                                   struct fmt_matches *matches_out)
+static enum cli_exit report_unjudged(const struct capture_quotable *page,
+                                     const struct cli_quoter *quoter,
+                                     enum assay_err err)
 {
-    struct fmt_folded standing = {.skips_struck = true};
-    enum assay_err err = ASSAY_OK;
-
-    matches_out->count = 0;
-    if (assay_markup_has_stroke(text->original) &&
-        !assay_markup_has_stroke(typed->exact)) {
-        fmt_fold(&standing, text->original);
-        err = fmt_matches_find(&standing, typed, matches_out);
-        fmt_folded_clear(&standing);
+    if (err == ASSAY_E_STOPPED || !capture_quotable_is_pdf(page)) {
+        return cli_report_err(quoter->where, err, NULL);
     }
-    return err == ASSAY_OK && (matches_out->count == 0 || matches_out->are_cut)
-               ? fmt_matches_find(text, typed, matches_out)
-               : err;
+    cli_report(
+        "%s: pdftoppm could not draw that page of the PDF (%s), so Assay "
+        "can't tell whether the words stand. Compare them with the "
+        "page, and add %s to sign the quote unchecked.",
+        quoter->where, assay_err_phrase(err), cli_advice_in_source(quoter));
+    return CLI_REFUSED;
 }
 
 /* Several matches are no doubt if one alone is spelled as it was typed. */
@@ -191,20 +220,29 @@ static bool find_as_typed(struct assay_bytes text,
     return found.count == 1;
 }
 
-static enum cli_exit settle_in_text(const struct cli_quotable *page,
+static enum cli_exit settle_in_text(const struct capture_quotable *page,
                                     const struct cli_quoter *quoter,
                                     struct assay_place *place,
                                     struct assay_buffer *words)
 {
     struct fmt_matches matches;
     size_t index = 0;
-    enum assay_err err = find_matches(page->text, place, &matches);
+    struct store_quote_difference difference = {};
+    enum assay_err err =
+        capture_quotable_find(page, place, &matches, &difference.flaw);
 
     if (err != ASSAY_OK) {
-        return cli_report_err(quoter->where, err, NULL);
+        return report_unjudged(page, quoter, err);
     }
     if (matches.count == 0) {
         return refuse(page, quoter, place);
+    }
+    if (difference.flaw == STORE_FLAW_ACROSS_ROWS) {
+        return cli_advice_mixed_rows(quoter, page->text->original,
+                                     matches.list[0].exact);
+    }
+    if (difference.flaw != STORE_FLAW_NONE) {
+        return cli_advice_if_flawed(quoter, &difference);
     }
     if (matches.count > 1 &&
         !find_as_typed(page->text->original, place, &matches.list[0]) &&
@@ -234,89 +272,18 @@ static enum cli_exit settle_in_source(const struct assay_page *page,
     return CLI_DONE;
 }
 
-static bool has_match(const struct fmt_folded *text,
-                      const struct assay_place *place)
-{
-    struct fmt_matches matches;
-
-    return fmt_matches_find(text, place, &matches) == ASSAY_OK &&
-           matches.count > 0;
-}
-
-static bool has_sorted_rows(const struct cli_quotable *page)
-{
-    struct capture_pdf drawn = {.is_as_drawn = true};
-    const bool has =
-        capture_pdf_read(&drawn, page->ledger, page->sha256) == NULL &&
-        !assay_bytes_equal(assay_buffer_bytes(&drawn.text),
-                           page->text->original);
-
-    capture_pdf_clear(&drawn);
-    return has;
-}
-
-/* Words that released versions found in a PDF are still taken, unless its raw
- * text joins a raised digit to a number, or may put a name before the next
- * row's figure. */
-static enum cli_exit settle_in_pdf(const struct cli_quotable *page,
-                                   const struct cli_quoter *quoter,
-                                   struct assay_place *place,
-                                   struct assay_buffer *words)
-{
-    struct cli_quotable raw = {.text = &raw.pdf.folded};
-    const bool is_raw =
-        !has_match(page->text, place) &&
-        capture_pdf_find_raised(&page->pdf, place).len == 0 &&
-        capture_pdf_read_raw(&raw.pdf, page->ledger, page->sha256) == NULL &&
-        has_match(raw.text, place) && !has_sorted_rows(page);
-    const enum cli_exit code =
-        settle_in_text(is_raw ? &raw : page, quoter, place, words);
-
-    if (is_raw && code == CLI_DONE) {
-        cli_note("The quote is only in the PDF's raw text, which can join a "
-                 "footnote's mark to a number or reverse words. Compare it "
-                 "with the page.");
-    }
-    if (!is_raw && code == CLI_DONE) {
-        cli_advice_if_across_rows(quoter, place->exact);
-    }
-    capture_pdf_clear(&raw.pdf);
-    return code;
-}
-
-enum cli_exit cli_quotable_open(struct cli_quotable *page,
+enum cli_exit cli_quotable_open(struct capture_quotable *page,
                                 struct store_ledger *ledger,
                                 const struct assay_capture *capture)
 {
-    enum assay_err err = store_page_open(ledger, capture, &page->saved);
+    const enum assay_err err = capture_quotable_open(page, ledger, capture);
 
-    page->is_open = true;
-    page->text = &page->folded;
-    page->ledger = ledger;
-    memcpy(page->sha256, capture->sha256, sizeof(page->sha256));
-    if (err == ASSAY_E_NOT_FOUND) {
-        page->problem = "the saved copy is not here";
-    } else if (err != ASSAY_OK) {
-        return cli_report_err("reading the saved copy", err, NULL);
-    } else if (capture_pdf_is(capture->media_type)) {
-        page->problem = capture_pdf_read(&page->pdf, ledger, capture->sha256);
-        page->text = &page->pdf.folded;
-    } else if (assay_reading_has_text(capture->media_type)) {
-        fmt_fold(&page->folded, page->saved.marked.text);
-    } else {
-        page->problem = "the capture is not text";
-    }
-    return CLI_DONE;
+    return err == ASSAY_OK
+               ? CLI_DONE
+               : cli_report_err("reading the saved copy", err, NULL);
 }
 
-void cli_quotable_close(struct cli_quotable *page)
-{
-    store_page_close(&page->saved);
-    capture_pdf_clear(&page->pdf);
-    fmt_folded_clear(&page->folded);
-}
-
-enum cli_exit cli_quote_settle(const struct cli_quotable *page,
+enum cli_exit cli_quote_settle(const struct capture_quotable *page,
                                const struct cli_quoter *quoter,
                                struct assay_place *place,
                                struct assay_buffer *words)
@@ -327,12 +294,27 @@ enum cli_exit cli_quote_settle(const struct cli_quotable *page,
         return CLI_DONE;
     }
     if (quoter->is_in_source) {
-        return is_pdf(page)
+        return capture_quotable_is_pdf(page)
                    ? CLI_DONE
                    : settle_in_source(&page->saved.page, quoter, place);
     }
-    if (is_pdf(page)) {
-        return settle_in_pdf(page, quoter, place, words);
-    }
     return settle_in_text(page, quoter, place, words);
+}
+
+enum cli_exit cli_quote_compare(const struct capture_quotable *page,
+                                const struct cli_quoter *quoter,
+                                struct assay_bytes words)
+{
+    struct store_quote_difference difference = {};
+    const enum assay_err err =
+        page->problem == NULL
+            ? capture_quotable_compare(
+                  page, &(struct assay_place){.exact = words}, &difference)
+            : ASSAY_OK;
+    const enum cli_exit code = err == ASSAY_OK
+                                   ? cli_advice_if_flawed(quoter, &difference)
+                                   : report_unjudged(page, quoter, err);
+
+    assay_buffer_clear(&difference.words);
+    return code;
 }

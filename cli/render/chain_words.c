@@ -204,16 +204,42 @@ struct assay_text_quote cli_place_words(const struct assay_place *place)
                                      .suffix = place->suffix};
 }
 
+const char *cli_flaw_words(enum store_quote_flaw flaw)
+{
+    static const char *const words[] = {
+        [STORE_FLAW_DIFFERS] = "the saved copy shows these words differently",
+        [STORE_FLAW_HIDDEN] =
+            "the saved copy hides these words from its readers",
+        [STORE_FLAW_FORMULA] =
+            "the saved copy has a formula here that these words misstate",
+        [STORE_FLAW_ACROSS_ROWS] =
+            "the saved PDF has these words in different rows",
+        [STORE_FLAW_COVERED] =
+            "the saved PDF strikes out, covers or hides words of this quote"};
+
+    return words[flaw];
+}
+
+void cli_flaw_write(struct cli_term *term, const struct store_place *place)
+{
+    if (place->flaw == STORE_FLAW_DIFFERS) {
+        cli_put(term, CLI_WARN,
+                "! the saved copy shows the quote differently: ");
+        cli_put_text(term, CLI_PLAIN, place->page_words, CLI_LINE);
+        cli_end(term);
+    } else if (place->flaw != STORE_FLAW_NONE) {
+        cli_putf(term, CLI_WARN, "! %s", cli_flaw_words(place->flaw));
+        cli_end(term);
+    }
+}
+
 const char *cli_place_markup(const struct store_place *place)
 {
-    if (place->is_across_rows) {
-        return "the saved PDF has these words in different rows";
-    }
     if (assay_markup_has_stroke(place->page_words)) {
         return "the saved copy strikes out words of this quote";
     }
-    if (place->page_words.len > 0) {
-        return "the saved copy shows these words differently";
+    if (place->flaw != STORE_FLAW_NONE) {
+        return cli_flaw_words(place->flaw);
     }
     return cli_place_is_quoted(place) &&
                    assay_markup_has_stroke(cli_place_words(&place->place).exact)

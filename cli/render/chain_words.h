@@ -119,6 +119,12 @@ void cli_speaker_correction(struct cli_term *term,
 /* Lines for the first few related checks, each with its words and speaker. */
 void cli_related_write(struct cli_term *term, const struct store_check *check);
 
+/* A clause on a flaw; NULL for none. */
+const char *cli_flaw_words(enum store_quote_flaw flaw);
+
+/* Writes a line on a quote's flaw, if it has one. */
+void cli_flaw_write(struct cli_term *term, const struct store_place *place);
+
 /* What is to be said of the page's markup in a quote; or NULL. */
 const char *cli_place_markup(const struct store_place *place);
 

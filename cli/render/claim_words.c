@@ -31,16 +31,6 @@ void cli_snippet_put(struct cli_term *term, enum cli_style style,
     cli_put(term, CLI_DIM, snippet->is_cut_after ? " ..." : "");
 }
 
-void cli_page_words_write(struct cli_term *term, struct assay_bytes words)
-{
-    if (words.len > 0) {
-        cli_put(term, CLI_WARN,
-                "! the saved copy shows the quote differently: ");
-        cli_put_text(term, CLI_PLAIN, words, CLI_LINE);
-        cli_end(term);
-    }
-}
-
 void cli_claim_put(struct cli_term *term, const struct cli_claim_words *claim)
 {
     const bool is_shown =

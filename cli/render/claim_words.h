@@ -24,8 +24,4 @@ void cli_claim_put(struct cli_term *term, const struct cli_claim_words *claim);
 void cli_snippet_put(struct cli_term *term, enum cli_style style,
                      const struct search_snippet *snippet);
 
-/* Writes a line with the page's words for a quote that lacks their markup;
- * nothing without words. */
-void cli_page_words_write(struct cli_term *term, struct assay_bytes words);
-
 #endif

@@ -381,11 +381,8 @@ static void write_quote_difference(struct cli_term *term,
             ? store_check_differing_place(hit->check, &hit->record)
             : NULL;
 
-    if (place != NULL && place->is_across_rows) {
-        cli_putf(term, CLI_WARN, "! %s", cli_place_markup(place));
-        cli_end(term);
-    } else if (place != NULL) {
-        cli_page_words_write(term, place->page_words);
+    if (place != NULL) {
+        cli_flaw_write(term, place);
     }
 }
 

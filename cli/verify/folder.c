@@ -299,20 +299,20 @@ static bool load_sound(int folder, const struct web_folder_file *file,
     return is_loaded && memcmp(hash, file->capture.sha256, sizeof(hash)) == 0;
 }
 
-void cli_folder_add_page_words(int folder, const struct assay_proof *proof,
-                               const struct assay_place *place,
-                               struct assay_buffer *words)
+void cli_folder_find_difference(int folder, const struct assay_proof *proof,
+                                const struct assay_place *place,
+                                struct store_quote_difference *difference)
 {
     struct assay_buffer bytes = {0};
     struct web_folder_file file;
 
     for (size_t cursor = 0; web_folder_next_file(proof, &cursor, &file);) {
         if (assay_id_equal(&file.record->id, &place->capture) &&
-            store_page_may_differ(&file.capture, place) &&
+            store_page_may_differ(&file.capture) &&
             load_sound(folder, &file, &bytes) &&
             store_page_add_difference(&file.capture, assay_buffer_bytes(&bytes),
-                                      place, words) != ASSAY_OK) {
-            assay_buffer_clear(words);
+                                      place, difference) != ASSAY_OK) {
+            assay_buffer_clear(&difference->words);
         }
         assay_buffer_clear(&bytes);
     }

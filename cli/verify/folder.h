@@ -8,6 +8,7 @@
 
 #include "../command.h"
 #include "../terminal/term.h"
+#include "store/captures/flaw.h"
 #include "store/ledger.h"
 #include "web/pages/folder.h"
 
@@ -29,10 +30,9 @@ struct cli_folder_counts cli_folder_check(int folder,
                                           const struct assay_proof *proof,
                                           struct cli_term *term);
 
-/* Adds the words that a sound page in the folder shows for a quote that lacks
- * their markup. A page that can't be read adds none. */
-void cli_folder_add_page_words(int folder, const struct assay_proof *proof,
-                               const struct assay_place *place,
-                               struct assay_buffer *words);
+/* Notes a flaw if a sound page in the folder shows a quote differently. */
+void cli_folder_find_difference(int folder, const struct assay_proof *proof,
+                                const struct assay_place *place,
+                                struct store_quote_difference *difference);
 
 #endif

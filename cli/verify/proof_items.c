@@ -67,17 +67,19 @@ static enum store_place_state state_of(const struct store_place *place)
 static void take_page_words(struct cli_proof_reader *reader,
                             struct store_place *place)
 {
-    struct assay_buffer words = {0};
+    struct store_quote_difference difference = {};
 
-    cli_folder_add_page_words(*reader->folder, reader->proof, &place->place,
-                              &words);
+    cli_folder_find_difference(*reader->folder, reader->proof, &place->place,
+                               &difference);
+    const struct assay_bytes words = assay_buffer_bytes(&difference.words);
     uint8_t *copy = cli_proof_alloc(reader, words.len, 1);
 
+    place->flaw = difference.flaw;
     if (copy != NULL && words.len > 0) {
         memcpy(copy, words.data, words.len);
         place->page_words = (struct assay_bytes){copy, words.len};
     }
-    assay_buffer_clear(&words);
+    assay_buffer_clear(&difference.words);
 }
 
 /* The newest note with which the team that is objected to carries it. */

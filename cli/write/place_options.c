@@ -26,17 +26,15 @@ static enum cli_exit check_older_copy(const struct cli_statement *statement,
 {
     struct store_quote_search search = {.view = statement->view,
                                         .may_fetch = true};
-    struct store_quote_difference shown = {.is_across_rows = false};
+    const struct cli_quoter quoter = quoter_of(statement);
+    struct store_quote_difference shown = {};
     struct assay_buffer runs =
         capture_difference_runs(statement->view, &place->capture);
     char id[ASSAY_ID_TEXT_MAX];
 
     if (code == CLI_DONE &&
-        capture_difference_find(&search, place, &shown) == ASSAY_OK &&
-        shown.words.len > 0) {
-        cli_report("--quote: the thread shows these words differently: %.*s",
-                   (int)shown.words.len, (const char *)shown.words.data);
-        code = CLI_REFUSED;
+        capture_difference_find(&search, place, &shown) == ASSAY_OK) {
+        code = cli_advice_if_flawed(&quoter, &shown);
     }
     if (code == CLI_REFUSED && runs.len > 0) {
         fmt_id_short(ASSAY_ID_CAPTURE, thread->hash, 0, id);
@@ -55,7 +53,7 @@ static enum cli_exit settle_quote(struct cli_statement *statement,
                                   struct assay_place *place)
 {
     const struct cli_quoter quoter = quoter_of(statement);
-    struct cli_quotable page = {0};
+    struct capture_quotable page = {0};
     struct assay_capture capture;
 
     if (row->record.body.data == NULL ||
@@ -80,7 +78,7 @@ static enum cli_exit settle_quote(struct cli_statement *statement,
     if (code == CLI_DONE && thread != NULL) {
         code = cli_post_of_capture(&capture, &statement->post);
     }
-    cli_quotable_close(&page);
+    capture_quotable_close(&page);
     return code;
 }
 
@@ -128,11 +126,9 @@ static enum cli_exit read_capture(struct cli_statement *statement,
     return code;
 }
 
-/* Nobody asked for the copy, so one that doesn't fit is only left out. */
 static enum cli_exit read_saved_copy(struct cli_statement *statement,
                                      struct assay_place *place)
 {
-    const struct assay_place typed = *place;
     char id[ASSAY_ID_TEXT_MAX];
 
     /* Words that are spoken in a video are not on its page. */
@@ -155,14 +151,10 @@ static enum cli_exit read_saved_copy(struct cli_statement *statement,
         cli_note("Used your saved copy %s.", id);
         return code;
     }
-    cli_note(
-        "Warning: the quote doesn't fit your saved copy %s, so it is signed "
-        "unchecked, with the link and without a copy. If the page has "
-        "changed, add --save next time.",
-        id);
-    cli_post_clear(&statement->post);
-    *place = typed;
-    return CLI_DONE;
+    cli_note("That is your saved copy %s. If the page has changed since, add "
+             "--save.",
+             id);
+    return code;
 }
 
 /* What a place quotes. */
@@ -231,7 +223,7 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
     struct cli_posts posts = {.thread = *thread};
     struct assay_place place = {.has_capture = true};
     struct assay_buffer words = {0};
-    struct cli_quotable page = {0};
+    struct capture_quotable page = {0};
     struct cli_post post = {0};
     enum cli_exit code = check_options(statement->args);
 
@@ -250,7 +242,7 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
     if (code == CLI_DONE) {
         code = cli_posts_settle(&posts, &page, &quoter, &place, &words, &post);
     }
-    cli_quotable_close(&page);
+    capture_quotable_close(&page);
     cli_post_clear(&post);
     assay_buffer_clear(&words);
     assay_buffer_clear(&posts.folded); /* The thread is the caller's. */

@@ -49,7 +49,8 @@ struct word {
     struct fmt_pdf_box box;
     size_t begin; /* In the page's characters, which are as they are seen. */
     size_t end;
-    float gap; /* To the word before it in its line. */
+    float gap;      /* To the word before it in its line. */
+    bool is_spaced; /* From that word. */
 };
 
 struct page {
@@ -341,11 +342,7 @@ static bool is_apart(const struct word *word)
 
 static void widen(struct fmt_pdf_line *line, const struct word *word)
 {
-    line->box =
-        (struct fmt_pdf_box){smaller(line->box.left, word->box.left),
-                             smaller(line->box.top, word->box.top),
-                             larger(line->box.right, word->box.right),
-                             larger(line->box.bottom, word->box.bottom)};
+    line->box = fmt_pdf_box_around(line->box, word->box);
     line->height = larger(line->height, height_of(word->box));
     line->is_row |= word->gap > CELL_GAP_MIN * line->height;
     if (word->gap > line->gap_width) {
@@ -458,6 +455,71 @@ static bool is_uneven(const struct page *page, const struct word *words,
     return widest > UNEVEN_RATIO_MIN * narrowest;
 }
 
+static struct fmt_pdf_word describe(const struct page *page,
+                                    const struct word *word)
+{
+    struct fmt_pdf_word described = {.box = word->box};
+
+    for (size_t i = word->begin; i < word->end; i++) {
+        const uint32_t c = chars_of(page)[i];
+
+        described.hash = described.hash * 31 + c;
+        described.has_dash |= uc_is_property_dash(c) || c == '_' ||
+                              uc_is_general_category(c, UC_SYMBOL);
+        described.is_joined |=
+            (c >= 0x600 && c < 0x1000) || (c >= 0xfb50 && c < 0xff00);
+    }
+    return described;
+}
+
+static bool is_sideways(const struct word *words, size_t count)
+{
+    const struct fmt_pdf_box box = words[0].box;
+
+    return count > 1 ? box.left == words[1].box.left &&
+                           box.right == words[1].box.right
+                     : words[0].end - words[0].begin > 3 &&
+                           height_of(box) > 1.5F * (box.right - box.left);
+}
+
+/* Words are told apart in a line's text by its spaces, if it has just those
+ * between them. */
+static void list_words(const struct page *page, const struct word *words,
+                       size_t count, struct fmt_pdf_line *line,
+                       struct fmt_pdf_lines *lines)
+{
+    const struct assay_bytes text = assay_ascii_slice(
+        assay_buffer_bytes(&lines->text), line->begin, lines->text.len);
+    struct fmt_range piece = {0, assay_ascii_until(text, 0, " ")};
+    bool is_reordered = fmt_pdf_has_rtl(system_array_items(&page->seen),
+                                        page->seen.len / sizeof(uint32_t));
+    size_t space_count = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        space_count += words[i].is_spaced;
+    }
+    for (size_t pos = 0; pos < text.len; pos++) {
+        space_count -= text.data[pos] == ' ';
+    }
+    is_reordered |= space_count != 0;
+    line->words.begin = lines->words->len / sizeof(struct fmt_pdf_word);
+    for (size_t i = 0; i < count; i++) {
+        struct fmt_pdf_word word = describe(page, &words[i]);
+
+        if (words[i].is_spaced) {
+            piece = (struct fmt_range){
+                piece.end + 1, assay_ascii_until(text, piece.end + 1, " ")};
+        }
+        word.page = line->page;
+        word.in_line = is_reordered ? (struct fmt_range){0, text.len} : piece;
+        word.is_sideways = is_sideways(words, count);
+        if (has_alnum(page, &words[i])) {
+            SYSTEM_ARRAY_ADD(lines->words, word);
+        }
+    }
+    line->words.end = lines->words->len / sizeof(struct fmt_pdf_word);
+}
+
 static void add_line(struct page *page, struct word *words, size_t count,
                      struct fmt_pdf_lines *lines)
 {
@@ -480,7 +542,8 @@ static void add_line(struct page *page, struct word *words, size_t count,
     page->above_count = count;
     page->seen.len = 0;
     for (size_t i = 0; i < count; i++) {
-        if (i > 0 && is_spaced(page, &words[i], usual)) {
+        words[i].is_spaced = i > 0 && is_spaced(page, &words[i], usual);
+        if (words[i].is_spaced) {
             SYSTEM_ARRAY_ADD(&page->seen, space);
             if (is_apart(&words[i])) {
                 SYSTEM_ARRAY_ADD(&page->seen, space);
@@ -498,6 +561,9 @@ static void add_line(struct page *page, struct word *words, size_t count,
     line.len = lines->text.len - line.begin;
     line.is_near_edge = line.box.bottom < MARGIN * page->height ||
                         line.box.top > (1 - MARGIN) * page->height;
+    if (lines->words != NULL) {
+        list_words(page, words, count, &line, lines);
+    }
     if (line.len > 0) {
         SYSTEM_ARRAY_ADD(&lines->list, line);
     }
@@ -528,6 +594,14 @@ static void end_page(struct page *page, struct fmt_pdf_lines *lines)
     page->words.len = 0;
     page->above_count = 0;
     page->habits.lean = 0;
+}
+
+struct fmt_pdf_box fmt_pdf_box_around(struct fmt_pdf_box a,
+                                      struct fmt_pdf_box b)
+{
+    return (struct fmt_pdf_box){smaller(a.left, b.left), smaller(a.top, b.top),
+                                larger(a.right, b.right),
+                                larger(a.bottom, b.bottom)};
 }
 
 enum assay_err fmt_pdf_lines_read(struct assay_bytes listing,

@@ -7,7 +7,7 @@
 #ifndef ASSAY_FORMATS_PDF_LINES_H
 #define ASSAY_FORMATS_PDF_LINES_H
 
-#include "protocol/buffer.h"
+#include "../quote/fold.h"
 
 /* In points, from the page's top left corner. */
 struct fmt_pdf_box {
@@ -17,9 +17,24 @@ struct fmt_pdf_box {
     float bottom;
 };
 
+/* A word with a letter or digit, as it is printed. */
+struct fmt_pdf_word {
+    struct fmt_pdf_box box;
+    size_t page; /* From 1. */
+    /* What stands between the spaces around it; in a line that is reordered,
+     * the whole line. */
+    struct fmt_range in_line;
+    struct fmt_range in_text; /* Of paragraphs.h; empty if that omits it. */
+    uint32_t hash;            /* Of its characters. */
+    bool has_dash;  /* Or another sign that may be drawn as a long line. */
+    bool is_joined; /* Its script joins letters by a line. */
+    bool is_sideways;
+};
+
 struct fmt_pdf_line {
     size_t begin; /* In the text of all lines. Never empty. */
     size_t len;
+    struct fmt_range words; /* Their indexes, if they are listed. */
     struct fmt_pdf_box box;
     float height;      /* Of its highest word. */
     float gap_width;   /* Of its widest gap between words. */
@@ -38,7 +53,11 @@ struct fmt_pdf_lines {
     struct assay_buffer list; /* Of struct fmt_pdf_line. */
     size_t page_count;
     bool keeps_order; /* Set it to leave a row's cells as they are drawn. */
+    struct assay_buffer *words; /* Gets each struct fmt_pdf_word; or NULL. */
 };
+
+struct fmt_pdf_box fmt_pdf_box_around(struct fmt_pdf_box a,
+                                      struct fmt_pdf_box b);
 
 /* glyphs is for ligatures.h, and may be empty. ASSAY_E_NOMEM. Clear lines in
  * any case. */

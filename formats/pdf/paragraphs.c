@@ -176,7 +176,7 @@ static struct fmt_pdf_part body_of(struct fmt_pdf_part page,
 /* Takes the lines of a page off rest. */
 static struct fmt_pdf_part take_page(struct fmt_pdf_part *rest, size_t number)
 {
-    struct fmt_pdf_part page = {rest->list, 0, rest->text};
+    struct fmt_pdf_part page = {rest->list, 0, rest->text, rest->words};
 
     for (; rest->count > 0 && rest->list->page == number; rest->count--) {
         rest->list++;
@@ -213,6 +213,13 @@ static void add_lines(struct fmt_pdf_part lines, struct assay_buffer *text)
         } else if (i > 0) {
             assay_buffer_add_byte(text, fmt_pdf_line_end(lines, i));
         }
+        for (size_t at = lines.list[i].words.begin;
+             at < lines.list[i].words.end; at++) {
+            const struct fmt_range piece = lines.words[at].in_line;
+
+            lines.words[at].in_text = (struct fmt_range){
+                text->len + piece.begin, text->len + piece.end};
+        }
         assay_buffer_add(text, line);
     }
 }
@@ -248,16 +255,17 @@ static void add_page(struct fmt_pdf_part page, struct fmt_pdf_part next,
     }
 }
 
-static enum assay_err read_paragraphs(struct assay_bytes listing,
-                                      struct assay_bytes glyphs,
-                                      bool keeps_order,
-                                      struct assay_buffer *text)
+enum assay_err fmt_pdf_paragraphs(struct fmt_pdf_listing listing,
+                                  struct assay_buffer *text,
+                                  struct assay_buffer *words)
 {
-    struct fmt_pdf_lines lines = {.keeps_order = keeps_order};
-    const enum assay_err err = fmt_pdf_lines_read(listing, glyphs, &lines);
-    struct fmt_pdf_part rest = {system_array_items(&lines.list),
-                                lines.list.len / sizeof(*rest.list),
-                                lines.text.data};
+    struct fmt_pdf_lines lines = {.keeps_order = listing.is_as_drawn,
+                                  .words = words};
+    const enum assay_err err =
+        fmt_pdf_lines_read(listing.words, listing.glyphs, &lines);
+    struct fmt_pdf_part rest = {
+        system_array_items(&lines.list), lines.list.len / sizeof(*rest.list),
+        lines.text.data, words != NULL ? system_array_items(words) : NULL};
     struct fmt_pdf_part page = take_page(&rest, 1);
     struct fmt_pdf_part shown = page;
 
@@ -270,18 +278,4 @@ static enum assay_err read_paragraphs(struct assay_bytes listing,
     }
     fmt_pdf_lines_clear(&lines);
     return err == ASSAY_OK ? assay_buffer_err(text) : err;
-}
-
-enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
-                                  struct assay_bytes glyphs,
-                                  struct assay_buffer *text)
-{
-    return read_paragraphs(listing, glyphs, false, text);
-}
-
-enum assay_err fmt_pdf_paragraphs_as_drawn(struct assay_bytes listing,
-                                           struct assay_bytes glyphs,
-                                           struct assay_buffer *text)
-{
-    return read_paragraphs(listing, glyphs, true, text);
 }

@@ -8,23 +8,24 @@
 
 #include "protocol/buffer.h"
 
+struct fmt_pdf_listing {
+    struct assay_bytes words;  /* From `pdftotext -raw -bbox`. */
+    struct assay_bytes glyphs; /* For ligatures.h; may be empty. */
+    /* Leaves a row's cells in the order in which they are drawn. Quotes were
+     * signed in that text up to version 0.5.0. */
+    bool is_as_drawn;
+};
+
 /*
- * Adds the text for a listing of `pdftotext -raw -bbox`: a line for each
+ * Adds the text of a listing: a line for each
  * paragraph, and a form feed before each page. A paragraph that goes on in the
  * next page ends with a space, and the running heads and page numbers between
  * its halves are left out. The lines of a table end with the characters of
- * rows.h in place of a line feed. glyphs is for ligatures.h, and may be empty.
- * ASSAY_E_NOMEM.
+ * rows.h in place of a line feed. Unless words is NULL, it gets each
+ * struct fmt_pdf_word. ASSAY_E_NOMEM.
  */
-ASSAY_MUST_CHECK enum assay_err fmt_pdf_paragraphs(struct assay_bytes listing,
-                                                   struct assay_bytes glyphs,
-                                                   struct assay_buffer *text);
-
-/* The same with a row's cells in the order in which they are drawn. Quotes were
- * signed in that text up to version 0.5.0. */
-ASSAY_MUST_CHECK
-enum assay_err fmt_pdf_paragraphs_as_drawn(struct assay_bytes listing,
-                                           struct assay_bytes glyphs,
-                                           struct assay_buffer *text);
+ASSAY_MUST_CHECK enum assay_err
+fmt_pdf_paragraphs(struct fmt_pdf_listing listing, struct assay_buffer *text,
+                   struct assay_buffer *words);
 
 #endif

@@ -16,6 +16,7 @@ struct fmt_pdf_part {
     const struct fmt_pdf_line *list;
     size_t count;
     const uint8_t *text;
+    struct fmt_pdf_word *words; /* Of all lines; or NULL. */
 };
 
 static inline struct assay_bytes

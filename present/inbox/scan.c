@@ -109,7 +109,7 @@ static enum finding look_at_quote(struct search *search,
     struct store_quote_difference difference = {};
     const enum assay_err err =
         capture_difference_find(&search->quotes, place, &difference);
-    const bool differs = capture_difference_exists(&difference);
+    const bool differs = difference.flaw != STORE_FLAW_NONE;
 
     assay_buffer_clear(&difference.words);
     if (err != ASSAY_OK) {

@@ -230,7 +230,9 @@ static void put_sight(struct fmt_stream *out, const struct store_place *place)
     fmt_stream_text(out, "found_in", assay_bytes_of(found_in));
     fmt_stream_bool(out, "is_cut", fmt_edges_cut(place->edges));
     fmt_stream_text(out, "page_quote", place->page_words);
-    fmt_stream_bool(out, "is_across_rows", place->is_across_rows);
+    fmt_stream_bool(out, "is_across_rows",
+                    place->flaw == STORE_FLAW_ACROSS_ROWS);
+    fmt_stream_word(out, "flaw", store_flaw_name(place->flaw));
     fmt_stream_text(out, "pdf_reader",
                     assay_bytes_of(place->pdf.reader[0] != '\0'
                                        ? place->pdf.reader

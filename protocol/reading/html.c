@@ -137,7 +137,15 @@ static bool read_start_tag(struct reader *reader,
         reader->tokenizer.state = element->content;
         reader->tokenizer.end_tag = element->name;
     }
-    return assay_open_elements_push(&reader->open, tag, is_hidden);
+    const struct assay_styler *styler = reader->lines->styler;
+    const size_t depth = reader->open.depth;
+    const bool goes_on =
+        assay_open_elements_push(&reader->open, tag, is_hidden);
+
+    if (styler != NULL && reader->open.depth > depth) {
+        styler->open(styler->context, token, reader->open.depth);
+    }
+    return goes_on;
 }
 
 static struct assay_bytes decode(struct reader *reader,
@@ -152,9 +160,16 @@ static bool read_token(struct reader *reader,
                        const struct assay_html_token *token)
 {
     if (token->type == ASSAY_HTML_TEXT && !innermost(reader)->is_hidden) {
+        const struct assay_styler *styler = reader->lines->styler;
+        const struct assay_bytes characters = decode(reader, token);
+
         reader->lines->marks =
             assay_open_elements_marks(&reader->open) | reader->signs;
-        assay_lines_add(reader->lines, decode(reader, token));
+        if (styler != NULL) {
+            reader->lines->marks |=
+                styler->mark(styler->context, characters, reader->open.depth);
+        }
+        assay_lines_add(reader->lines, characters);
         reader->signs = reader->lines->marks & ASSAY_MARK_SIGNS;
         reader->lines->marks = 0;
     }
@@ -186,6 +201,9 @@ void assay_html_read(struct assay_bytes page, bool is_xml,
         .tokenizer = {.source = page}, .lines = lines, .is_xml = is_xml};
     struct assay_html_token token;
 
+    if (lines->styler != NULL) {
+        lines->styler->begin(lines->styler->context, page, is_xml);
+    }
     do {
         reader.tokenizer.allows_cdata =
             is_xml || innermost(&reader)->is_foreign;

@@ -28,6 +28,20 @@ struct assay_run {
     unsigned marks;
 };
 
+struct assay_html_token;
+
+/* Adds marks that no rule has, to a reading in which no quote is signed. It
+ * can't change the text of rule 1. Elements are numbered by their depth, from
+ * 1, and characters have the depth of the element that they are in. */
+struct assay_styler {
+    void *context;
+    void (*begin)(void *context, struct assay_bytes page, bool is_xml);
+    void (*open)(void *context, const struct assay_html_token *tag,
+                 size_t depth);
+    unsigned (*mark)(void *context, struct assay_bytes characters,
+                     size_t depth);
+};
+
 /* Zeros are an empty text. */
 struct assay_lines {
     struct assay_buffer text;
@@ -38,6 +52,7 @@ struct assay_lines {
     /* Of the characters that are added. The first word takes the signs off. */
     unsigned marks;
     struct assay_buffer *runs; /* Gets the runs that have marks; or NULL. */
+    const struct assay_styler *styler; /* Optional. */
 };
 
 /* Adds valid UTF-8, in which a line end is white space like any other. */

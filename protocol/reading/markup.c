@@ -239,14 +239,6 @@ size_t assay_markup_position(const struct assay_markup *markup,
     return position;
 }
 
-bool assay_markup_touches(const struct assay_markup *markup, size_t begin,
-                          size_t end)
-{
-    struct assay_markup_change change = {.marked_end = 0};
-
-    return find_before(markup, end, &change) && change.run.end > begin;
-}
-
 bool assay_markup_has_stroke(struct assay_bytes text)
 {
     return assay_ascii_find(text, 0, ASSAY_STROKE) < text.len;

@@ -65,10 +65,6 @@ void assay_markup_write_run(struct assay_bytes text, struct assay_run run,
 size_t assay_markup_position(const struct assay_markup *markup,
                              struct assay_bytes text, size_t pos);
 
-/* Whether a change lies in a part of the text of rule 1. */
-bool assay_markup_touches(const struct assay_markup *markup, size_t begin,
-                          size_t end);
-
 bool assay_markup_has_stroke(struct assay_bytes text);
 
 /* Whether it is one of the digits that rule 3 raises and lowers. */

@@ -190,3 +190,23 @@ void assay_mime_read(struct assay_bytes media_type, struct assay_bytes file,
         }
     }
 }
+
+void assay_mime_list(struct assay_bytes file, const char *essence,
+                     struct assay_buffer *entities)
+{
+    const struct assay_entity whole = assay_entity_split(file);
+    struct parts parts = {
+        .rest = whole.body,
+        .boundary = assay_header_parameter(type_of(whole.header), "boundary")};
+
+    while (!parts.has_ended) {
+        const struct assay_entity part = assay_entity_split(next_part(&parts));
+
+        if (assay_ascii_is(assay_header_essence(type_of(part.header)),
+                           essence)) {
+            assay_buffer_add(
+                entities,
+                (struct assay_bytes){(const uint8_t *)&part, sizeof(part)});
+        }
+    }
+}

@@ -75,8 +75,8 @@ static enum assay_err find_keys(const struct store_page *page,
     const size_t begin = found.begin > WINDOW ? found.begin - WINDOW : 0;
     const struct fmt_range quote = {found.begin - begin, found.end - begin};
 
-    assay_buffer_add(&window, assay_ascii_slice(page->marked.text, begin,
-                                                found.end + WINDOW));
+    assay_buffer_add(&window,
+                     assay_ascii_slice(page->shown, begin, found.end + WINDOW));
     err = assay_buffer_err(&window);
     if (err == ASSAY_OK) {
         err = key_in(assay_buffer_bytes(&window), quote, &keys->list[0]);

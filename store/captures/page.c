@@ -6,8 +6,27 @@
 #include "protocol/reading/document.h"
 #include "protocol/reading/reading.h"
 #include "protocol/text.h"
+#include "protocol/utf8.h"
 #include "remote_marks.h"
 #include "system/array.h"
+
+static const struct assay_markup *markup_of_rule(const struct store_page *page)
+{
+    return page->styles.adds_marks ? &page->unstyled : &page->markup;
+}
+
+static enum assay_err read_unstyled(struct store_page *open)
+{
+    struct assay_buffer runs = {0};
+    struct assay_lines lines = {.runs = &runs};
+    const enum assay_err err =
+        assay_reading_add(open->page.media_type, open->page.bytes, &lines);
+
+    assay_markup_make(&lines, &open->unstyled);
+    assay_buffer_clear(&runs);
+    assay_buffer_clear_for(&lines.text, &open->kept);
+    return err;
+}
 
 /* Most pages have no markup that counts. Only their text is cached. */
 static enum assay_err make_text(const struct store_cache_slot *slot,
@@ -16,19 +35,22 @@ static enum assay_err make_text(const struct store_cache_slot *slot,
     uint8_t root[ASSAY_HASH_SIZE];
     struct assay_buffer runs = {0};
     struct assay_lines lines = {.runs = &runs};
-    const enum assay_err err =
-        assay_reading_add(open->page.media_type, open->page.bytes, &lines);
+    enum assay_err err = store_styles_read(
+        open->page.media_type, open->page.bytes, &lines, &open->styles);
 
     assay_markup_make(&lines, &open->markup);
     assay_buffer_clear(&runs);
     open->kept = lines.text;
+    if (err == ASSAY_OK && open->styles.adds_marks) {
+        err = read_unstyled(open);
+    }
     if (err != ASSAY_OK) {
         return err;
     }
     assay_reading_root(assay_buffer_bytes(&open->kept), root);
     assay_buffer_add(&open->kept, (struct assay_bytes){root, sizeof(root)});
     if (slot != NULL && !open->kept.has_failed &&
-        open->markup.changes.len == 0) {
+        open->markup.changes.len + open->styles.formulas.len == 0) {
         store_cache_put(slot, assay_buffer_bytes(&open->kept));
     }
     return assay_buffer_err(&open->kept);
@@ -43,8 +65,11 @@ static void set_texts(struct store_page *open)
         memcpy(open->page.root, open->kept.data + len, ASSAY_HASH_SIZE);
     }
     open->marked = open->page;
-    if (open->markup.changes.len > 0) {
-        open->marked.text = assay_buffer_bytes(&open->markup.text);
+    open->shown = open->markup.changes.len > 0
+                      ? assay_buffer_bytes(&open->markup.text)
+                      : open->page.text;
+    if (markup_of_rule(open)->changes.len > 0) {
+        open->marked.text = assay_buffer_bytes(&markup_of_rule(open)->text);
         assay_reading_root(open->marked.text, open->marked.root);
     }
 }
@@ -75,7 +100,7 @@ enum assay_err store_page_open(struct store_ledger *ledger,
                                struct store_page *page_out)
 {
     const struct assay_bytes question[] = {
-        assay_bytes_of("text without markup"), capture->media_type};
+        assay_bytes_of("text without markup or styles"), capture->media_type};
     struct store_cache_slot slot =
         store_cache_slot(ledger, capture->sha256, question, 2);
     struct store_page open = {.page = {.media_type = capture->media_type}};
@@ -99,6 +124,8 @@ void store_page_close(struct store_page *page)
     store_captures_release(page->page.bytes);
     assay_buffer_clear(&page->kept);
     assay_markup_clear(&page->markup);
+    assay_markup_clear(&page->unstyled);
+    assay_buffer_clear(&page->styles.formulas);
     memset(page, 0, sizeof(*page));
 }
 
@@ -127,12 +154,46 @@ const struct assay_page *store_page_of_rule(const struct store_page *page,
                                                        : &page->page;
 }
 
-static struct assay_text_span marked_span(const struct store_page *page,
+/* Where a span of the text of rule 1 is once it has some markup. */
+static struct assay_text_span with_markup(const struct store_page *page,
+                                          const struct assay_markup *markup,
                                           struct assay_text_span span)
 {
     return (struct assay_text_span){
-        assay_markup_position(&page->markup, page->page.text, span.begin),
-        assay_markup_position(&page->markup, page->page.text, span.end)};
+        assay_markup_position(markup, page->page.text, span.begin),
+        assay_markup_position(markup, page->page.text, span.end)};
+}
+
+/* The first position of the text of rule 1 that markup moves at least so far.
+ */
+static size_t find_origin(const struct store_page *page,
+                          const struct assay_markup *markup, size_t pos)
+{
+    size_t first = 0;
+
+    for (size_t end = page->page.text.len + 1; first < end;) {
+        const size_t middle = first + (end - first) / 2;
+
+        if (assay_markup_position(markup, page->page.text, middle) < pos) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    return first;
+}
+
+/* The reverse of with_markup. What is hidden at either end stays outside. */
+static struct assay_text_span without_markup(const struct store_page *page,
+                                             const struct assay_markup *markup,
+                                             struct assay_text_span span)
+{
+    span.begin = find_origin(page, markup, span.begin + 1) - 1;
+    span.end = find_origin(page, markup, span.end);
+    while (assay_utf8_is_inside(page->page.text, span.end)) {
+        span.end++;
+    }
+    return span;
 }
 
 enum assay_err store_page_locate(const struct store_page *page,
@@ -143,10 +204,32 @@ enum assay_err store_page_locate(const struct store_page *page,
     const enum assay_err err =
         assay_sighting_locate(signed_in, place, span_out);
 
-    if (err == ASSAY_OK && signed_in != &page->marked) {
-        *span_out = marked_span(page, *span_out);
+    if (err == ASSAY_OK && span_out->end > 0) {
+        *span_out = store_page_shown_span(page, signed_in, *span_out);
     }
     return err;
+}
+
+struct assay_text_span store_page_shown_span(const struct store_page *page,
+                                             const struct assay_page *from,
+                                             struct assay_text_span span)
+{
+    if (from == &page->page) {
+        return with_markup(page, &page->markup, span);
+    }
+    return page->styles.adds_marks
+               ? with_markup(page, &page->markup,
+                             without_markup(page, &page->unstyled, span))
+               : span;
+}
+
+struct assay_text_span store_page_marked_span(const struct store_page *page,
+                                              struct assay_text_span shown)
+{
+    return page->styles.adds_marks
+               ? with_markup(page, &page->unstyled,
+                             without_markup(page, &page->markup, shown))
+               : shown;
 }
 
 struct assay_text_span store_page_lines(struct assay_bytes text,
@@ -188,74 +271,115 @@ static bool misleads(struct assay_bytes text, struct assay_run run,
            ((run.marks & always) != 0 || joins_number(text, run));
 }
 
-enum assay_err store_page_find_difference(const struct store_page *page,
-                                          const struct assay_place *place,
-                                          struct assay_bytes *words_out)
+static bool has_misleading_run(const struct store_page *page,
+                               struct assay_text_span span)
 {
     const struct assay_markup_change *changes =
         system_array_items(&page->markup.changes);
-    const size_t count = page->markup.changes.len / sizeof(*changes);
-    struct assay_text_span span = {0, 0};
-    enum assay_err err = ASSAY_OK;
-
-    *words_out = ASSAY_BYTES_NONE;
-    if (count > 0 && place->text_quote.rule <= ASSAY_READING_RULE) {
-        err = assay_sighting_locate(&page->page, place, &span);
-    }
-    for (size_t i = 0; i < count && words_out->len == 0; i++) {
-        if (misleads(page->page.text, changes[i].run, span)) {
-            const struct assay_text_span marked = marked_span(page, span);
-
-            *words_out =
-                assay_ascii_slice(page->marked.text, marked.begin, marked.end);
-        }
-    }
-    return err;
-}
-
-bool store_page_can_mislead(const struct store_page *page)
-{
-    const struct assay_markup_change *changes =
-        system_array_items(&page->markup.changes);
-    const struct assay_text_span all = {0, page->page.text.len};
 
     for (size_t i = 0; i < page->markup.changes.len / sizeof(*changes); i++) {
-        if (misleads(page->page.text, changes[i].run, all)) {
+        if (misleads(page->page.text, changes[i].run, span)) {
             return true;
         }
     }
     return false;
 }
 
-bool store_page_may_differ(const struct assay_capture *capture,
-                           const struct assay_place *place)
+static bool has_misleading_formula(const struct store_page *page,
+                                   struct assay_text_span span)
+{
+    const struct assay_text_span *pieces =
+        system_array_items(&page->styles.formulas);
+
+    for (size_t i = 0; i < page->styles.formulas.len / sizeof(*pieces); i++) {
+        if (pieces[i].begin < span.end && pieces[i].end > span.begin) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void store_page_judge(const struct store_page *page,
+                      const struct assay_page *from,
+                      struct assay_text_span span,
+                      struct store_quote_difference *difference)
+{
+    const struct assay_text_span plain =
+        from == &page->page ? span
+                            : without_markup(page, markup_of_rule(page), span);
+    const struct assay_text_span shown =
+        store_page_shown_span(page, from, span);
+    const struct assay_bytes words =
+        assay_ascii_slice(page->shown, shown.begin, shown.end);
+
+    if (has_misleading_formula(page, plain)) {
+        difference->flaw = STORE_FLAW_FORMULA;
+    } else if (words.len == 0 && page->styles.adds_marks) {
+        difference->flaw = STORE_FLAW_HIDDEN;
+    } else if (words.len > 0 && has_misleading_run(page, plain) &&
+               !assay_bytes_equal(
+                   words,
+                   assay_ascii_slice(from->text, span.begin, span.end))) {
+        difference->flaw = STORE_FLAW_DIFFERS;
+        assay_buffer_add(&difference->words, words);
+    }
+}
+
+enum assay_err
+store_page_find_difference(const struct store_page *page,
+                           const struct assay_place *place,
+                           struct store_quote_difference *difference)
+{
+    const struct assay_page *signed_in = store_page_of_rule(page, place);
+    struct assay_text_span span = {0, 0};
+    enum assay_err err = ASSAY_OK;
+
+    if (page->markup.changes.len + page->styles.formulas.len > 0) {
+        err = assay_sighting_locate(signed_in, place, &span);
+    }
+    if (err == ASSAY_OK && span.end > 0) {
+        store_page_judge(page, signed_in, span, difference);
+    }
+    return err == ASSAY_OK ? assay_buffer_err(&difference->words) : err;
+}
+
+bool store_page_misreads_formula(const struct store_page *page,
+                                 struct assay_text_span shown)
+{
+    return page->styles.formulas.len > 0 &&
+           has_misleading_formula(page,
+                                  without_markup(page, &page->markup, shown));
+}
+
+bool store_page_can_mislead(const struct store_page *page)
+{
+    return has_misleading_run(page,
+                              (struct assay_text_span){0, page->page.text.len});
+}
+
+bool store_page_may_differ(const struct assay_capture *capture)
 {
     const enum assay_format format = assay_format_of(capture->media_type);
 
-    return (place->exact.len > 0 ||
-            place->text_quote.rule == ASSAY_READING_RULE) &&
-           (format == ASSAY_FORMAT_HTML || format == ASSAY_FORMAT_XHTML ||
-            format == ASSAY_FORMAT_MIME);
+    return format == ASSAY_FORMAT_HTML || format == ASSAY_FORMAT_XHTML ||
+           format == ASSAY_FORMAT_MIME;
 }
 
-enum assay_err store_page_add_difference(const struct assay_capture *capture,
-                                         struct assay_bytes bytes,
-                                         const struct assay_place *place,
-                                         struct assay_buffer *words)
+enum assay_err store_page_add_difference(
+    const struct assay_capture *capture, struct assay_bytes bytes,
+    const struct assay_place *place, struct store_quote_difference *difference)
 {
     struct store_page open = {
         .page = {.media_type = capture->media_type, .bytes = bytes}};
-    struct assay_bytes found = ASSAY_BYTES_NONE;
     enum assay_err err = make_text(NULL, &open);
 
     if (err == ASSAY_OK) {
         set_texts(&open);
-        err = store_page_find_difference(&open, place, &found);
+        err = store_page_find_difference(&open, place, difference);
     }
-    assay_buffer_add(words, found);
     open.page.bytes = ASSAY_BYTES_NONE;
     store_page_close(&open);
-    return err == ASSAY_OK ? assay_buffer_err(words) : err;
+    return err;
 }
 
 struct store_cache_slot store_page_slot(struct store_ledger *ledger,

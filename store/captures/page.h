@@ -6,15 +6,20 @@
 #ifndef ASSAY_STORE_CAPTURES_PAGE_H
 #define ASSAY_STORE_CAPTURES_PAGE_H
 
+#include "../styles/styled.h"
 #include "cache.h"
+#include "flaw.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/reading/markup.h"
 #include "protocol/rules/sighting.h"
 
 struct store_page {
     struct assay_page page;   /* By rule 1. Borrows the capture's media type. */
-    struct assay_page marked; /* By rule 3, which is what people are shown. */
-    struct assay_markup markup;
+    struct assay_page marked; /* By rule 3. */
+    struct assay_bytes shown; /* The text with its styles, too, for people. */
+    struct assay_markup markup;   /* That makes the shown text of rule 1's. */
+    struct assay_markup unstyled; /* Rule 3's, if the styles add marks. */
+    struct store_styles styles;
     struct assay_buffer kept; /* The text of rule 1, then its root. */
 };
 
@@ -37,36 +42,54 @@ enum assay_err store_page_add_markup(struct store_page *page,
 const struct assay_page *store_page_of_rule(const struct store_page *page,
                                             const struct assay_place *place);
 
-/* As assay_sighting_locate, in the marked text, for a quote of any rule. */
+/* As assay_sighting_locate, in the shown text, for a quote of any rule. */
 ASSAY_MUST_CHECK
 enum assay_err store_page_locate(const struct store_page *page,
                                  const struct assay_place *place,
                                  struct assay_text_span *span_out);
 
+/* Where a span of the text of rule 1 or 3 is in the shown text. */
+struct assay_text_span store_page_shown_span(const struct store_page *page,
+                                             const struct assay_page *from,
+                                             struct assay_text_span span);
+
+/* Where a span of the shown text is in that of rule 3. */
+struct assay_text_span store_page_marked_span(const struct store_page *page,
+                                              struct assay_text_span shown);
+
 /* Widens a span of a text to whole lines. */
 struct assay_text_span store_page_lines(struct assay_bytes text,
                                         struct assay_text_span span);
 
-/* The words that the page shows for a quote, if they mean something else than
- * the signed ones; else none. The page owns them. ASSAY_E_NOMEM. */
+/* Notes a flaw if a span of the text of rule 1 or 3 means something else than
+ * the page shows there. */
+void store_page_judge(const struct store_page *page,
+                      const struct assay_page *from,
+                      struct assay_text_span span,
+                      struct store_quote_difference *difference);
+
+/* The same for a signed quote. ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err store_page_find_difference(const struct store_page *page,
-                                          const struct assay_place *place,
-                                          struct assay_bytes *words_out);
+enum assay_err
+store_page_find_difference(const struct store_page *page,
+                           const struct assay_place *place,
+                           struct store_quote_difference *difference);
+
+/* Whether a span of the shown text is the flat text of another formula. */
+bool store_page_misreads_formula(const struct store_page *page,
+                                 struct assay_text_span shown);
 
 /* Whether any words of the page mean something else without their markup. */
 bool store_page_can_mislead(const struct store_page *page);
 
-/* Whether a quote can lack markup, by its rule and its page's media type. */
-bool store_page_may_differ(const struct assay_capture *capture,
-                           const struct assay_place *place);
+/* Whether files of a capture's media type can have markup. */
+bool store_page_may_differ(const struct assay_capture *capture);
 
-/* Adds what store_page_find_difference gives, for such a page's bytes. */
+/* As store_page_find_difference, for such a file's bytes. */
 ASSAY_MUST_CHECK
-enum assay_err store_page_add_difference(const struct assay_capture *capture,
-                                         struct assay_bytes bytes,
-                                         const struct assay_place *place,
-                                         struct assay_buffer *words);
+enum assay_err store_page_add_difference(
+    const struct assay_capture *capture, struct assay_bytes bytes,
+    const struct assay_place *place, struct store_quote_difference *difference);
 
 /* Where the cache keeps an answer about a quote; what names the question. */
 struct store_cache_slot store_page_slot(struct store_ledger *ledger,

@@ -18,6 +18,7 @@ struct chain_capture {
 /* What the cache keeps of a quote that was found. Its page_words follow. */
 struct answer {
     uint64_t sight;
+    uint64_t flaw;
     uint64_t offset;
     struct assay_edge edges[2];
 };
@@ -134,11 +135,17 @@ static enum assay_err keep_page_words(struct store_chain_walk *walk,
 static enum assay_err find_page_words(struct store_chain_walk *walk,
                                       struct store_place *place)
 {
-    struct assay_bytes words;
-    const enum assay_err err =
-        store_page_find_difference(&walk->open.saved, &place->place, &words);
+    struct store_quote_difference difference = {};
+    enum assay_err err = store_page_find_difference(&walk->open.saved,
+                                                    &place->place, &difference);
 
-    return err == ASSAY_OK ? keep_page_words(walk, words, place) : err;
+    if (err == ASSAY_OK) {
+        place->flaw = difference.flaw;
+        err =
+            keep_page_words(walk, assay_buffer_bytes(&difference.words), place);
+    }
+    assay_buffer_clear(&difference.words);
+    return err;
 }
 
 static enum assay_err look_for_quote(struct store_chain_walk *walk,
@@ -191,6 +198,9 @@ static bool recall(struct store_chain_walk *walk,
         memcpy(&answer, kept.data, sizeof(answer));
         place->state = STORE_PLACE_FOUND;
         place->sight = (enum assay_sight)answer.sight;
+        place->flaw = answer.flaw <= STORE_FLAW_COVERED
+                          ? (enum store_quote_flaw)answer.flaw
+                          : STORE_FLAW_NONE;
         place->quote_offset = answer.offset;
         memcpy(place->edges, answer.edges, sizeof(place->edges));
     }
@@ -201,8 +211,10 @@ static bool recall(struct store_chain_walk *walk,
 static void remember(const struct store_cache_slot *slot,
                      const struct store_place *place)
 {
-    const struct answer answer = {
-        place->sight, place->quote_offset, {place->edges[0], place->edges[1]}};
+    const struct answer answer = {place->sight,
+                                  place->flaw,
+                                  place->quote_offset,
+                                  {place->edges[0], place->edges[1]}};
     struct assay_buffer kept = {0};
 
     assay_buffer_add(
@@ -218,7 +230,7 @@ static enum assay_err check_quote(struct store_chain_walk *walk,
                                   struct store_place *place)
 {
     struct store_cache_slot slot =
-        store_page_slot(walk->captures_of, "quote found as it is shown",
+        store_page_slot(walk->captures_of, "quote found, and its flaw",
                         &place->about, &place->place);
 
     if (recall(walk, &slot, place)) {

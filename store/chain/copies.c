@@ -161,20 +161,21 @@ static enum assay_err list_newer(struct listing *listing)
     return err == ASSAY_OK ? assay_buffer_err(&listing->newer) : err;
 }
 
-/* Such a quote is kept if the newer copy has it as rule 1 reads it. */
+/* Such a quote is kept if the newer copy has it as its own rule reads it. */
 static bool lacks_markup(const struct store_comparison *comparison)
 {
     const struct store_place *place = comparison->place;
-    struct assay_bytes words = ASSAY_BYTES_NONE;
+    struct store_quote_difference difference = {};
     struct store_page own;
 
     if (store_page_open(comparison->ledger, &place->about, &own) != ASSAY_OK) {
         return false;
     }
-    const bool lacks =
-        store_page_find_difference(&own, &place->place, &words) == ASSAY_OK &&
-        words.len > 0;
+    const bool lacks = store_page_find_difference(&own, &place->place,
+                                                  &difference) == ASSAY_OK &&
+                       difference.flaw != STORE_FLAW_NONE;
 
+    assay_buffer_clear(&difference.words);
     store_page_close(&own);
     return lacks;
 }
@@ -190,10 +191,11 @@ static enum assay_err compare_text(const struct store_comparison *comparison,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = store_copies_search(comparison, saved.marked.text, fate_out);
+    err = store_copies_search(comparison, saved.shown, fate_out);
     if (err == ASSAY_OK && *fate_out == STORE_QUOTE_GONE &&
         lacks_markup(comparison)) {
-        err = store_copies_search(comparison, saved.page.text, fate_out);
+        err = store_copies_search(
+            comparison, store_page_of_rule(&saved, place)->text, fate_out);
     }
     if (err == ASSAY_OK && *fate_out == STORE_QUOTE_GONE &&
         place->text_quote.rule == 0) {
@@ -230,7 +232,7 @@ static enum assay_err find_fate(struct store_chain_walk *walk,
         return ASSAY_OK;
     }
     if (!is_thread && assay_reading_has_text(copy.media_type)) {
-        err = store_copies_ask(&comparison, assay_bytes_of("marked text"),
+        err = store_copies_ask(&comparison, assay_bytes_of("shown text"),
                                copy.size, compare_text, fate_out);
     } else if (attached_reader != NULL &&
                store_chain_accepts(walk,
@@ -323,7 +325,7 @@ static bool was_whole(const struct store_comparison *comparison,
         ASSAY_OK) {
         return false;
     }
-    const bool is_whole = attached_finder(own.marked.text, quoted) == ASSAY_OK;
+    const bool is_whole = attached_finder(own.shown, quoted) == ASSAY_OK;
 
     store_page_close(&own);
     return is_whole;

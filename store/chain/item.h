@@ -7,6 +7,7 @@
 #define ASSAY_STORE_CHAIN_ITEM_H
 
 #include "../captures/captures.h"
+#include "../captures/flaw.h"
 #include "../view.h"
 #include "check_state.h"
 #include "protocol/kinds/capture.h"
@@ -170,9 +171,8 @@ struct store_place {
 
     /* FOUND and seen: where the quote begins and ends. Else zeros. */
     struct assay_edge edges[2];
-    /* What the source shows, if the signed words lack its markup. */
-    struct assay_bytes page_words;
-    bool is_across_rows; /* The quote joins different rows of a PDF's table. */
+    enum store_quote_flaw flaw;
+    struct assay_bytes page_words; /* What the source shows, if it differs. */
 
     /* Of a proof: the text around the quote, which it may lack. */
     const struct assay_passage *passage;
@@ -183,7 +183,7 @@ struct store_place {
 /* False if the source is known to show the quote differently. */
 static inline bool store_place_is_as_shown(const struct store_place *place)
 {
-    return place->page_words.len == 0 && !place->is_across_rows;
+    return place->flaw == STORE_FLAW_NONE;
 }
 
 /* The source's own title, else the saved page's; none if neither has one. */

@@ -12,7 +12,7 @@ static store_difference_fn attached_comparison;
 /* A walk that looks into pages has compared these. */
 static bool is_worth_a_look(const struct store_place *place)
 {
-    if (store_page_may_differ(&place->about, &place->place)) {
+    if (store_page_may_differ(&place->about)) {
         return place->state == STORE_PLACE_UNCHECKED;
     }
     return place->pdf.problem == NULL &&
@@ -24,9 +24,9 @@ static bool is_worth_a_look(const struct store_place *place)
 static void look_at(struct store_quote_search *search,
                     struct store_check *check, struct store_place *place)
 {
-    struct store_quote_difference difference = {.is_across_rows = false};
+    struct store_quote_difference difference = {};
 
-    if (attached_comparison != NULL && place->page_words.len == 0 &&
+    if (attached_comparison != NULL && store_place_is_as_shown(place) &&
         is_worth_a_look(place) &&
         attached_comparison(search, &place->place, &difference) == ASSAY_OK) {
         const size_t len = difference.words.len;
@@ -37,7 +37,7 @@ static void look_at(struct store_quote_search *search,
                     : NULL;
 
         place->page_words = (struct assay_bytes){copy, copy != NULL ? len : 0};
-        place->is_across_rows = difference.is_across_rows;
+        place->flaw = difference.flaw;
     }
     assay_buffer_clear(&difference.words);
 }

@@ -19,12 +19,6 @@ struct store_quote_search {
     time_t began_s;    /* When the first PDF was read; else 0. */
 };
 
-/* Begin with zeros, and clear the words in any case. */
-struct store_quote_difference {
-    struct assay_buffer words; /* As page_words of a place. */
-    bool is_across_rows;
-};
-
 /* An error means that the source can't be read now. */
 typedef enum assay_err (*store_difference_fn)(
     struct store_quote_search *search, const struct assay_place *place,

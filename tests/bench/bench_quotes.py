@@ -3,10 +3,12 @@
 
     bench_quotes.py BUILD           the time of a chain with ten quotes
     bench_quotes.py BUILD PAGE...   how many sentences of UTF-8 pages can be quoted
+    bench_quotes.py BUILD PDF...    how many sentences of PDFs count as struck out or covered
 
 Chromium shows each page without its scripts and without loading anything else,
 and selects all of it. Of its sentences, a seeded sample goes to "assay claim add".
-So does a sample of those that are only in comments and scripts.
+So does a sample of those that are only in comments and scripts. The sentences of a PDF
+are taken from Assay's own text. Look at each refused one, which is printed, on its page.
 """
 import collections
 import contextlib
@@ -24,6 +26,8 @@ import threading
 
 SEEN_MAX = 50
 UNSEEN_MAX = 10
+OF_PDF_MAX = 8
+SENTENCE_END = r"(?<=[.!?])\s+|(?<=。)|[\n\t]"
 
 SELECT = b"""<pre></pre><script>
 function select(frame) {
@@ -88,20 +92,36 @@ def measure_pages(assay, folder, paths):
         capture = assay("capture", path, "--whole", "--media-type", "text/html;charset=utf-8")
         unseen = [text for text in re.findall(r"\w+(?:,? \w+){5,}", source)
                   if letters(text) not in body]
-        seen = re.split(r"(?<=[.!?])\s+|(?<=。)|[\n\t]", seen)
+        seen = re.split(SENTENCE_END, seen)
         for kind, quotes in (("seen", sample(seen, SEEN_MAX)),
                              ("unseen", sample(unseen, UNSEEN_MAX))):
             for quote in quotes:
                 done = assay("claim", "add", "--text", "So.", "--capture",
                              capture.stdout.strip(), "--quote=" + quote, check=False)
                 result = ("signed" if done.returncode == 0 else
-                          "to choose" if "quote appears" in done.stderr else "refused")
+                          "to choose" if "quote appears" in done.stderr else
+                          "refused for its style" if "words that stand" in done.stderr else "refused")
                 counts[kind][result] += 1
-                if (result == "refused") == (kind == "seen"):
+                if result.startswith("refused") == (kind == "seen"):
                     print(path, kind, repr(quote), done.stderr, file=sys.stderr)
     for kind, count in counts.items():
         print(f"{len(paths)} pages, {count.total()} {kind} sentences: {dict(count)}, "
-              f"{1 - count['refused'] / max(count.total(), 1):.1%} found")
+              f"{(count['signed'] + count['to choose']) / max(count.total(), 1):.1%} found")
+
+
+def measure_pdfs(assay, paths):
+    count = collections.Counter()
+    for path in paths:
+        capture = assay("capture", path, "--whole").stdout.strip()
+        text = assay("capture", "--text", capture, check=False).stdout
+        for quote in sample(re.split(SENTENCE_END, text), OF_PDF_MAX):
+            done = assay("claim", "add", "--text", "So.", "--capture", capture, "--quote=" + quote,
+                         check=False)
+            is_drawn = "words that stand" not in done.stderr and "not draw" not in done.stderr
+            count[is_drawn] += 1
+            if not is_drawn:
+                print(path, repr(quote), file=sys.stderr)
+    print(f"{len(paths)} PDFs, {count.total()} sentences: {count[False]} refused for what is drawn")
 
 
 def measure_chain(assay, folder, build):
@@ -128,7 +148,9 @@ def main(folder, build, *paths):
     assay("init")
     assay("key", "new", "--name", "desk", "--no-passphrase")
     assay("team", "found", "--hold=no", "--name", "Desk", "--no-passphrase")
-    if paths:
+    if paths and paths[0].endswith(".pdf"):
+        measure_pdfs(assay, paths)
+    elif paths:
         measure_pages(assay, folder, paths)
     else:
         measure_chain(assay, folder, build)

@@ -15,6 +15,7 @@
 #include "system/array.h"
 #include "system/files.h"
 #include "workflow/capture/chromium.h"
+#include "workflow/capture/difference.h"
 #include "workflow/capture/hollow_page.h"
 #include "workflow/capture/saved_thread.h"
 #include "workflow/capture/sender.h"
@@ -314,7 +315,7 @@ static void put_lines(struct web_desk_call *call, const char *key,
     assay_buffer_clear(&lines);
 }
 
-/* If so, it answers with the texts of both rules. */
+/* If so, it answers with the texts of both rules, and the shown one. */
 static bool has_markup(struct web_desk_call *call,
                        const struct assay_capture *capture)
 {
@@ -329,6 +330,7 @@ static bool has_markup(struct web_desk_call *call,
     if (has) {
         put_lines(call, "output", page.page.text);
         put_lines(call, "marked", page.marked.text);
+        put_lines(call, "shown", page.shown);
     }
     store_page_close(&page);
     return has;
@@ -387,6 +389,36 @@ enum assay_err web_desk_text(struct web_desk_call *call)
     /* Exit code 1 says that the capture has no text. */
     return has_markup(call, &capture) ? ASSAY_OK
                                       : web_run_assay(call, words, 1);
+}
+
+enum assay_err web_desk_judge(struct web_desk_call *call)
+{
+    struct store_quote_search search = {.view = call->view, .may_fetch = true};
+    struct store_quote_difference difference = {};
+    struct assay_capture capture;
+    struct store_row row;
+    enum assay_err err = web_desk_capture(call, &row, &capture);
+
+    if (err == ASSAY_OK) {
+        struct assay_place place = {
+            .has_capture = true,
+            .capture = row.record.id,
+            .text_quote = {.rule = ASSAY_MARKUP_RULE,
+                           .exact = fmt_doc_text(call->in, "exact"),
+                           .prefix = fmt_doc_text(call->in, "prefix"),
+                           .suffix = fmt_doc_text(call->in, "suffix")}};
+        const struct assay_bytes root = fmt_doc_text(call->in, "root");
+
+        (void)sodium_hex2bin(
+            place.text_quote.root, sizeof(place.text_quote.root),
+            (const char *)root.data, root.len, NULL, NULL, NULL);
+        err = assay_allow_not_found(
+            capture_difference_find(&search, &place, &difference));
+    }
+    fmt_doc_put_word(&call->doc, call->out, "flaw",
+                     store_flaw_name(difference.flaw));
+    assay_buffer_clear(&difference.words);
+    return err;
 }
 
 enum assay_err web_desk_bytes(struct web_desk_call *call)

@@ -25,6 +25,7 @@ enum assay_err web_desk_fetch(struct web_desk_call *call);
 enum assay_err web_desk_upload(struct web_desk_call *call);
 enum assay_err web_desk_save(struct web_desk_call *call);
 enum assay_err web_desk_text(struct web_desk_call *call);
+enum assay_err web_desk_judge(struct web_desk_call *call);
 enum assay_err web_desk_bytes(struct web_desk_call *call);
 
 /* Whether its letters would be guessed. The app then gets none to quote. */

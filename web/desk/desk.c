@@ -80,6 +80,7 @@ static const struct route {
     {"invitation", web_desk_invitation, OPEN},
     {"invite", web_desk_invite, WRITES},
     {"join", web_desk_join, OPEN | WRITES},
+    {"judge", web_desk_judge, 0},
     {"last-good", web_desk_last_good, 0},
     {"link", web_desk_link, CHANGES},
     {"log", web_desk_log, 0},

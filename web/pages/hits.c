@@ -84,7 +84,7 @@ static void write_match(struct web_html *html, const struct search_hit *hit)
         store_check_differing_place(hit->check, &hit->record);
 
     if (place != NULL) {
-        web_quote_difference(html, place->page_words);
+        web_quote_difference(html, place->flaw, place->page_words);
     }
 }
 

@@ -11,7 +11,6 @@
 #include "protocol/rules/trace.h"
 #include "witnesses.h"
 #include "workflow/capture/difference.h"
-#include "workflow/capture/pdf_text.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -21,6 +20,7 @@
 
 struct lookup {
     const char *state; /* The variant of the message "quote"; may be NULL. */
+    enum store_quote_flaw flaw;
     bool is_found;
     struct web_passage passage; /* Open if it is found. */
 };
@@ -32,49 +32,16 @@ static bool is_interview(const struct store_place *place)
 
 static const char *state_of(const struct web_passage *passage)
 {
-    if (passage->differs) {
-        return "differs";
-    }
     if (assay_markup_has_stroke(passage->quote)) {
         return "struck";
     }
     return passage->splits_word ? "cut" : "found";
 }
 
-/* A PDF's text proves nothing, so a page only warns of what it has otherwise.
- */
-static void look_up_in_pdf(struct web_page *page,
-                           const struct store_place *place,
-                           struct lookup *lookup)
-{
-    struct store_quote_difference difference = {.is_across_rows = false};
-    const bool is_read =
-        capture_difference_find(web_page_quotes(page), &place->place,
-                                &difference) == ASSAY_OK;
-
-    if (is_read && difference.words.len > 0) {
-        lookup->state = "differs";
-        lookup->is_found = true;
-        lookup->passage =
-            (struct web_passage){.quote = assay_buffer_bytes(&difference.words),
-                                 .adds_markup = true,
-                                 .differs = true,
-                                 .kept = difference.words};
-        return;
-    }
-    if (is_read && difference.is_across_rows) {
-        lookup->state = "across-rows";
-    }
-    assay_buffer_clear(&difference.words);
-}
-
-static void look_up(struct web_page *page, const struct store_place *place,
-                    struct lookup *lookup)
+static void open_passage(struct web_page *page, const struct store_place *place,
+                         struct lookup *lookup)
 {
     lookup->state = "unchecked";
-    if (web_quote_has_bytes(place) && capture_pdf_is(place->about.media_type)) {
-        look_up_in_pdf(page, place, lookup);
-    }
     if (!web_quote_has_bytes(place) ||
         !assay_reading_has_text(place->about.media_type) ||
         page->passage_count >= PASSAGES_MAX) {
@@ -95,6 +62,36 @@ static void look_up(struct web_page *page, const struct store_place *place,
     }
 }
 
+/* Words that are hidden have no context. If the passage lacks what the source
+ * shows, as that of a PDF or of a copy may, those words stand for it. */
+static void look_up(struct web_page *page, const struct store_place *place,
+                    struct lookup *lookup)
+{
+    struct store_quote_difference difference = {};
+
+    if (web_quote_has_bytes(place) && page->passage_count < PASSAGES_MAX &&
+        capture_difference_find(web_page_quotes(page), &place->place,
+                                &difference) == ASSAY_OK) {
+        lookup->flaw = difference.flaw;
+    }
+    if (lookup->flaw == STORE_FLAW_NONE || lookup->flaw == STORE_FLAW_DIFFERS) {
+        open_passage(page, place, lookup);
+    }
+    if (lookup->flaw == STORE_FLAW_DIFFERS && !lookup->passage.adds_markup) {
+        web_passage_close(&lookup->passage);
+        lookup->is_found = true;
+        lookup->passage =
+            (struct web_passage){.quote = assay_buffer_bytes(&difference.words),
+                                 .adds_markup = true,
+                                 .kept = difference.words};
+    } else {
+        assay_buffer_clear(&difference.words);
+    }
+    if (lookup->flaw != STORE_FLAW_NONE) {
+        lookup->state = store_flaw_name(lookup->flaw);
+    }
+}
+
 static bool is_sound(const struct lookup *lookup)
 {
     return lookup->state == NULL || strcmp(lookup->state, "found") == 0 ||
@@ -105,12 +102,10 @@ static bool is_sound(const struct lookup *lookup)
  * alike. */
 static const char *class_of(const struct lookup *lookup)
 {
-    const char *state = lookup->state;
-
-    return strcmp(state, "struck") == 0 || strcmp(state, "differs") == 0 ||
-                   strcmp(state, "across-rows") == 0
+    return lookup->flaw != STORE_FLAW_NONE ||
+                   strcmp(lookup->state, "struck") == 0
                ? "cut"
-               : state;
+               : lookup->state;
 }
 
 static void write_note(struct web_page *page, bool holds, struct web_value note)
@@ -194,23 +189,22 @@ static void write_foot(struct web_page *page, const struct store_place *place,
 
 /* It begins open where the quote alone would mislead. */
 static void write_passage(struct web_page *page,
-                          const struct web_passage *passage)
+                          const struct web_passage *passage, bool differs)
 {
-    if (!passage->differs && assay_ascii_trim(passage->before).len == 0 &&
+    if (!differs && assay_ascii_trim(passage->before).len == 0 &&
         assay_ascii_trim(passage->after).len == 0) {
         return;
     }
-    WEB_HTML(
-        &page->html,
-        "<details{}><summary>{}</summary>"
-        "<blockquote dir='auto'>{}{}"
-        "<mark>{}</mark>{}{}</blockquote></details>\n",
-        web_string(passage->splits_word || passage->differs ? " open" : ""),
-        web_word("quote.context", passage->adds_markup ? "marked" : NULL),
-        web_string(passage->is_cut_before ? "… " : ""),
-        web_text(passage->before), web_text(passage->quote),
-        web_text(passage->after),
-        web_string(passage->is_cut_after ? " …" : ""));
+    WEB_HTML(&page->html,
+             "<details{}><summary>{}</summary>"
+             "<blockquote dir='auto'>{}{}"
+             "<mark>{}</mark>{}{}</blockquote></details>\n",
+             web_string(passage->splits_word || differs ? " open" : ""),
+             web_word("quote.context", passage->adds_markup ? "marked" : NULL),
+             web_string(passage->is_cut_before ? "… " : ""),
+             web_text(passage->before), web_text(passage->quote),
+             web_text(passage->after),
+             web_string(passage->is_cut_after ? " …" : ""));
 }
 
 bool web_quote_write(struct web_page *page, const struct store_place *place,
@@ -234,7 +228,7 @@ bool web_quote_write(struct web_page *page, const struct store_place *place,
         is_sound(&lookup) && assay_post_origin_is_empty(&origin);
 
     if (lookup.is_found) {
-        write_passage(page, &lookup.passage);
+        write_passage(page, &lookup.passage, lookup.flaw != STORE_FLAW_NONE);
         web_passage_close(&lookup.passage);
     }
     if (place->about.media_type.len > 0) {
@@ -243,11 +237,11 @@ bool web_quote_write(struct web_page *page, const struct store_place *place,
     return is_usual;
 }
 
-void web_quote_difference(struct web_html *html, struct assay_bytes page_words)
+void web_quote_difference(struct web_html *html, enum store_quote_flaw flaw,
+                          struct assay_bytes page_words)
 {
     WEB_HTML(html, "<p class='small'><b>{}</b> <bdi>{}</bdi></p>",
-             web_word("quote", page_words.len > 0 ? "differs" : "across-rows"),
-             web_text(page_words));
+             web_word("quote", store_flaw_name(flaw)), web_text(page_words));
 }
 
 bool web_quote_is_open(const struct store_place *place, struct assay_bytes told)

@@ -21,8 +21,8 @@ bool web_quote_is_open(const struct store_place *place,
 /* Whether this node has the bytes of a place's saved page. */
 bool web_quote_has_bytes(const struct store_place *place);
 
-/* For lists: says that a source shows a quote differently. Without page_words,
- * the quote is from different rows. */
-void web_quote_difference(struct web_html *html, struct assay_bytes page_words);
+/* For lists: says how a source shows a quote differently. */
+void web_quote_difference(struct web_html *html, enum store_quote_flaw flaw,
+                          struct assay_bytes page_words);
 
 #endif

@@ -144,7 +144,7 @@ bool web_saved_page(struct web_page *page, const struct assay_id *capture)
         web_page_is_ok(page, store_page_add_markup(&saved, &runs));
 
     if (is_read) {
-        write_page(page, &row.record, &about, saved.marked.text);
+        write_page(page, &row.record, &about, saved.shown);
     }
     assay_buffer_clear(&runs);
     store_page_close(&saved);

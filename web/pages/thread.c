@@ -51,13 +51,13 @@ static void write_check(struct web_page *page, const struct web_quoted *quoted)
 static bool write_difference(struct web_page *page,
                              const struct assay_place *place)
 {
-    struct store_quote_difference difference = {.is_across_rows = false};
+    struct store_quote_difference difference = {};
     const bool differs = capture_difference_find(web_page_quotes(page), place,
                                                  &difference) == ASSAY_OK &&
-                         capture_difference_exists(&difference);
+                         difference.flaw != STORE_FLAW_NONE;
 
     if (differs) {
-        web_quote_difference(&page->html,
+        web_quote_difference(&page->html, difference.flaw,
                              assay_buffer_bytes(&difference.words));
     }
     assay_buffer_clear(&difference.words);

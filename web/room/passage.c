@@ -22,9 +22,8 @@ struct layout {
     size_t line_count; /* 0 if the lines can't be proved. */
     size_t is_cut_before;
     size_t is_cut_after;
-    size_t offset; /* Of the quote in the marked text. */
+    size_t offset; /* Of the quote in the shown text. */
     size_t adds_markup;
-    size_t differs;
 };
 
 static size_t count_breaks(struct assay_bytes text, size_t end)
@@ -227,53 +226,61 @@ static enum assay_err find_post(const struct assay_page *page,
     return err == ASSAY_E_NOMEM ? err : ASSAY_OK;
 }
 
-/* Rule 1 would misstate a neighbouring line that has markup, so it is left out.
- */
+/* Whether people are shown a span of a rule's text as it is. */
+static bool is_as_shown(const struct store_page *saved,
+                        const struct assay_page *page,
+                        struct assay_text_span span)
+{
+    const struct assay_text_span shown =
+        store_page_shown_span(saved, page, span);
+
+    return assay_bytes_equal(
+        assay_ascii_slice(page->text, span.begin, span.end),
+        assay_ascii_slice(saved->shown, shown.begin, shown.end));
+}
+
+/* A neighbouring line that a rule's text would misstate is left out. */
 static struct assay_text_span without_markup(const struct store_page *saved,
+                                             const struct assay_page *page,
                                              struct assay_text_span quote,
                                              struct assay_text_span post)
 {
-    const struct assay_bytes text = saved->page.text;
-    const struct assay_text_span own = store_page_lines(text, quote);
-    const struct assay_text_span wider = lines_around(text, quote);
+    const struct assay_text_span own = store_page_lines(page->text, quote);
+    const struct assay_text_span wider = lines_around(page->text, quote);
 
-    if (assay_markup_touches(&saved->markup, wider.begin, own.begin) &&
-        post.begin < own.begin) {
+    if (post.begin < own.begin &&
+        !is_as_shown(saved, page,
+                     (struct assay_text_span){wider.begin, own.begin})) {
         post.begin = own.begin;
     }
-    if (assay_markup_touches(&saved->markup, own.end, wider.end) &&
-        post.end > own.end) {
+    if (post.end > own.end &&
+        !is_as_shown(saved, page,
+                     (struct assay_text_span){own.end, wider.end})) {
         post.end = own.end;
     }
     return post;
 }
 
-/* Returns the text from which the passage is cut. */
-static const struct assay_page *locate(const struct store_page *saved,
-                                       const struct assay_place *place,
-                                       bool is_for_proof, struct layout *layout)
+/* The passage is cut from the shown text if the quote's own lines differ there.
+ * False without memory. */
+static bool locate(const struct store_page *saved,
+                   const struct assay_place *place, bool is_for_proof,
+                   struct layout *layout)
 {
     const struct assay_page *page = store_page_of_rule(saved, place);
-    struct assay_bytes page_words = ASSAY_BYTES_NONE;
-    struct assay_text_span marked = {0, 0};
 
-    if (assay_sighting_locate(page, place, &layout->quote) != ASSAY_OK ||
-        store_page_locate(saved, place, &marked) != ASSAY_OK ||
-        store_page_find_difference(saved, place, &page_words) != ASSAY_OK) {
-        return NULL;
+    if (assay_sighting_locate(page, place, &layout->quote) != ASSAY_OK) {
+        return false;
     }
-    const struct assay_text_span lines =
-        store_page_lines(page->text, layout->quote);
+    const struct assay_text_span shown =
+        store_page_shown_span(saved, page, layout->quote);
 
-    layout->offset = marked.begin;
-    if (is_for_proof || page == &saved->marked || marked.begin == marked.end ||
-        !assay_markup_touches(&saved->markup, lines.begin, lines.end)) {
-        return page;
-    }
-    layout->quote = marked;
-    layout->adds_markup = true;
-    layout->differs = page_words.len > 0;
-    return &saved->marked;
+    layout->offset = shown.begin;
+    layout->adds_markup =
+        !is_for_proof && shown.begin < shown.end &&
+        !is_as_shown(saved, page, store_page_lines(page->text, layout->quote));
+    layout->quote = layout->adds_markup ? shown : layout->quote;
+    return true;
 }
 
 static void cut_out(const struct store_page *saved,
@@ -283,21 +290,21 @@ static void cut_out(const struct store_page *saved,
     const struct assay_text_quote *quote = &place->text_quote;
     struct layout layout = {.line_count = 0};
     struct assay_text_span post = {0, 0};
-    const struct assay_page *page = locate(saved, place, is_for_proof, &layout);
+    const struct assay_page *of_rule = store_page_of_rule(saved, place);
+    struct assay_page page = *of_rule;
 
-    if (page == NULL) {
-        out->has_failed = true;
-        return;
-    }
-    const struct assay_bytes text = page->text;
+    out->has_failed |= !locate(saved, place, is_for_proof, &layout);
+    page.text = layout.adds_markup ? saved->shown : page.text;
+    const struct assay_bytes text = page.text;
     const bool has_root =
-        assay_reading_knows(quote->rule) &&
-        memcmp(quote->root, page->root, sizeof(page->root)) == 0;
+        !layout.adds_markup && assay_reading_knows(quote->rule) &&
+        memcmp(quote->root, page.root, sizeof(page.root)) == 0;
 
     if (layout.quote.end > 0) {
-        out->has_failed |= find_post(page, &layout, &post) != ASSAY_OK;
-        post = page == &saved->page ? without_markup(saved, layout.quote, post)
-                                    : post;
+        out->has_failed |= find_post(&page, &layout, &post) != ASSAY_OK;
+        post = layout.adds_markup
+                   ? post
+                   : without_markup(saved, of_rule, layout.quote, post);
         choose_shown(text, post, &layout);
     }
     if (layout.quote.end > 0 && has_root) {
@@ -321,7 +328,7 @@ static enum assay_err load(struct present_visit *visit,
 {
     struct store_ledger *ledger = visit->room->ledger;
     struct store_cache_slot slot = store_page_slot(
-        ledger, is_for_proof ? "passage to prove" : "passage to show", capture,
+        ledger, is_for_proof ? "lines to prove" : "lines to show", capture,
         place);
     struct assay_buffer runs =
         capture_difference_runs(visit->view, &place->capture);
@@ -368,7 +375,6 @@ static enum assay_err unpack(struct web_passage *passage)
         (struct fmt_range){at.quote.begin - base, at.quote.end - base});
     passage->offset = at.offset;
     passage->adds_markup = at.adds_markup != 0;
-    passage->differs = at.differs != 0;
     passage->is_cut_before = at.is_cut_before != 0;
     passage->is_cut_after = at.is_cut_after != 0;
     if (at.line_count > 0) {

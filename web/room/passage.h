@@ -22,12 +22,11 @@ struct web_passage {
     struct assay_bytes before;
     struct assay_bytes quote;
     struct assay_bytes after;
-    size_t offset;      /* Of the quote, in the page's marked text. */
+    size_t offset;      /* Of the quote, in the page's shown text. */
     bool is_cut_before; /* In the middle of a paragraph: show an ellipsis. */
     bool is_cut_after;
     bool splits_word; /* The quote begins or ends inside a word or number. */
     bool adds_markup; /* It has markup that the signed text lacks. */
-    bool differs;     /* That changes what the quote means. */
 
     /* The whole lines in which these three lie. None if they can't be proved:
      * the lines are too long, or the quote has no root. */

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Saved files. The copy of a page or PDF is its plain text with bars. Nobody
- * can tell whether all words in a picture were found, so a picture, like a
- * video, gives way to a sentence that says so, unless the member has covered a
- * part of it.
+ * Saved files. The copy of a page is its plain text with bars. That of a PDF
+ * has only the quoted words, since the PDF may cover others. Nobody can tell
+ * whether all words in a picture were found, so a picture, like a video, gives
+ * way to a sentence that says so, unless the member has covered a part of it.
  */
 #include "parts.h"
 
-#include "../capture/pdf_text.h"
+#include "../capture/quotable.h"
 #include "../capture/sender.h"
 #include "formats/pdf/rows.h"
 #include "formats/quote/matches.h"
@@ -32,12 +32,13 @@
 #define CONTEXT_STEP 32
 #define CONTEXT_MAX 1024
 
+/* Between two quotes in the copy of a PDF. */
+#define OMISSION "\n[\u2026]\n"
+
 struct file {
-    struct store_page page;
-    struct capture_pdf pdf;
-    struct assay_buffer pdf_text;
-    struct assay_buffer drawn_text; /* Of a PDF, with unsorted cells. */
-    struct assay_bytes text;        /* Empty if there is none to copy. */
+    struct capture_quotable open;
+    struct capture_pdf drawn; /* With unsorted cells. */
+    struct assay_bytes text;  /* Empty if there is none to copy. */
 };
 
 /* Many checks may quote a file, so it is read and searched only once. */
@@ -48,42 +49,25 @@ struct blackout_file {
     uint8_t root[ASSAY_HASH_SIZE]; /* Of the copy. */
 };
 
-static void read_pdf(struct blackout *blackout,
-                     const struct assay_capture *capture,
-                     struct capture_pdf *pdf, struct assay_buffer *text)
-{
-    if (capture_pdf_read(pdf, blackout->ledger, capture->sha256) == NULL) {
-        blackout_is_ok(
-            blackout, assay_reading_text(assay_bytes_of(PLAIN_TEXT),
-                                         assay_buffer_bytes(&pdf->text), text));
-    }
-}
-
 static void open_file(struct blackout *blackout,
                       const struct assay_capture *capture, struct file *file)
 {
-    *file = (struct file){.text.len = 0};
-    if (assay_reading_has_text(capture->media_type)) {
-        if (blackout_is_ok(blackout, store_page_open(blackout->ledger, capture,
-                                                     &file->page))) {
-            file->text = file->page.marked.text;
-        }
-    } else if (capture_pdf_is(capture->media_type)) {
-        struct capture_pdf drawn = {.is_as_drawn = true};
-
-        read_pdf(blackout, capture, &file->pdf, &file->pdf_text);
-        read_pdf(blackout, capture, &drawn, &file->drawn_text);
-        capture_pdf_clear(&drawn);
-        file->text = assay_buffer_bytes(&file->pdf_text);
+    *file = (struct file){.drawn.is_as_drawn = true};
+    if ((assay_reading_has_text(capture->media_type) ||
+         capture_pdf_is(capture->media_type)) &&
+        blackout_is_ok(blackout, capture_quotable_open(
+                                     &file->open, blackout->ledger, capture))) {
+        file->text = file->open.text->original;
+    }
+    if (capture_quotable_is_pdf(&file->open)) {
+        (void)capture_pdf_read(&file->drawn, blackout->ledger, capture->sha256);
     }
 }
 
 static void close_file(struct file *file)
 {
-    store_page_close(&file->page);
-    capture_pdf_clear(&file->pdf);
-    assay_buffer_clear(&file->pdf_text);
-    assay_buffer_clear(&file->drawn_text);
+    capture_quotable_close(&file->open);
+    capture_pdf_clear(&file->drawn);
 }
 
 static bool picture_has_words(struct blackout *blackout,
@@ -109,7 +93,7 @@ static bool may_have_picture(struct blackout *blackout,
                              const struct assay_capture *capture,
                              const struct file *file)
 {
-    const struct assay_bytes bytes = file->page.page.bytes;
+    const struct assay_bytes bytes = file->open.saved.page.bytes;
 
     if (capture_pdf_is(capture->media_type)) {
         return capture_pdf_may_have_picture(blackout->ledger, capture->sha256);
@@ -142,17 +126,45 @@ static struct assay_text_span find_rows(struct assay_bytes text,
     return (struct assay_text_span){0, 0};
 }
 
-static bool mixes_rows(const struct file *file, const struct assay_place *place)
+/* Where a place's quote is in the text of a PDF; empty if it is not found, or
+ * doesn't stand. A quote that mixes rows is widened to the whole rows, because
+ * the copy is plain text, in which nothing would mark it. */
+static struct assay_text_span locate_in_pdf(struct blackout *blackout,
+                                            const struct file *file,
+                                            struct assay_place place)
 {
-    struct fmt_matches matches;
+    enum store_quote_flaw flaw = STORE_FLAW_NONE;
+    struct fmt_matches matches = {};
+    const struct assay_bytes raised =
+        capture_pdf_find_raised(&file->open.pdf, &place);
+    bool draws = false;
 
-    return fmt_matches_find(&file->pdf.folded, place, &matches) == ASSAY_OK &&
-           capture_pdf_mixes_rows(&file->pdf, &matches);
+    blackout_is_ok(blackout,
+                   capture_quotable_find(&file->open, &place, &matches, &flaw));
+    struct assay_text_span span = {matches.list[0].exact.begin,
+                                   matches.list[0].exact.end};
+
+    if (matches.count > 0 && flaw == STORE_FLAW_NONE) {
+        return span;
+    }
+    if (matches.count > 0) {
+        span = store_page_lines(file->text, span);
+    } else if (raised.len > 0) {
+        span.begin = (size_t)(raised.data - file->text.data);
+        span.end = span.begin + raised.len;
+    } else {
+        span = find_rows(file->text, place.exact);
+    }
+    if (span.end > 0) {
+        blackout_is_ok(
+            blackout,
+            capture_quotable_draws(
+                &file->open, (struct fmt_range){span.begin, span.end}, &draws));
+    }
+    return draws ? span : (struct assay_text_span){};
 }
 
-/* Where a place's quote is in the file's text; empty if it is not found. A
- * quote that mixes rows is widened to the whole rows, because the PDF's copy is
- * plain text, in which nothing would mark it. */
+/* The same for any file. The flat text of a formula is not quoted again. */
 static struct fmt_range locate(struct blackout *blackout,
                                const struct file *file,
                                const struct assay_place *place)
@@ -161,9 +173,13 @@ static struct fmt_range locate(struct blackout *blackout,
     struct fmt_folded folded = {.is_hyphenated = true};
     struct fmt_matches matches = {.count = 0};
 
-    if (file->pdf_text.len == 0) {
-        blackout_is_ok(blackout, store_page_locate(&file->page, place, &span));
+    if (capture_quotable_is_pdf(&file->open)) {
+        span =
+            place->exact.len > 0 ? locate_in_pdf(blackout, file, *place) : span;
+        return (struct fmt_range){span.begin, span.end};
     }
+    blackout_is_ok(blackout,
+                   store_page_locate(&file->open.saved, place, &span));
     for (int i = 0;
          i < 2 && span.end + matches.count == 0 && place->exact.len > 0; i++) {
         folded.drops_heights = i > 0;
@@ -171,17 +187,96 @@ static struct fmt_range locate(struct blackout *blackout,
         blackout_is_ok(blackout, fmt_matches_find(&folded, place, &matches));
         fmt_folded_clear(&folded);
     }
-    if (matches.count == 0 && file->pdf_text.len > 0 && place->exact.len > 0) {
-        span = find_rows(file->text, place->exact);
-    }
     if (matches.count > 0) {
         span = (struct assay_text_span){matches.list[0].exact.begin,
                                         matches.list[0].exact.end};
     }
-    if (matches.count > 0 && mixes_rows(file, place)) {
-        span = store_page_lines(file->text, span);
+    return store_page_misreads_formula(&file->open.saved, span)
+               ? (struct fmt_range){}
+               : (struct fmt_range){span.begin, span.end};
+}
+
+/* Adds the file's text with bars, and returns where a place's quote is there.
+ */
+static struct fmt_range bar_around(struct blackout *blackout,
+                                   const struct blackout_file *file,
+                                   const struct assay_place *place,
+                                   struct assay_buffer *barred)
+{
+    struct fmt_range quote = locate(blackout, &file->original, place);
+
+    fmt_phrases_bar(file->original.text, &file->ranges, &quote, barred);
+    blackout_is_ok(blackout, assay_buffer_err(barred));
+    return quote;
+}
+
+/* Adds a quote of a PDF as the copy has it: with bars, and as rule 1 reads it.
+ */
+static void add_barred_quote(struct blackout *blackout,
+                             const struct blackout_file *file,
+                             const struct assay_place *place,
+                             struct assay_buffer *words)
+{
+    struct assay_buffer barred = {};
+    const struct fmt_range quote = bar_around(blackout, file, place, &barred);
+
+    blackout_is_ok(blackout, assay_reading_text(
+                                 assay_bytes_of(PLAIN_TEXT),
+                                 assay_ascii_slice(assay_buffer_bytes(&barred),
+                                                   quote.begin, quote.end),
+                                 words));
+    assay_buffer_clear(&barred);
+}
+
+/* Empty if the copy lacks the words. */
+static struct fmt_range find_in_copy(const struct blackout_file *file,
+                                     const struct assay_buffer *words)
+{
+    const struct assay_quote_result found = assay_quote_find(
+        assay_buffer_bytes(&file->copy),
+        &(struct assay_place){.exact = assay_buffer_bytes(words)}, false);
+
+    return found.count > 0
+               ? (struct fmt_range){found.offset, found.offset + words->len}
+               : (struct fmt_range){};
+}
+
+static void copy_quote(struct blackout *blackout, struct blackout_file *file,
+                       const struct assay_place *place)
+{
+    struct assay_buffer words = {};
+
+    add_barred_quote(blackout, file, place, &words);
+    if (words.len > 0 && find_in_copy(file, &words).end == 0) {
+        assay_buffer_add(&file->copy,
+                         assay_bytes_of(file->copy.len > 0 ? OMISSION : ""));
+        assay_buffer_add(&file->copy, assay_buffer_bytes(&words));
     }
-    return (struct fmt_range){span.begin, span.end};
+    assay_buffer_clear(&words);
+}
+
+static void copy_quotes(struct blackout *blackout, struct store_view *view,
+                        const struct blackout_part *capture)
+{
+    struct blackout_body body;
+    struct store_row row;
+
+    for (size_t at = 0; at < blackout->part_count; at++) {
+        const struct assay_place *place = nullptr;
+
+        if (!blackout->parts[at].is_copied ||
+            store_view_by_id(view, &blackout->parts[at].id, &row) != ASSAY_OK ||
+            !blackout_body_read(&row.record, &body)) {
+            continue;
+        }
+        for (size_t i = 0; (place = blackout_body_place(&body, i)) != nullptr;
+             i++) {
+            if (place->has_capture &&
+                assay_id_equal(&place->capture, &capture->id)) {
+                copy_quote(blackout, capture->file, place);
+            }
+        }
+    }
 }
 
 /* The words may have been copied from a quote that an older version signed. */
@@ -189,9 +284,9 @@ static void find_words(const struct blackout *blackout, const struct file *file,
                        struct assay_buffer *ranges)
 {
     fmt_phrases_find(&blackout->phrases, file->text, ranges);
-    blackout_find_without_markup(&blackout->phrases, &file->page, ranges);
+    blackout_find_without_markup(&blackout->phrases, &file->open.saved, ranges);
     blackout_find_as_drawn(&blackout->phrases,
-                           assay_buffer_bytes(&file->drawn_text), file->text,
+                           assay_buffer_bytes(&file->drawn.text), file->text,
                            ranges);
     fmt_phrases_merge(ranges);
 }
@@ -202,17 +297,18 @@ static void add_markup(struct blackout *blackout, struct assay_bytes lost,
     struct assay_buffer runs = {0};
 
     assay_buffer_add(&runs, lost);
-    blackout_is_ok(blackout, store_page_add_markup(&file->page, &runs));
+    blackout_is_ok(blackout, store_page_add_markup(&file->open.saved, &runs));
     blackout_is_ok(blackout, assay_buffer_err(&runs));
-    file->text = file->page.marked.text;
+    file->text = file->open.saved.shown;
     assay_buffer_clear(&runs);
 }
 
 /* The open page outlives the capture's row, so it needs its own media type. */
-static void make_copy(struct blackout *blackout, struct assay_capture capture,
-                      struct assay_bytes lost_markup,
-                      struct blackout_file *file)
+static void make_copy(struct blackout *blackout, struct store_view *view,
+                      const struct blackout_part *part,
+                      struct assay_capture capture)
 {
+    struct blackout_file *file = part->file;
     struct assay_buffer media_type = {0};
 
     assay_buffer_add(&media_type, capture.media_type);
@@ -221,15 +317,20 @@ static void make_copy(struct blackout *blackout, struct assay_capture capture,
     if (!blackout_is_placeholder(&capture)) {
         open_file(blackout, &capture, &file->original);
     }
-    if (lost_markup.len > 0) {
-        add_markup(blackout, lost_markup, &file->original);
+    if (part->lost_markup.len > 0) {
+        add_markup(blackout, part->lost_markup, &file->original);
     }
     const struct assay_bytes text = file->original.text;
 
     if (text.len > 0) {
         find_words(blackout, &file->original, &file->ranges);
+    }
+    if (capture_quotable_is_pdf(&file->original.open)) {
+        copy_quotes(blackout, view, part);
+    } else if (text.len > 0) {
         fmt_phrases_bar(text, &file->ranges, NULL, &file->copy);
-    } else {
+    }
+    if (file->copy.len == 0) {
         assay_buffer_add(&file->copy, assay_bytes_of(NO_FILE));
     }
     blackout_is_ok(blackout, assay_buffer_err(&file->copy));
@@ -294,17 +395,18 @@ void blackout_read_file(struct blackout *blackout,
     /* Partners get a page's source, too. */
     part->file_has_words =
         blackout_search(blackout, file.text) ||
-        (file.page.markup.changes.len > 0 &&
-         blackout_search_exact(blackout, file.page.page.text)) ||
-        blackout_search_exact(blackout, assay_buffer_bytes(&file.drawn_text)) ||
-        blackout_search_source(blackout, file.page.page.bytes) ||
+        (file.open.saved.markup.changes.len > 0 &&
+         blackout_search_exact(blackout, file.open.saved.page.text)) ||
+        blackout_search_exact(blackout, assay_buffer_bytes(&file.drawn.text)) ||
+        (!capture_pdf_is(body.media_type) &&
+         blackout_search_source(blackout, file.open.saved.page.bytes)) ||
         picture_has_words(blackout, &body);
     capture_short_links_in_warc(blackout->ledger, &body,
                                 &blackout->short_links);
     blackout_is_ok(blackout, assay_buffer_err(&blackout->short_links));
     if (part->lost_markup.len > 0) {
         add_markup(blackout, part->lost_markup, &file);
-        part->can_mislead = store_page_can_mislead(&file.page);
+        part->can_mislead = store_page_can_mislead(&file.open.saved);
     }
     part->is_unread = file.text.len == 0;
     part->has_picture =
@@ -312,7 +414,8 @@ void blackout_read_file(struct blackout *blackout,
     close_file(&file);
 }
 
-void blackout_copy_file(struct blackout *blackout, struct blackout_part *part,
+void blackout_copy_file(struct blackout *blackout, struct store_view *view,
+                        struct blackout_part *part,
                         struct assay_capture *capture)
 {
     if (blackout->cover.media_type.len > 0) {
@@ -328,7 +431,7 @@ void blackout_copy_file(struct blackout *blackout, struct blackout_part *part,
         blackout_is_ok(blackout, ASSAY_E_NOMEM);
         return;
     }
-    make_copy(blackout, *capture, part->lost_markup, part->file);
+    make_copy(blackout, view, part, *capture);
     const struct assay_bytes copy = assay_buffer_bytes(&part->file->copy);
 
     capture->media_type = assay_bytes_of(PLAIN_TEXT);
@@ -344,12 +447,13 @@ void blackout_quote(struct blackout *blackout, const struct blackout_file *file,
     struct fmt_range quote = {0, 0};
     struct assay_buffer barred = {0};
 
-    if (file->original.text.len > 0) {
-        quote = locate(blackout, &file->original, place);
-        fmt_phrases_bar(file->original.text, &file->ranges, &quote, &barred);
-        blackout_is_ok(blackout, assay_buffer_err(&barred));
-        assay_buffer_clear(&barred);
+    if (capture_quotable_is_pdf(&file->original.open)) {
+        add_barred_quote(blackout, file, place, &barred);
+        quote = find_in_copy(file, &barred);
+    } else if (file->original.text.len > 0) {
+        quote = bar_around(blackout, file, place, &barred);
     }
+    assay_buffer_clear(&barred);
     *place = (struct assay_place){.url = place->url,
                                   .has_capture = true,
                                   .page = place->page,

@@ -125,7 +125,7 @@ static void search_file(struct guard *guard, const struct assay_id *id)
                                    STORE_CHOSEN_NOTHING));
     }
     if (blackout_outgoing_page(outgoing, &body.capture, &page)) {
-        search(guard, page.marked.text, false);
+        search(guard, page.shown, false);
         if (page.markup.changes.len > 0) {
             search(guard, page.page.text, false);
         }

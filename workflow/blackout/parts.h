@@ -169,7 +169,8 @@ void blackout_read_file(struct blackout *blackout,
                         struct blackout_part *part);
 
 /* Makes a capture's body that of the file's copy. */
-void blackout_copy_file(struct blackout *blackout, struct blackout_part *part,
+void blackout_copy_file(struct blackout *blackout, struct store_view *view,
+                        struct blackout_part *part,
                         struct assay_capture *capture);
 
 /* Moves a place's quote into the copy that a file has got. */

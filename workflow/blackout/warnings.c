@@ -81,7 +81,7 @@ static void read_text(void *search, struct assay_bytes *text,
 static void read_page(struct search *search, const struct store_page *page,
                       const struct assay_place *place, bool is_private)
 {
-    const struct assay_bytes text = page->marked.text;
+    const struct assay_bytes text = page->shown;
     struct assay_text_span quote = {0, 0};
 
     if (is_private) {

@@ -153,7 +153,7 @@ static bool copy_body(struct blackout *blackout, struct store_view *view,
         take_correction(blackout, view, part->note_from, &body->verdict);
     }
     if (part->file_has_words) {
-        blackout_copy_file(blackout, part, &body->capture);
+        blackout_copy_file(blackout, view, part, &body->capture);
     }
     if (part->kind == ASSAY_KIND_NOTE && !part->is_signers) {
         if (!blackout_note_repeat(body->note.text, old->member_name, &note)) {

@@ -2,14 +2,11 @@
 #include "difference.h"
 
 #include "copy_markup.h"
-#include "formats/pdf/rows.h"
-#include "formats/quote/matches.h"
 #include "formats/quote/signed_words.h"
-#include "pdf_text.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
+#include "quotable.h"
 #include "saved_thread.h"
-#include "store/captures/page.h"
 #include "store/captures/remote_marks.h"
 #include "store/handle.h"
 #include "store/inputs.h"
@@ -75,23 +72,10 @@ static enum assay_err compare_page(struct store_quote_search *search,
 
     search->read_len += bytes.len;
     if (err == ASSAY_OK) {
-        err = store_page_add_difference(file, bytes, place, &difference->words);
+        err = store_page_add_difference(file, bytes, place, difference);
     }
     store_captures_release(bytes);
     return err;
-}
-
-/* What fails may work later, or with another version of poppler. */
-static enum assay_err read_pdf(struct store_quote_search *search,
-                               const struct assay_capture *file,
-                               struct capture_pdf *pdf)
-{
-    const char *problem =
-        capture_pdf_read(pdf, store_view_ledger(search->view), file->sha256);
-
-    return problem == NULL || strcmp(problem, CAPTURE_PDF_NO_TEXT) == 0
-               ? ASSAY_OK
-               : ASSAY_E_NOT_FOUND;
 }
 
 /* A page that has run out of time must not be kept for long. */
@@ -107,58 +91,36 @@ static bool has_time(struct store_quote_search *search)
     return true;
 }
 
-/* For a quote that today's text lacks. Words that are in no single row may
- * follow each other as the cells are drawn. */
-static enum assay_err compare_absent(struct store_quote_search *search,
-                                     const struct assay_capture *file,
-                                     struct capture_pdf *pdf,
-                                     const struct assay_place *quote,
-                                     struct store_quote_difference *difference)
-{
-    struct fmt_matches matches = {.count = 0};
-
-    assay_buffer_add(&difference->words, capture_pdf_find_raised(pdf, quote));
-    if (difference->words.len > 0 ||
-        fmt_pdf_rows_next(pdf->folded.original, quote->exact, 1,
-                          &(struct fmt_range){0, 0})) {
-        return ASSAY_OK;
-    }
-    pdf->is_as_drawn = true;
-    enum assay_err err = read_pdf(search, file, pdf);
-
-    if (err == ASSAY_OK) {
-        err = fmt_matches_find(&pdf->folded, quote, &matches);
-    }
-    difference->is_across_rows = matches.count > 0;
-    return err;
-}
-
-static enum assay_err compare_pdf(struct store_quote_search *search,
-                                  const struct assay_capture *file,
-                                  const struct assay_place *place,
-                                  struct store_quote_difference *difference)
+/* For a PDF, and for the file from which a quoted copy was made. What fails
+ * may work later, or with another version of poppler. */
+static enum assay_err compare_words(struct store_quote_search *search,
+                                    const struct assay_capture *capture,
+                                    const struct assay_place *place,
+                                    struct store_quote_difference *difference)
 {
     const struct assay_text_quote words = fmt_signed_words(place);
     const struct assay_place quote = {
         .exact = words.exact, .prefix = words.prefix, .suffix = words.suffix};
-    struct capture_pdf pdf = {0};
-    struct fmt_matches matches = {.count = 0};
+    const bool is_pdf = capture_pdf_is(capture->media_type);
+    struct capture_quotable file = {};
     enum assay_err err =
-        has_time(search) ? read_pdf(search, file, &pdf) : ASSAY_E_LIMIT;
+        is_pdf && !has_time(search)
+            ? ASSAY_E_LIMIT
+            : capture_quotable_open(&file, store_view_ledger(search->view),
+                                    capture);
 
-    if (err == ASSAY_OK) {
-        err = fmt_matches_find(&pdf.folded, &quote, &matches);
+    search->read_len += is_pdf ? 0 : capture->size;
+    if (err == ASSAY_OK && file.problem == nullptr) {
+        err = capture_quotable_compare(&file, &quote, difference);
+    } else if (err == ASSAY_OK &&
+               strcmp(file.problem, CAPTURE_PDF_NO_TEXT) != 0) {
+        err = ASSAY_E_NOT_FOUND;
     }
-    if (err == ASSAY_OK && matches.count > 0) {
-        difference->is_across_rows = capture_pdf_mixes_rows(&pdf, &matches);
-    } else if (err == ASSAY_OK) {
-        err = compare_absent(search, file, &pdf, &quote, difference);
-    }
-    capture_pdf_clear(&pdf);
-    return err == ASSAY_OK ? assay_buffer_err(&difference->words) : err;
+    capture_quotable_close(&file);
+    return err;
 }
 
-/* The cache keeps the words, and then a byte for is_across_rows. */
+/* The cache keeps the words, and then a byte for the flaw. */
 static enum assay_err ask(struct store_quote_search *search, compare_fn compare,
                           const struct assay_capture *file,
                           const struct assay_place *place,
@@ -166,7 +128,7 @@ static enum assay_err ask(struct store_quote_search *search, compare_fn compare,
 {
     const struct store_cache_slot slot =
         store_page_slot(store_view_ledger(search->view),
-                        "difference, " CAPTURE_PDF_READING, file, place);
+                        "flaw, " CAPTURE_PDF_READING, file, place);
     struct assay_buffer *answer = &difference->words;
 
     if (!store_cache_get(&slot, answer)) {
@@ -174,14 +136,15 @@ static enum assay_err ask(struct store_quote_search *search, compare_fn compare,
             can_read(search, file) ? compare(search, file, place, difference)
                                    : ASSAY_E_NOT_FOUND;
 
-        assay_buffer_add_byte(answer, difference->is_across_rows);
+        assay_buffer_add_byte(answer, (uint8_t)difference->flaw);
         if (err != ASSAY_OK || answer->has_failed) {
             return err != ASSAY_OK ? err : ASSAY_E_NOMEM;
         }
         store_cache_put(&slot, assay_buffer_bytes(answer));
     }
-    difference->is_across_rows =
-        answer->len > 0 && answer->data[--answer->len] != 0;
+    const uint8_t flaw = answer->len > 0 ? answer->data[--answer->len] : 0;
+
+    difference->flaw = flaw <= STORE_FLAW_COVERED ? flaw : STORE_FLAW_NONE;
     return ASSAY_OK;
 }
 
@@ -251,9 +214,8 @@ static enum assay_err compare_copy(struct store_quote_search *search,
                                    const struct saved *copy,
                                    const struct saved *original,
                                    const struct assay_place *place,
-                                   struct assay_buffer *words)
+                                   struct store_quote_difference *difference)
 {
-    struct assay_bytes found = ASSAY_BYTES_NONE;
     struct store_page page = {.kept.len = 0};
     struct assay_buffer runs = {0};
     enum assay_err err = find_runs(search, copy, original, &runs);
@@ -264,12 +226,11 @@ static enum assay_err compare_copy(struct store_quote_search *search,
         err = err == ASSAY_OK ? store_page_add_markup(&page, &runs) : err;
     }
     if (err == ASSAY_OK) {
-        err = store_page_find_difference(&page, place, &found);
+        err = store_page_find_difference(&page, place, difference);
     }
-    assay_buffer_add(words, found);
     store_page_close(&page);
     assay_buffer_clear(&runs);
-    return err == ASSAY_OK ? assay_buffer_err(words) : err;
+    return err;
 }
 
 enum assay_err
@@ -284,19 +245,25 @@ capture_difference_find(struct store_quote_search *search,
         !find_saved(search->view, &place->capture, &quoted)) {
         return ASSAY_OK;
     }
-    if (store_page_may_differ(&quoted.about, place)) {
+    if (store_page_may_differ(&quoted.about)) {
         return ask(search, compare_page, &quoted.about, place, difference);
     }
     if (capture_pdf_is(quoted.about.media_type)) {
-        return ask(search, compare_pdf, &quoted.about, place, difference);
+        return ask(search, compare_words, &quoted.about, place, difference);
     }
     if (!find_original(search->view, &quoted, &original)) {
         return ASSAY_OK;
     }
-    return capture_pdf_is(original.about.media_type)
-               ? ask(search, compare_pdf, &original.about, place, difference)
-               : compare_copy(search, &quoted, &original, place,
-                              &difference->words);
+    const bool is_pdf = capture_pdf_is(original.about.media_type);
+    const enum assay_err err =
+        is_pdf ? ASSAY_OK
+               : compare_copy(search, &quoted, &original, place, difference);
+
+    /* Posts are read without the styles of their page. */
+    return err == ASSAY_OK && difference->flaw == STORE_FLAW_NONE &&
+                   (is_pdf || store_page_may_differ(&original.about))
+               ? ask(search, compare_words, &original.about, place, difference)
+               : err;
 }
 
 struct assay_buffer capture_difference_runs(struct store_view *view,

@@ -3,12 +3,10 @@
  * difference.h - whether a source shows a signed quote differently. Signed
  * words never change, so chains, pages, searches and the inbox ask here.
  *
- * - A saved page has its own markup (store/captures/page.h).
- * - The copy of a post, or of an excerpt, is plain text. If it was made before
- *   version 0.6.0, its markup is only in the file that it is from. That file
- *   counts only if the view has its record's body, so nothing of a private
- *   original reaches a public page.
- * - A PDF may have the quote only with raised digits, or in different rows.
+ * - A saved page or PDF is judged by quotable.h.
+ * - The copy of a post, or of an excerpt, is plain text, so it is judged by the
+ *   file that it is from. That file counts only if the view has its record's
+ *   body, so nothing of a private original reaches a public page.
  *
  * Answers are cached, so a file is read once for each quote or copy.
  */
@@ -23,13 +21,6 @@ enum assay_err
 capture_difference_find(struct store_quote_search *search,
                         const struct assay_place *place,
                         struct store_quote_difference *difference);
-
-/* Whether a difference was found. */
-static inline bool
-capture_difference_exists(const struct store_quote_difference *difference)
-{
-    return difference->words.len > 0 || difference->is_across_rows;
-}
 
 /* The markup that a capture has lost, for store_page_add_markup; none if its
  * original can't be read now. The caller clears what is not empty. */

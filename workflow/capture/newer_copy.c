@@ -54,7 +54,7 @@ static bool shows_alike(const struct store_comparison *comparison,
 {
     struct store_quote_search search = {.view = comparison->view,
                                         .may_fetch = true};
-    struct store_quote_difference own = {.is_across_rows = false};
+    struct store_quote_difference own = {};
     const bool shows =
         capture_difference_find(&search, &comparison->place->place, &own) ==
             ASSAY_OK &&

@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A quote that is not in the reconstructed text is also looked for in the
- * output of pdftotext -raw, from which older versions took their quotes. That
- * output loses superscripts, and reverses right-to-left words. A quote that is
- * only there is accepted with a warning and without a page number. Older
- * versions search only that output, so they don't find a quote that is
- * right-to-left, has a superscript or continues across a page header.
+ * A signed quote that is not in the reconstructed text is also looked for in
+ * the output of pdftotext -raw, from which older versions took their quotes.
+ * That output loses superscripts, and reverses right-to-left words.
  */
 #include "pdf_text.h"
 
@@ -85,16 +82,26 @@ static const char *name_reader(struct capture_pdf *pdf)
     return finish(err == ASSAY_E_MALFORMED ? ASSAY_E_NOT_FOUND : err, &result);
 }
 
+/* The first and the last page to read, as poppler takes them. 0 is the end. */
+struct pages {
+    char first[sizeof("4294967295")];
+    char last[sizeof("4294967295")];
+};
+
+static const struct pages all_pages = {"1", "0"};
+
 /* A file that pdftohtml fails on is read without its glyphs. */
 static enum assay_err list_glyphs(struct assay_bytes file,
+                                  const struct pages *pages,
                                   struct system_output *result)
 {
     /* Below zero, the threshold puts a space between any two glyphs. The last
      * argument is required, but names no file. */
-    static const char *const argv[] = {
-        "pdftohtml", "-xml",   "-stdout",  "-i",     "-q",
-        "-hidden",   "-nodrm", "-nomerge", "-enc",   "UTF-8",
-        "-wbt",      "-1000",  "-",        "unused", NULL};
+    const char *const argv[] = {
+        "pdftohtml", "-xml",   "-stdout",  "-i",         "-q",
+        "-hidden",   "-nodrm", "-nomerge", "-enc",       "UTF-8",
+        "-wbt",      "-1000",  "-f",       pages->first, "-l",
+        pages->last, "-",      "unused",   NULL};
     const enum assay_err err =
         system_sandbox_run(argv, file, TIME_MAX_S, result);
 
@@ -109,23 +116,21 @@ static enum assay_err make_text(struct capture_pdf *pdf,
                                 struct assay_bytes file,
                                 struct assay_bytes output, enum reading reading)
 {
-    struct assay_buffer *text = &pdf->text;
     struct system_output glyphs = {0};
     enum assay_err err = ASSAY_OK;
 
     if (reading == READING_RAW) {
         return assay_reading_text(assay_bytes_of("text/plain;charset=utf-8"),
-                                  output, text);
+                                  output, &pdf->text);
     }
     if (reading == READING_WITH_GLYPHS) {
-        err = list_glyphs(file, &glyphs);
+        err = list_glyphs(file, &all_pages, &glyphs);
     }
     if (err == ASSAY_OK) {
-        const struct assay_bytes listed = assay_buffer_bytes(&glyphs.output);
-
-        err = pdf->is_as_drawn
-                  ? fmt_pdf_paragraphs_as_drawn(output, listed, text)
-                  : fmt_pdf_paragraphs(output, listed, text);
+        err = fmt_pdf_paragraphs(
+            (struct fmt_pdf_listing){output, assay_buffer_bytes(&glyphs.output),
+                                     pdf->is_as_drawn},
+            &pdf->text, NULL);
     }
     system_output_clear(&glyphs);
     return err;
@@ -200,11 +205,11 @@ static void note_layout(struct capture_pdf *pdf)
     pdf->text.len = len > 0 ? len - 1 : 0;
 }
 
-static bool glyphs_help(const struct capture_pdf *pdf)
+static bool glyphs_help(const struct assay_buffer *text)
 {
     char path[PATH_MAX];
 
-    return fmt_pdf_has_arabic(assay_buffer_bytes(&pdf->text)) &&
+    return fmt_pdf_has_arabic(assay_buffer_bytes(text)) &&
            system_program_find("pdftohtml", path);
 }
 
@@ -220,7 +225,8 @@ static const char *read_as(struct capture_pdf *pdf, struct store_ledger *ledger,
         problem = extract(pdf, ledger, sha256,
                           is_raw ? READING_RAW : READING_WITHOUT_GLYPHS);
     }
-    if (problem == NULL && reading == READING_WITH_GLYPHS && glyphs_help(pdf)) {
+    if (problem == NULL && reading == READING_WITH_GLYPHS &&
+        glyphs_help(&pdf->text)) {
         capture_pdf_clear(pdf);
         problem = extract(pdf, ledger, sha256, reading);
     }
@@ -326,6 +332,42 @@ void capture_pdf_read_unsaved(struct capture_pdf *pdf, struct assay_bytes file)
     system_output_clear(&result);
 }
 
+enum assay_err capture_pdf_read_pages(struct capture_pdf *pdf,
+                                      struct assay_bytes file,
+                                      struct fmt_range pages,
+                                      struct assay_buffer *words)
+{
+    struct pages named;
+    const char *const argv[] = {
+        "pdftotext", "-raw", "-enc",     "UTF-8", "-bbox", "-cropbox", "-f",
+        named.first, "-l",   named.last, "-",     "-",     NULL};
+    struct system_output listing = {0};
+    struct system_output glyphs = {0};
+
+    (void)snprintf(named.first, sizeof(named.first), "%u",
+                   (unsigned)pages.begin);
+    (void)snprintf(named.last, sizeof(named.last), "%u",
+                   (unsigned)pages.end - 1);
+    enum assay_err err = system_sandbox_run(argv, file, TIME_MAX_S, &listing);
+
+    if (err == ASSAY_OK && glyphs_help(&listing.output)) {
+        err = list_glyphs(file, &named, &glyphs);
+    }
+    if (err == ASSAY_OK) {
+        err = fmt_pdf_paragraphs(
+            (struct fmt_pdf_listing){
+                .words = assay_buffer_bytes(&listing.output),
+                .glyphs = assay_buffer_bytes(&glyphs.output)},
+            &pdf->text, words);
+    }
+    pdf->folded =
+        (struct fmt_folded){.is_hyphenated = true, .is_lenient = true};
+    fmt_fold(&pdf->folded, assay_buffer_bytes(&pdf->text));
+    system_output_clear(&listing);
+    system_output_clear(&glyphs);
+    return err == ASSAY_OK ? assay_buffer_err(words) : err;
+}
+
 bool capture_pdf_may_have_picture(struct store_ledger *ledger,
                                   const uint8_t sha256[ASSAY_HASH_SIZE])
 {
@@ -357,18 +399,6 @@ uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos)
         page++;
     }
     return page <= ASSAY_POSITION_MAX ? page : 0;
-}
-
-bool capture_pdf_mixes_rows(const struct capture_pdf *pdf,
-                            const struct fmt_matches *matches)
-{
-    for (size_t i = 0; i < matches->count && i < FMT_MATCHES_MAX; i++) {
-        if (!fmt_pdf_rows_are_mixed(pdf->folded.original, &pdf->breaks,
-                                    matches->list[i].exact)) {
-            return false;
-        }
-    }
-    return matches->count > 0;
 }
 
 struct assay_bytes capture_pdf_find_raised(const struct capture_pdf *pdf,

@@ -47,16 +47,20 @@ const char *capture_pdf_read_raw(struct capture_pdf *pdf,
 /* Only the text of a file that is in no ledger; empty if it can't be read. */
 void capture_pdf_read_unsaved(struct capture_pdf *pdf, struct assay_bytes file);
 
+/* Reads some pages of such a file, as far as a viewer shows them. words gets
+ * each struct fmt_pdf_word, with its page counted from the first of these. */
+ASSAY_MUST_CHECK
+enum assay_err capture_pdf_read_pages(struct capture_pdf *pdf,
+                                      struct assay_bytes file,
+                                      struct fmt_range pages,
+                                      struct assay_buffer *words);
+
 /* False only if poppler has read the whole PDF, and has found no picture. */
 bool capture_pdf_may_have_picture(struct store_ledger *ledger,
                                   const uint8_t sha256[ASSAY_HASH_SIZE]);
 
 /* The page, from 1, that has a position of the text; 0 if it is not known. */
 uint32_t capture_pdf_page_at(const struct capture_pdf *pdf, size_t pos);
-
-/* Whether there are matches, and each joins a figure to another row's words. */
-bool capture_pdf_mixes_rows(const struct capture_pdf *pdf,
-                            const struct fmt_matches *matches);
 
 /* The words of the text that are a quote if no digit is raised or lowered, such
  * as "10⁶ cells" for "106 cells"; or none. */

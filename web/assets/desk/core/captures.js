@@ -474,7 +474,7 @@ export async function captureText({ call }, id) {
   const entry = await entryOf(call, id);
   const { body, picture } = entry;
   const [thread] = named(recordOf(entry), RELATION.postOf);
-  const { output, warning, marked: text } = await call("text", { id });
+  const { output, warning, marked: text, shown } = await call("text", { id });
   const marked = String(text ?? output ?? "").split("\n").slice(0, -1);
   return {
     id,
@@ -490,6 +490,7 @@ export async function captureText({ call }, id) {
     ...(isOriginal(entry) && !originalOf(entry) && !thread &&
       { isOriginal: true }),
     ...(text ? { unmarked: String(output).slice(0, -1) } : {}),
+    ...(shown !== text && { shown: String(shown).split("\n").slice(0, -1) }),
     ...(body.derived ? { derived: String(body.derived) } : {}),
     ...(bodyOf(recordOf(entry))?.origin?.servedBy && { isFetched: true }),
     ...(thread && { postOf: formatId("capture", thread) }),

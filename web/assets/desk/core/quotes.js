@@ -144,14 +144,17 @@ export async function place(member, capture, selection) {
   const page =
     pageAt(pageStarts(lines, saved.pages), span[0]) ?? selection?.page;
   const quote = { ...settle(text, span), ...(page && { page }) };
+  const root = rootOf(text);
+  const { flaw } = await member.call("judge", { id: capture, root, ...quote });
+  need(!flaw, `quote-${flaw}`, "The saved copy doesn't show these words so.");
   if (/^[^;]*pdf\b/i.test(type)) {
-    // No rule gives the text of a PDF.
-    return { capture, url, ...quote };
+    // No rule gives the text of a PDF, which may cover the words around them.
+    return { capture, url, exact: quote.exact, ...(page && { page }) };
   }
   const { unmarked = text } = saved;
   const rule = hasOnce(unmarked, joined(quote)) &&
       unmarked.includes(linesAt(text, span))
     ? { root: rootOf(unmarked) }
-    : { root: rootOf(text), rule: MARKUP_RULE };
+    : { root, rule: MARKUP_RULE };
   return { capture, url, ...quote, ...rule };
 }

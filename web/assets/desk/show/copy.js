@@ -102,13 +102,17 @@ export async function pictureOf(desk, { id, media_type: type }) {
  * @returns {Promise<Editor>}
  */
 async function editorFor(desk, saved, choices, changed) {
-  const { lines, media_type: type } = saved;
+  const { media_type: type, thread } = saved;
+  // A copy is plain text, so it gets the styles of its page as characters.
+  const isStyled = saved.shown && !thread?.posts[0];
+  const lines = isStyled ? saved.shown : saved.lines;
   if (lines.some(Boolean)) {
     if (!choices.known) {
       choices.known = await desk.blackedOutIn(saved.id, lines.join("\n"));
       choices.hidden = [...new Set([...choices.hidden, ...choices.known])];
     }
-    return new TextCopy(lines, choices, changed, saved.pages, saved.thread);
+    return new TextCopy(
+      lines, choices, changed, saved.pages, isStyled ? undefined : thread);
   }
   const facts = isRecording(type) && (await desk.mediaFacts(saved.id));
   if (facts && !facts.missing) {

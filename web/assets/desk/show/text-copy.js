@@ -40,8 +40,9 @@ export class TextCopy {
    */
   constructor(lines, choices, changed, pages = [], thread = undefined) {
     this.thread = thread;
-    // Only its posts would tell one message from a whole chat.
-    if (thread?.answer.is_chat && !thread.posts[0]) {
+    // Only its posts would tell one message from a whole chat, and a PDF may
+    // cover any part of its text.
+    if ((thread?.answer.is_chat && !thread.posts[0]) || pages.length > 0) {
       this.shares = ["quote", "nothing"];
     }
     this.text = lines.join("\n");

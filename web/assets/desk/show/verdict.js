@@ -86,7 +86,7 @@ export function placeQuote(place) {
   return [
     text && h("blockquote", { dir: "auto" }, tame(text)),
     place.state === "absent" && h("p", "error", t("error.quote-absent")),
-    place.is_across_rows && h("p", "error", t("source.across-rows")),
+    place.flaw && !shown && h("p", "error", t(`error.quote-${place.flaw}`)),
     shown && h("p", "error", t("source.differs"), " ", h("bdi", "", shown)),
   ];
 }

@@ -79,17 +79,15 @@ export function isQuoteOpen({ rules, claim }, record, place) {
 }
 
 /**
- * No rule gives the text of a PDF, so a room's warnings can't be proved.
+ * Only the saved file shows a quote's flaw, so the warnings can't be proved.
  * @param {(words: Line, ...states: string[]) => Line[]} open
  * @param {Line} words
- * @param {string[]} states Those that need no proof.
  * @param {Line[]} fold
  */
-const ofPdf = (open, words, states, fold) => [
-  { lines: open(words, ...states) },
-  { lines: open(words, "across-rows"), gap: "passage-unproved" },
-  { lines: [...open(words, "differs"), ...fold], gap: "passage-unproved" },
-];
+const withFlaw = (open, words, fold) => [
+  open(words, "across-rows", "covered", "formula", "hidden"),
+  [...open(words, "differs"), ...fold],
+].map((lines) => ({ lines, gap: "passage-unproved" }));
 
 /** @type {(page: Page, record: SignedRecord, index: number) => Item} */
 export function quoteAt(page, record, index) {
@@ -106,12 +104,12 @@ export function quoteAt(page, record, index) {
   const id = idOf(record);
   const quote = page.setting.quotesOf(id).find((each) => each.place === index);
   const isStruck = exact.includes("\u0336");
-  // Only the saved page shows the markup that rule 1 leaves out.
+  // Only the saved page shows the markup and styles that a rule leaves out.
   const fold = [FOLD, page.say("quote.context.marked"), () => true, FOLD_END];
-  const stated = open(signed(exact), "found", "cut", "struck", "differs");
-  const marked = place.textQuote?.rule === 3
-    ? []
-    : [{ lines: [...stated, ...fold], gap: "passage-unproved" }];
+  const stated = open(signed(exact), "found", "cut", "struck");
+  const flawed = withFlaw(open, signed(exact), fold);
+  const marked =
+    [{ lines: [...stated, ...fold], gap: "passage-unproved" }, ...flawed];
 
   if (quote?.context && quote.span) {
     const passage = passageOf(quote.context, quote.span);
@@ -128,7 +126,8 @@ export function quoteAt(page, record, index) {
   }
   const states = ["unchecked", "damaged", ...(quote ? ["absent"] : [])];
   if (/^\s*application\/pdf\b/i.test(captureOf(page, place).about?.mediaType)) {
-    return { options: ofPdf(open, signed(exact), states, fold), record: id };
+    const options = [{ lines: open(signed(exact), ...states) }, ...flawed];
+    return { options, record: id };
   }
   const spellings = spellingsOf(exact);
   /** @param {string} shown */

@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "sheet.h"
+
+#include "protocol/reading/ascii.h"
+#include "selector.h"
+#include "system/array.h"
+
+#define EFFECT_COUNT 8
+
+/* Deeper blocks are passed over. */
+#define BLOCKS_MAX 16
+
+/* Of the rules for one name, only so many are tried, the weightiest first. That
+ * bounds the time for an element. */
+#define TRIED_MAX 256
+
+/* A block with many selectors and declarations has a rule for each pair. So a
+ * longer list of selectors is cut, and so are the rules of all sheets. */
+#define SELECTORS_LEN_MAX 4096
+#define RULES_LEN_MAX ((size_t)32 << 20)
+
+/* A rule's weight is these bits, its specificity and its number. */
+#define IMPORTANT (UINT64_C(1) << 63)
+#define OWN_STYLE (UINT64_C(1) << 62)
+
+struct rule {
+    uint64_t name; /* The last of its selector's. */
+    uint64_t weight;
+    struct store_selector selector;
+    struct store_effects effects;
+};
+
+struct block {
+    struct assay_bytes selectors;
+    enum store_sheet_reach reach;
+};
+
+/* What the rules so far say of an element. */
+struct cascade {
+    struct store_effects effects;
+    uint64_t weights[EFFECT_COUNT];
+};
+
+/* The value "0" stands for that number in any unit, and "" for any value. */
+static const struct {
+    const char *property;
+    const char *value;
+    enum store_effect effect;
+} meanings[] = {
+    {"display", "none", STORE_EFFECT_GONE},
+    {"visibility", "hidden", STORE_EFFECT_INVISIBLE},
+    {"font-size", "0", STORE_EFFECT_SIZELESS},
+    {"font", "0", STORE_EFFECT_SIZELESS},
+    {"opacity", "0", STORE_EFFECT_TRANSPARENT},
+    {"animation", "", STORE_EFFECT_ANIMATED},
+    {"animation-name", "", STORE_EFFECT_ANIMATED},
+    {"transition", "", STORE_EFFECT_ANIMATED},
+    {"transition-property", "", STORE_EFFECT_ANIMATED},
+    {"text-decoration", "line-through", STORE_EFFECT_STRUCK},
+    {"text-decoration-line", "line-through", STORE_EFFECT_STRUCK},
+    {"vertical-align", "super", STORE_EFFECT_RAISED},
+    {"vertical-align", "sub", STORE_EFFECT_LOWERED},
+};
+
+static bool has_word(struct assay_bytes text, const char *word)
+{
+    return assay_ascii_find(text, 0, word) < text.len;
+}
+
+static bool has_value(struct assay_bytes value, const char *wanted)
+{
+    if (strcmp(wanted, "0") == 0) {
+        return assay_ascii_has(value, 0, "0") &&
+               assay_ascii_until(value, 0, "123456789") == value.len;
+    }
+    return wanted[0] == '\0' ||
+           (has_word(value, wanted) && !has_word(value, "var("));
+}
+
+/* A declaration as a rule without a selector. */
+static struct rule read_declaration(struct assay_bytes text)
+{
+    const size_t colon = assay_ascii_until(text, 0, ":");
+    const struct assay_bytes property =
+        assay_ascii_trim(assay_ascii_slice(text, 0, colon));
+    const struct assay_bytes value =
+        assay_ascii_trim(assay_ascii_slice(text, colon + 1, text.len));
+    struct rule rule = {};
+
+    for (size_t i = 0; i < sizeof(meanings) / sizeof(meanings[0]); i++) {
+        if (assay_ascii_is(property, meanings[i].property)) {
+            rule.weight = has_word(value, "important") ? IMPORTANT : 0;
+            rule.effects.decided |= meanings[i].effect;
+            rule.effects.present |=
+                has_value(value, meanings[i].value) ? meanings[i].effect : 0;
+        }
+    }
+    return rule;
+}
+
+static void add_rules(struct store_sheet *sheet, struct block block,
+                      struct rule rule)
+{
+    const uint64_t importance = rule.weight;
+
+    while (rule.effects.decided != 0 && block.reach != STORE_SHEET_NEVER &&
+           block.selectors.len > 0 && sheet->rules.len < RULES_LEN_MAX) {
+        rule.selector = store_selector_next(&block.selectors);
+        const bool is_sure =
+            block.reach == STORE_SHEET_ALWAYS && !rule.selector.has_condition;
+
+        if (rule.selector.name_count > 0 &&
+            (is_sure ||
+             (rule.effects.present & ~(unsigned)STORE_EFFECT_ANIMATED) == 0)) {
+            rule.name = rule.selector.names[rule.selector.name_count - 1];
+            rule.weight = importance |
+                          (uint64_t)rule.selector.specificity << 32 |
+                          sheet->rules.len / sizeof(rule);
+            SYSTEM_ARRAY_ADD(&sheet->rules, rule);
+        }
+    }
+}
+
+static struct block open_block(struct block outer, struct assay_bytes prelude)
+{
+    enum store_sheet_reach reach = STORE_SHEET_PERHAPS;
+
+    if (!assay_ascii_has(prelude, 0, "@")) {
+        reach = outer.selectors.len > 0 ? reach : STORE_SHEET_ALWAYS;
+        outer.selectors = prelude;
+        while (outer.selectors.len > SELECTORS_LEN_MAX ||
+               (outer.selectors.len > 0 && outer.selectors.len < prelude.len &&
+                prelude.data[outer.selectors.len] != ',')) {
+            outer.selectors.len--;
+        }
+    } else if (assay_ascii_has(prelude, 0, "@media")) {
+        reach = store_sheet_reach_of(
+            assay_ascii_slice(prelude, strlen("@media"), prelude.len));
+    } else if (assay_ascii_has(prelude, 0, "@layer")) {
+        reach = STORE_SHEET_ALWAYS;
+    }
+    outer.reach = reach > outer.reach ? reach : outer.reach;
+    return outer;
+}
+
+/* Where a statement ends. Comments become spaces, and so do the marks that
+ * older pages put around a sheet. */
+static size_t end_statement(struct assay_buffer *css, size_t pos)
+{
+    const struct assay_bytes text = assay_buffer_bytes(css);
+
+    for (; (pos = assay_ascii_until(text, pos, ";{}/\"'\\<-")) < text.len;
+         pos++) {
+        const char byte[] = {(char)text.data[pos], '\n', '\0'};
+        size_t blank_end = pos;
+
+        if (strchr(";{}", byte[0]) != nullptr) {
+            return pos;
+        }
+        if (byte[0] == '"' || byte[0] == '\'') {
+            do {
+                pos = assay_ascii_until(text, pos + 1, byte);
+            } while (pos < text.len && text.data[pos - 1] == '\\');
+        } else if (assay_ascii_has(text, pos, "/*")) {
+            blank_end = assay_ascii_find(text, pos + 2, "*/") + 2;
+        } else if (assay_ascii_has(text, pos, "<!--") ||
+                   assay_ascii_has(text, pos, "-->")) {
+            blank_end = pos + 3 + (byte[0] == '<');
+        }
+        if (blank_end > pos) {
+            memset(css->data + pos, ' ',
+                   assay_ascii_slice(text, pos, blank_end).len);
+        }
+        pos += byte[0] == '\\';
+    }
+    return text.len;
+}
+
+static int compare_rules(const void *a, const void *b)
+{
+    const struct rule *first = a;
+    const struct rule *second = b;
+
+    return first->name != second->name
+               ? system_array_order(first->name, second->name)
+               : system_array_order(second->weight, first->weight);
+}
+
+static void weigh(struct cascade *cascade, const struct rule *rule)
+{
+    for (unsigned i = 0; i < EFFECT_COUNT; i++) {
+        const unsigned effect = rule->effects.decided & 1U << i;
+
+        if (effect != 0 && rule->weight >= cascade->weights[i]) {
+            cascade->weights[i] = rule->weight;
+            cascade->effects.decided |= effect;
+            cascade->effects.present &= ~effect;
+            cascade->effects.present |= rule->effects.present & effect;
+        }
+    }
+}
+
+static void weigh_for_name(struct cascade *cascade,
+                           const struct store_sheet *sheet,
+                           const struct store_names *names, uint64_t name)
+{
+    const struct rule *rules = system_array_items(&sheet->rules);
+    const size_t count = sheet->rules.len / sizeof(*rules);
+    size_t first = 0;
+
+    for (size_t end = count; first < end;) {
+        const size_t middle = first + (end - first) / 2;
+
+        if (rules[middle].name < name) {
+            first = middle + 1;
+        } else {
+            end = middle;
+        }
+    }
+    for (size_t i = first;
+         i < count && i < first + TRIED_MAX && rules[i].name == name; i++) {
+        if (store_selector_means(&rules[i].selector, names)) {
+            weigh(cascade, &rules[i]);
+        }
+    }
+}
+
+enum store_sheet_reach store_sheet_reach_of(struct assay_bytes media)
+{
+    const bool is_for_screens =
+        has_word(media, "screen") || has_word(media, "all");
+
+    if (has_word(media, "(") || has_word(media, "not ")) {
+        return STORE_SHEET_PERHAPS;
+    }
+    return is_for_screens || assay_ascii_trim(media).len == 0
+               ? STORE_SHEET_ALWAYS
+               : STORE_SHEET_NEVER;
+}
+
+void store_sheet_add(struct store_sheet *sheet, struct assay_bytes css,
+                     enum store_sheet_reach reach)
+{
+    struct block blocks[BLOCKS_MAX + 1] = {{.reach = reach}};
+    size_t depth = 0;
+
+    sheet->is_sorted = false;
+    sheet->scratch.len = 0;
+    assay_buffer_add(&sheet->scratch, css);
+    css = assay_buffer_bytes(&sheet->scratch);
+    for (size_t pos = 0, end = 0; pos < css.len; pos = end + 1) {
+        end = end_statement(&sheet->scratch, pos);
+        const struct assay_bytes text =
+            assay_ascii_trim(assay_ascii_slice(css, pos, end));
+        const int stop = assay_ascii_at(css, end);
+
+        if (stop == '{' && depth < BLOCKS_MAX) {
+            blocks[depth + 1] = open_block(blocks[depth], text);
+        } else if (depth <= BLOCKS_MAX) {
+            add_rules(sheet, blocks[depth], read_declaration(text));
+        }
+        depth += stop == '{';
+        depth -= stop == '}' && depth > 0;
+    }
+    sheet->rules.has_failed |= sheet->scratch.has_failed;
+}
+
+struct store_effects store_sheet_apply(struct store_sheet *sheet,
+                                       const struct assay_html_token *tag)
+{
+    struct cascade cascade = {};
+    struct store_names names;
+
+    if (!sheet->is_sorted) {
+        (void)system_array_unique(&sheet->rules, sizeof(struct rule),
+                                  compare_rules);
+        sheet->is_sorted = true;
+    }
+    store_names_read(tag, &sheet->scratch, &names);
+    for (size_t i = 0; i < names.count; i++) {
+        weigh_for_name(&cascade, sheet, &names, names.list[i]);
+    }
+    if (assay_html_attribute(tag, "style", &sheet->scratch)) {
+        const struct assay_bytes style = assay_buffer_bytes(&sheet->scratch);
+
+        for (size_t pos = 0, end = 0; pos < style.len; pos = end + 1) {
+            end = end_statement(&sheet->scratch, pos);
+            struct rule rule =
+                read_declaration(assay_ascii_slice(style, pos, end));
+
+            rule.weight |= OWN_STYLE;
+            weigh(&cascade, &rule);
+        }
+    }
+    sheet->rules.has_failed |= sheet->scratch.has_failed;
+    return cascade.effects;
+}
+
+void store_sheet_clear(struct store_sheet *sheet)
+{
+    assay_buffer_clear(&sheet->rules);
+    assay_buffer_clear(&sheet->scratch);
+}

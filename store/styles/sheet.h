@@ -1,0 +1,59 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * sheet.h - the rules of a page's style sheets that strike out, raise or hide
+ * words. Not installed.
+ *
+ * Only a plain rule has such an effect: one for a tag, classes and an id, which
+ * holds on every screen. The cascade decides between rules, as in a browser. A
+ * rule with a condition, such as an ancestor or a width, can only take an
+ * effect away, since some reader may then see the words.
+ */
+#ifndef ASSAY_STORE_STYLES_SHEET_H
+#define ASSAY_STORE_STYLES_SHEET_H
+
+#include "protocol/reading/tokenizer.h"
+
+enum store_effect {
+    STORE_EFFECT_GONE = 1 << 0,
+    STORE_EFFECT_INVISIBLE = 1 << 1,
+    STORE_EFFECT_SIZELESS = 1 << 2,
+    STORE_EFFECT_TRANSPARENT = 1 << 3,
+    STORE_EFFECT_ANIMATED = 1 << 4,
+    STORE_EFFECT_STRUCK = 1 << 5,
+    STORE_EFFECT_RAISED = 1 << 6,
+    STORE_EFFECT_LOWERED = 1 << 7
+};
+
+/* From the surest to the least sure. */
+enum store_sheet_reach {
+    STORE_SHEET_ALWAYS,
+    STORE_SHEET_PERHAPS,
+    STORE_SHEET_NEVER
+};
+
+/* Begin with zeros. Without memory, rules fails. */
+struct store_sheet {
+    struct assay_buffer rules;
+    struct assay_buffer scratch;
+    bool is_sorted;
+};
+
+struct store_effects {
+    unsigned present;
+    unsigned decided; /* Those about which a rule says yes or no. */
+};
+
+/* Where the rules for a list of media hold. */
+enum store_sheet_reach store_sheet_reach_of(struct assay_bytes media);
+
+/* Adds the rules of some CSS. Any bytes will do. */
+void store_sheet_add(struct store_sheet *sheet, struct assay_bytes css,
+                     enum store_sheet_reach reach);
+
+/* What the rules and a start tag's own style do to its element. */
+struct store_effects store_sheet_apply(struct store_sheet *sheet,
+                                       const struct assay_html_token *tag);
+
+void store_sheet_clear(struct store_sheet *sheet);
+
+#endif

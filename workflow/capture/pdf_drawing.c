@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "pdf_drawing.h"
+
+#include "formats/pdf/ink.h"
+#include "protocol/reading/ascii.h"
+#include "system/array.h"
+#include "system/sandbox.h"
+
+#include <stdio.h>
+
+#define TIME_MAX_S 10
+
+/* Pixels for each point. Small letters must not run into each other. */
+#define SCALE 4
+
+/* In pixels. A larger part of a page is drawn smaller. */
+#define SIDE_MAX 4096
+
+/* In points, around the words. */
+#define MARGIN 12
+
+struct passage {
+    struct assay_bytes file;
+    const struct fmt_pdf_word *words; /* All of its pages. */
+    size_t word_count;
+    size_t first_page;
+    struct fmt_range quote;
+};
+
+static bool is_quoted(const struct passage *passage, size_t index, size_t page)
+{
+    const struct fmt_pdf_word *word = &passage->words[index];
+
+    return word->page == page && word->in_text.begin < passage->quote.end &&
+           word->in_text.end > passage->quote.begin;
+}
+
+/* Around the quoted words of a page. False if it has none. */
+static bool find_area(const struct passage *passage, size_t page,
+                      struct fmt_pdf_box *area)
+{
+    bool has_any = false;
+
+    for (size_t i = 0; i < passage->word_count; i++) {
+        const struct fmt_pdf_box box = passage->words[i].box;
+
+        if (is_quoted(passage, i, page)) {
+            *area = has_any ? fmt_pdf_box_around(*area, box) : box;
+            has_any = true;
+        }
+    }
+    return has_any;
+}
+
+static enum assay_err draw(const struct passage *passage, size_t page,
+                           struct fmt_pdf_box area,
+                           struct fmt_pdf_picture *picture,
+                           struct system_output *result)
+{
+    const float width = area.right - area.left + 2 * MARGIN;
+    const float height = area.bottom - area.top + 2 * MARGIN;
+    const float side = width > height ? width : height;
+    const int dpi =
+        side * SCALE > SIDE_MAX ? (int)(72 * SIDE_MAX / side) : 72 * SCALE;
+    char texts[6][sizeof("-2147483648")];
+    const char *const argv[] = {
+        "pdftoppm", "-gray", "-cropbox", "-r", texts[0], "-f", texts[1], "-l",
+        texts[1],   "-x",    texts[2],   "-y", texts[3], "-W", texts[4], "-H",
+        texts[5],   "-",     NULL};
+
+    picture->scale = (float)dpi / 72;
+    picture->left =
+        area.left > MARGIN ? (int)((area.left - MARGIN) * picture->scale) : 0;
+    picture->top =
+        area.top > MARGIN ? (int)((area.top - MARGIN) * picture->scale) : 0;
+    const int numbers[] = {dpi,
+                           (int)(passage->first_page + page - 1),
+                           picture->left,
+                           picture->top,
+                           (int)(width * picture->scale),
+                           (int)(height * picture->scale)};
+
+    for (size_t i = 0; i < sizeof(numbers) / sizeof(*numbers); i++) {
+        (void)snprintf(texts[i], sizeof(texts[i]), "%d", numbers[i]);
+    }
+    const enum assay_err err =
+        dpi > 0 ? system_sandbox_run(argv, passage->file, TIME_MAX_S, result)
+                : ASSAY_E_LIMIT;
+
+    picture->pgm = assay_buffer_bytes(&result->output);
+    return err;
+}
+
+static bool is_overwritten(const struct passage *passage, size_t index)
+{
+    for (size_t i = index + 1; i < passage->word_count; i++) {
+        if (fmt_pdf_is_overwritten(&passage->words[index],
+                                   &passage->words[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Without a font for them, poppler leaves out words that readers do see. */
+static bool lacks_font(const struct system_output *result)
+{
+    const struct assay_bytes errors = assay_buffer_bytes(&result->errors);
+
+    return assay_ascii_find(errors, 0, "couldn't find a font") < errors.len ||
+           assay_ascii_find(errors, 0, "couldn't create a font") < errors.len;
+}
+
+static enum assay_err look_at_page(const struct passage *passage, size_t page,
+                                   bool *stands)
+{
+    struct fmt_pdf_picture picture = {};
+    struct system_output result = {};
+    struct fmt_pdf_box area = {};
+
+    if (!find_area(passage, page, &area)) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = draw(passage, page, area, &picture, &result);
+
+    for (size_t i = 0; err == ASSAY_OK && *stands && i < passage->word_count;
+         i++) {
+        if (is_quoted(passage, i, page)) {
+            const enum fmt_pdf_ink ink =
+                fmt_pdf_ink_of(&picture, &passage->words[i]);
+
+            *stands = !is_overwritten(passage, i) &&
+                      (ink == FMT_PDF_STANDS ||
+                       (ink == FMT_PDF_BLANK && lacks_font(&result)));
+        }
+    }
+    system_output_clear(&result);
+    return err;
+}
+
+enum assay_err capture_pdf_shows(const struct capture_pdf *pdf,
+                                 struct assay_bytes file, struct fmt_range part,
+                                 bool *shows_out)
+{
+    const struct fmt_range pages = {capture_pdf_page_at(pdf, part.begin),
+                                    capture_pdf_page_at(pdf, part.end - 1) + 1};
+    const struct assay_place quote = {
+        .exact = assay_ascii_slice(pdf->folded.original, part.begin, part.end)};
+    struct fmt_matches matches = {};
+    struct assay_buffer words = {};
+    struct capture_pdf shown = {};
+
+    *shows_out = pages.begin == 0 || pages.end == 1;
+    enum assay_err err =
+        *shows_out ? ASSAY_OK
+                   : capture_pdf_read_pages(&shown, file, pages, &words);
+
+    if (err == ASSAY_OK) {
+        err = fmt_matches_find(&shown.folded, &quote, &matches);
+    }
+    for (size_t i = 0; err == ASSAY_OK && !*shows_out && i < matches.count &&
+                       i < FMT_MATCHES_MAX;
+         i++) {
+        const struct passage passage = {file, system_array_items(&words),
+                                        words.len / sizeof(struct fmt_pdf_word),
+                                        pages.begin, matches.list[i].exact};
+
+        *shows_out = true;
+        for (size_t page = 1;
+             err == ASSAY_OK && *shows_out && page <= pages.end - pages.begin;
+             page++) {
+            err = look_at_page(&passage, page, shows_out);
+        }
+    }
+    capture_pdf_clear(&shown);
+    assay_buffer_clear(&words);
+    return err;
+}
