@@ -20,8 +20,15 @@
 #define STROKE_MIN 1.2F
 #define BLANK_MIN 1.6F
 
-/* A line is thinner than this. */
-#define THICKNESS_MAX 0.15F
+/* A stroke is thinner than this. */
+#define THICKNESS_MAX 0.12F
+
+/* How far a stroke must go beyond a word that has a line of its own. */
+#define OVERHANG 0.15F
+
+/* Two pixels beside a stroke, so much of a row is paper, in percent. Letters
+ * that run into each other have no such straight edge, nor has a photo. */
+#define PAPER_MIN 30
 
 /* A word's box in a picture, turned so that the word runs along x. */
 struct box {
@@ -33,6 +40,13 @@ struct box {
     long height;
     bool is_sideways;
     int paper; /* The grey that most of it has. */
+};
+
+/* Pixels in a row of a box that all have ink. */
+struct stroke {
+    long begin;
+    long end;
+    long y;
 };
 
 /* What is outside of the page has no edges. */
@@ -96,7 +110,6 @@ static struct box box_of(const struct fmt_pdf_picture *picture,
     for (size_t i = 0; i < size.len && i < 6 && size.data[i] != ' '; i++) {
         box.picture_width = box.picture_width * 10 + (size.data[i] - '0');
     }
-    box.paper = find_paper(&box);
     return box;
 }
 
@@ -121,49 +134,66 @@ static bool has_blank(const struct box *box, long length_min)
     return box->length - begin >= length_min;
 }
 
-/* Whether a row has paper here and there, unlike the inside of a photo. */
-static bool has_paper(const struct box *box, long begin, long end, long y)
+static bool has_paper(const struct box *box, struct stroke stroke, long y)
 {
     long count = 0;
 
-    for (long x = begin; x < end; x++) {
+    for (long x = stroke.begin; x < stroke.end; x++) {
         count += !has_ink(box, x, y);
     }
-    return count * 10 > end - begin;
+    return count * 100 >= PAPER_MIN * (stroke.end - stroke.begin);
 }
 
-/* Looks for a stroke in a row, from a margin before the box to one after it. */
-static bool has_stroke_in(const struct box *box, long y, long length_min,
-                          long margin)
+/* How often a stroke is alone, as it is between two letters. */
+static size_t count_gaps(const struct box *box, struct stroke stroke)
 {
-    const long thickness = heights(box, THICKNESS_MAX);
-    long begin = -margin;
+    const long reach = heights(box, THICKNESS_MAX);
+    bool was_alone = false;
+    size_t count = 0;
 
-    for (long x = begin; x < box->length + margin; x++) {
-        if (!has_ink(box, x, y)) {
-            begin = x + 1;
-        } else if (x + 1 - begin == length_min &&
-                   (has_paper(box, begin, x, y - thickness) ||
-                    has_paper(box, begin, x, y + thickness))) {
-            return true;
+    for (long x = stroke.begin; x < stroke.end; x++) {
+        bool is_alone = true;
+
+        for (long y = heights(box, LETTERS_TOP);
+             is_alone && y < heights(box, LETTERS_BOTTOM); y++) {
+            is_alone = labs(y - stroke.y) <= reach || !has_ink(box, x, y);
         }
+        count += is_alone && !was_alone;
+        was_alone = is_alone;
     }
-    return false;
+    return count;
 }
 
-/* A line that joins letters ends with its word, so a stroke must go beyond. */
+/* It goes through all of the word, or through several of its letters. */
+static bool strikes(const struct box *box, const struct fmt_pdf_word *word,
+                    struct stroke stroke)
+{
+    const long length = stroke.end - stroke.begin;
+    const long whole =
+        box->length - 1 + (word->is_joined ? heights(box, OVERHANG) : 0);
+    const bool may_be_part = !word->is_joined && !word->has_dash &&
+                             length >= heights(box, STROKE_MIN);
+
+    return (length >= whole || (may_be_part && count_gaps(box, stroke) > 1)) &&
+           (has_paper(box, stroke, stroke.y - 2) ||
+            has_paper(box, stroke, stroke.y + 2));
+}
+
 static bool has_stroke(const struct box *box, const struct fmt_pdf_word *word)
 {
-    const long margin = word->is_joined ? heights(box, THICKNESS_MAX) : 0;
-    const long whole = box->length + margin - 1;
-    const long part = heights(box, STROKE_MIN);
-    const long length_min =
-        word->is_joined || word->has_dash || whole < part ? whole : part;
+    const long margin = word->is_joined ? heights(box, OVERHANG) : 0;
+    const long end = box->length + margin;
 
     for (long y = heights(box, MIDDLE_TOP); y <= heights(box, MIDDLE_BOTTOM);
          y++) {
-        if (has_stroke_in(box, y, length_min, margin)) {
-            return true;
+        for (long begin = -margin, x = begin; x <= end; x++) {
+            if (x < end && has_ink(box, x, y)) {
+                continue;
+            }
+            if (x > begin && strikes(box, word, (struct stroke){begin, x, y})) {
+                return true;
+            }
+            begin = x + 1;
         }
     }
     return false;
@@ -172,7 +202,7 @@ static bool has_stroke(const struct box *box, const struct fmt_pdf_word *word)
 enum fmt_pdf_ink fmt_pdf_ink_of(const struct fmt_pdf_picture *picture,
                                 const struct fmt_pdf_word *word)
 {
-    const struct box box = box_of(picture, word);
+    struct box box = box_of(picture, word);
     const long whole = box.length * 9 / 10;
     const long part = heights(&box, BLANK_MIN);
 
@@ -185,6 +215,7 @@ enum fmt_pdf_ink fmt_pdf_ink_of(const struct fmt_pdf_picture *picture,
                             : part)) {
         return FMT_PDF_BLANK;
     }
+    box.paper = find_paper(&box);
     return has_stroke(&box, word) ? FMT_PDF_STRUCK : FMT_PDF_STANDS;
 }
 
@@ -194,7 +225,8 @@ static float overlap(float begin, float end, const float other[2])
            (begin > other[0] ? begin : other[0]);
 }
 
-/* A watermark is much larger, and some programs draw a word twice for bold. */
+/* A watermark is much larger. Some programs draw a word twice, perhaps in
+ * pieces, to make it bold. */
 bool fmt_pdf_is_overwritten(const struct fmt_pdf_word *word,
                             const struct fmt_pdf_word *later)
 {
@@ -202,7 +234,9 @@ bool fmt_pdf_is_overwritten(const struct fmt_pdf_word *word,
     const struct fmt_pdf_box over = later->box;
     const float height = own.bottom - own.top;
 
-    return later->page == word->page && later->hash != word->hash &&
+    return later->page == word->page &&
+           (later->letters & ~word->letters) != 0 &&
+           (word->letters & ~later->letters) != 0 &&
            over.bottom - over.top < 1.5F * height &&
            overlap(own.top, own.bottom, (float[]){over.top, over.bottom}) >
                0.7F * height &&

@@ -459,16 +459,19 @@ static struct fmt_pdf_word describe(const struct page *page,
                                     const struct word *word)
 {
     struct fmt_pdf_word described = {.box = word->box};
+    bool has_bars = true;
 
     for (size_t i = word->begin; i < word->end; i++) {
         const uint32_t c = chars_of(page)[i];
 
-        described.hash = described.hash * 31 + c;
+        described.letters |= UINT64_C(1) << c % 61;
+        has_bars &= assay_text_is_in(c, U"4fit\u4e00") || uc_is_punct(c);
         described.has_dash |= uc_is_property_dash(c) || c == '_' ||
                               uc_is_general_category(c, UC_SYMBOL);
         described.is_joined |=
             (c >= 0x600 && c < 0x1000) || (c >= 0xfb50 && c < 0xff00);
     }
+    described.is_joined |= has_bars;
     return described;
 }
 

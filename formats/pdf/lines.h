@@ -25,9 +25,11 @@ struct fmt_pdf_word {
      * the whole line. */
     struct fmt_range in_line;
     struct fmt_range in_text; /* Of paragraphs.h; empty if that omits it. */
-    uint32_t hash;            /* Of its characters. */
-    bool has_dash;  /* Or another sign that may be drawn as a long line. */
-    bool is_joined; /* Its script joins letters by a line. */
+    uint64_t letters;         /* A bit for each character, by its code. */
+    bool has_dash; /* Or another sign that may be drawn as a long line. */
+    /* A line may run through all of it: its script joins letters, or each of
+     * them has a bar, as in "44". */
+    bool is_joined;
     bool is_sideways;
 };
 

@@ -16,8 +16,12 @@
 /* In pixels. A larger part of a page is drawn smaller. */
 #define SIDE_MAX 4096
 
-/* In points, around the words. */
+/* In points: around the words, and the side of the largest page of a PDF. */
 #define MARGIN 12
+#define PAGE_MAX 14400
+
+/* Boxes that cover their area so often lie on top of each other. */
+#define OVERLAP_MAX 8
 
 struct passage {
     struct assay_bytes file;
@@ -35,21 +39,33 @@ static bool is_quoted(const struct passage *passage, size_t index, size_t page)
            word->in_text.end > passage->quote.begin;
 }
 
-/* Around the quoted words of a page. False if it has none. */
-static bool find_area(const struct passage *passage, size_t page,
-                      struct fmt_pdf_box *area)
+static float area_of(struct fmt_pdf_box box)
 {
-    bool has_any = false;
+    return (box.right - box.left + 1) * (box.bottom - box.top + 1);
+}
+
+/* Around the quoted words of a page. ASSAY_E_NOT_FOUND if it has none,
+ * ASSAY_E_LIMIT if it would take too long to look at them. */
+static enum assay_err find_area(const struct passage *passage, size_t page,
+                                struct fmt_pdf_box *area)
+{
+    size_t count = 0;
+    float covered = 0;
 
     for (size_t i = 0; i < passage->word_count; i++) {
         const struct fmt_pdf_box box = passage->words[i].box;
 
         if (is_quoted(passage, i, page)) {
-            *area = has_any ? fmt_pdf_box_around(*area, box) : box;
-            has_any = true;
+            *area = count++ > 0 ? fmt_pdf_box_around(*area, box) : box;
+            covered += area_of(box);
         }
     }
-    return has_any;
+    if (covered > OVERLAP_MAX * area_of(*area) || area->left < -PAGE_MAX ||
+        area->top < -PAGE_MAX || area->right > PAGE_MAX ||
+        area->bottom > PAGE_MAX) {
+        return ASSAY_E_LIMIT;
+    }
+    return count > 0 ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
 static enum assay_err draw(const struct passage *passage, size_t page,
@@ -84,8 +100,7 @@ static enum assay_err draw(const struct passage *passage, size_t page,
         (void)snprintf(texts[i], sizeof(texts[i]), "%d", numbers[i]);
     }
     const enum assay_err err =
-        dpi > 0 ? system_sandbox_run(argv, passage->file, TIME_MAX_S, result)
-                : ASSAY_E_LIMIT;
+        system_sandbox_run(argv, passage->file, TIME_MAX_S, result);
 
     picture->pgm = assay_buffer_bytes(&result->output);
     return err;
@@ -117,12 +132,12 @@ static enum assay_err look_at_page(const struct passage *passage, size_t page,
     struct fmt_pdf_picture picture = {};
     struct system_output result = {};
     struct fmt_pdf_box area = {};
+    enum assay_err err = find_area(passage, page, &area);
 
-    if (!find_area(passage, page, &area)) {
-        return ASSAY_OK;
+    if (err != ASSAY_OK) {
+        return assay_allow_not_found(err);
     }
-    const enum assay_err err = draw(passage, page, area, &picture, &result);
-
+    err = draw(passage, page, area, &picture, &result);
     for (size_t i = 0; err == ASSAY_OK && *stands && i < passage->word_count;
          i++) {
         if (is_quoted(passage, i, page)) {
