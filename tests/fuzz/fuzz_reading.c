@@ -2,7 +2,8 @@
 /*
  * fuzz_reading.c - the HTML tokenizer, MHTML, mail, subtitles and character
  * sets. The input is a line with a media type, then the capture. Its text must
- * be fit for a record, read as itself, and be found when it is quoted.
+ * be fit for a record, read as itself, and be found when it is quoted. Its
+ * styles must only add marks.
  */
 #include "formats/quote/difference.h"
 #include "formats/quote/matches.h"
@@ -10,6 +11,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "protocol/text.h"
+#include "store/styles/styled.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
@@ -28,6 +30,22 @@ static void quote(struct assay_bytes text, struct assay_bytes source)
     fmt_folded_clear(&folded);
 }
 
+static void style(struct assay_bytes media_type, struct assay_bytes bytes,
+                  const struct assay_buffer *text)
+{
+    struct assay_buffer runs = {};
+    struct assay_lines lines = {.runs = &runs};
+    struct store_styles styles = {};
+
+    ASSAY_CHECK(store_styles_read(media_type, bytes, &lines, &styles) ==
+                ASSAY_OK);
+    ASSAY_CHECK(assay_bytes_equal(assay_buffer_bytes(&lines.text),
+                                  assay_buffer_bytes(text)));
+    assay_buffer_clear(&styles.formulas);
+    assay_buffer_clear(&lines.text);
+    assay_buffer_clear(&runs);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct assay_bytes bytes = {data, size};
@@ -44,6 +62,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     ASSAY_CHECK(err == ASSAY_OK && assay_text_check(text, NULL) == ASSAY_OK);
     ASSAY_CHECK(assay_bytes_equal(text, assay_buffer_bytes(&again)) ||
                 assay_ascii_has(text, 0, "\xef\xbb\xbf"));
+    style(media_type, bytes, &made);
     if (size < 100) {
         quote(text, bytes);
     }

@@ -50,7 +50,7 @@ assay_needs(libxlsxwriter-dev release_manual)
 assay_test_beside_release(NAME release_new_records
   COMMAND "${ASSAY_PYTHON3}" new_records.py $<TARGET_FILE:make_added>
     "${PROJECT_SOURCE_DIR}/tests/vectors/bodies/added_keys.json")
-foreach(name exchange joining upgraded_mirrors)
+foreach(name exchange joining quotes upgraded_mirrors)
   assay_test_beside_release(NAME release_${name} TIMEOUT 600
     COMMAND "${ASSAY_PYTHON3}" ${name}.py)
 endforeach()

@@ -12,6 +12,8 @@ import { newDesk, servePage } from "../desk/support.js";
 
 const page = await servePage(`<p><s>The fine is 900 euros.</s><p>The fine is 60 euros.
   <p>It held 10<sup>6</sup> germs. The beach is closed.`);
+const styled = await servePage(`<style>b{text-decoration:line-through}i{display:none}</style>
+  <p><b>It is free.</b><p>It runs. <i>It sank.</i>`);
 const consent = await servePage("<p>We use cookies.<form><button>Accept</button></form>");
 const struck = (text) => text.replace(/\S/g, "$&\u0336");
 allowFetching("http://127.0.0.1:");
@@ -40,13 +42,24 @@ await check("the verifier gives an old quote's context with its strokes", async 
   assert.equal(contextOf("Pay soon."), "Pay soon.");
 });
 
-await check("the app is told of a quote from two rows of a PDF", async () => {
-  const program = 'from pages import *; print(pdf_of(rows()), end="")';
+await check("the app refuses a quote that a PDF doesn't show so", async () => {
+  const program = 'from pages import *; print(pdf_of([*rows(), "72 682.5 45 0.6 re f"]), end="")';
   const pdf = execFileSync("python3", ["-B", "-c", program], { cwd: new URL(".", import.meta.url) });
   const [capture] = await ann.captureFile(new Blob([pdf], { type: "application/pdf" }));
-  const place = await ann.place(capture, { exact: "37,500.00 ROTH, IDA" });
-  const chain = await ann.chain(await ann.claim({ text: "Paid.", places: [place] }));
-  assert.equal(chain.claim.places[0].is_across_rows, true);
+  await assert.rejects(ann.place(capture, { exact: "37,500.00 ROTH, IDA" }), { code: "quote-across-rows" });
+  await assert.rejects(ann.place(capture, { exact: "BERG, TOM" }), { code: "quote-covered" });
+  const { exact, prefix, page: number } = await ann.place(capture, { exact: "ROTH, IDA" });
+  assert.deepEqual([exact, prefix, number], ["ROTH, IDA", undefined, 1]);
+});
+
+await check("the app refuses what a page's styles change, also in a copy", async () => {
+  const capture = await ann.captureUrl(styled.url);
+  assert.deepEqual((await ann.captureText(capture)).shown, [struck("It is free."), "It runs."]);
+  await assert.rejects(ann.place(capture, { exact: "It is free." }), { code: "quote-differs" });
+  await assert.rejects(ann.place(capture, { exact: "It sank." }), { code: "quote-hidden" });
+  const copy = await ann.signCopy(capture, new Blob(["It sank."], { type: "text/plain" }), {});
+  await assert.rejects(ann.place(copy, { exact: "It sank." }), { code: "quote-hidden" });
+  assert.equal((await ann.place(capture, { exact: "It runs." })).exact, "It runs.");
 });
 
 await check("the app points out a struck-out phone number or mail address", async () => {

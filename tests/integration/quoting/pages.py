@@ -39,15 +39,22 @@ def save(desk, body=LAW, url="https://laws.example/parking"):
                     "--url", url)
 
 
-def pdf_of(*pages):
-    """Each piece of a page is (x, y, words) and perhaps a size, in the order of drawing."""
+def drawn(piece):
+    if isinstance(piece, str):
+        return piece + "\n"
+    x, y, words, *size = piece
+    return f"BT /F {size[0] if size else 9} Tf {x} {y} Td ({words}) Tj ET\n"
+
+
+def pdf_of(*pages, entries=""):
+    """Each piece of a page is (x, y, words) and perhaps a size, or a PDF's own operators, in the
+    order of drawing."""
     kids = " ".join(f"{3 + 2 * i} 0 R" for i in range(len(pages)))
     objects = ["<</Type/Catalog/Pages 2 0 R>>", f"<</Type/Pages/Kids[{kids}]/Count {len(pages)}>>"]
     for pieces in pages:
-        drawing = "".join(f"BT /F {size[0] if size else 9} Tf {x} {y} Td ({words}) Tj ET\n"
-                          for x, y, words, *size in pieces)
+        drawing = "".join(map(drawn, pieces))
         objects += [f"<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents {len(objects) + 2} 0 R"
-                    "/Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>",
+                    f"{entries}/Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>",
                     f"<</Length {len(drawing)}>>stream\n{drawing}endstream"]
     count = len(objects) + 1
     text, table = "%PDF-1.4\n", f"xref\n0 {count}\n0000000000 65535 f \n"
@@ -57,8 +64,8 @@ def pdf_of(*pages):
     return text + f"{table}trailer\n<</Size {count}/Root 1 0 R>>\nstartxref\n{len(text)}\n%%EOF\n"
 
 
-def save_pdf(desk, pieces, name="pay"):
-    return desk.run("capture", desk.write(f"{name}.pdf", pdf_of(pieces)),
+def save_pdf(desk, pieces, name="pay", entries=""):
+    return desk.run("capture", desk.write(f"{name}.pdf", pdf_of(pieces, entries=entries)),
                     "--url", f"https://city.example/{name}.pdf")
 
 

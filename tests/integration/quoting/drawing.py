@@ -1,0 +1,73 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A PDF is quoted by what it draws."""
+
+from pages import cite, flat, page_of, pdf_of, place_of, refuses, save_pdf
+
+from driver import check, files_with, main, new_desk, same
+
+FINE = "The fine is 900 euros."
+OLD, NEW = (60, 700, FINE, 12), (60, 680, "The fee is 44 euros.", 12)
+STROKE = "60 703.5 118 0.8 re f"
+COVERED = "strikes out, covers or hides"
+
+
+def words_that_do_not_stand_are_refused(folder, _):
+    desk = new_desk(folder)
+    annotation = ("/Annots[<</Type/Annot/Subtype/StrikeOut/Rect[60 697 180 710]/C[1 0 0]"
+                  "/QuadPoints[60 710 180 710 60 697 180 697]>>]")
+    for pieces, entries in [
+            ([OLD, STROKE], ""), ([OLD, "1 0 0 rg 118.5 703.5 20.5 0.5 re f 0 g"], ""), ([OLD], annotation),
+            ([OLD, "1 g 55 695 400 20 re f 0 g"], ""), ([OLD, "117 696 23 15 re f"], ""),
+            ([OLD, "1 g 117 696 23 15 re f 0 g", (119, 700, "150", 12)], ""),
+            (["1 g", OLD, "0 g"], ""), (["q 3 Tr", OLD, "Q"], ""),
+            (["q 0 0 100 792 re W n", OLD, "Q"], ""), ([OLD], "/CropBox[20 20 612 693]"),
+            ([OLD, STROKE], "/Rotate 90"), ([OLD, STROKE], "/CropBox[30 40 500 750]")]:
+        copy = save_pdf(desk, [*pieces, NEW], entries=entries)
+        check(COVERED in flat(refuses(desk, copy, FINE)), [pieces, entries, desk.said])
+        desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", NEW[2])
+
+
+def underlines_rules_and_colours_pass(folder, _):
+    desk = new_desk(folder)
+    for pieces, entries in [
+            ([OLD, "60 698.5 120 0.8 re f"], ""), ([OLD, "55 696.5 400 14 re S 116 690 0.5 30 re f"], ""),
+            (["55 695 400 20 re f 1 g", OLD], ""), (["1 1 0 rg 55 695 400 20 re f 0.5 g", OLD], ""),
+            (["0.9 g", (40, 680, "DRAFT", 60), "0 g", OLD], ""), ([OLD, (60.3, *OLD[1:])], ""),
+            ([OLD], "/Rotate 90"), ([OLD], "/CropBox[30 40 500 750]")]:
+        copy = save_pdf(desk, pieces, entries=entries)
+        desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", "900")
+
+
+def the_page_on_which_the_words_stand_is_signed(folder, _):
+    desk = new_desk(folder)
+    copy = desk.run("capture", desk.write("law.pdf", pdf_of([OLD, STROKE], [NEW], [OLD])))
+    same(place_of(desk, cite(desk, copy, FINE))["page"], 3)
+
+
+def covered_words_reach_no_context(folder, start):
+    desk = new_desk(folder)
+    copy = save_pdf(desk, [(60, 700, "Nora Quill saw no rats. Tom Vane saw no rats. It was May.", 12),
+                           "58 696 58 15 re f"])
+    claim = desk.add_claim("The kitchen has rats.")
+    for words in (["--quote", "saw no rats. Tom Vane"], ["--quote", "no rats.", "--suffix", " Tom"],
+                  ["--quote", "was May"]):
+        desk.run("source", "add", claim, "--stance", "refutes", "--capture", copy, *words)
+    desk.add_verdict(claim, "false", "See there.", "--cite-all", "--publish")
+    check("Quill" not in str(desk.json("chain", claim)), "The signed context has the name.")
+    claim = desk.run("blackout", claim, "--words", "Tom Vane", "--yes").split()[0]
+    same(desk.run("capture", "--text", place_of(desk, claim)["capture"]).strip().split("\n"),
+         ["saw no rats. █████", "[…]", "was May"])
+    same(page_of(start(desk, "--http", "127.0.0.1:0"), claim).count("The quote is in the saved"), 3)
+    same(files_with(desk.folder, "Quill"), [])
+
+
+def an_unchecked_quote_of_a_private_file_gets_no_tick(folder, _):
+    desk = new_desk(folder).keep_files()
+    claim = desk.run("claim", "add", "--text", "So.", "--capture", save_pdf(desk, [OLD]),
+                     "--quote", "The fine is 5 euros.", "--in-source")
+    check("✓ quote" not in desk.run("chain", claim, "--full", code=(0, 1)), "It has the tick.")
+
+
+main([words_that_do_not_stand_are_refused, underlines_rules_and_colours_pass,
+      the_page_on_which_the_words_stand_is_signed, covered_words_reach_no_context,
+      an_unchecked_quote_of_a_private_file_gets_no_tick])

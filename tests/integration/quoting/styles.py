@@ -1,0 +1,154 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A page's own styles and its formulas decide what can be quoted."""
+
+import quopri
+
+from pages import cite, flat, page_of, place_of, refuses, save, struck
+
+from driver import check, files_with, main, new_desk, same
+
+STYLES = ("<style>.old{text-decoration:line-through}.up{vertical-align:super}"
+          ".off{display:none}</style>")
+RULES = (f"{STYLES}<p><span class=old>The fine is 900 euros.</span> It is 60 euros."
+         "<p>The limit is 10<span class=up>6</span> germs.<p>It has CO<span class=up>2</span> in it."
+         "<p>The ferry runs. <span class=off>Nora Quill says that it sank.</span>"
+         "<p class=off>Tickets are free.<p>Tickets are free.<p>Ask Tom Vane.")
+
+
+def text_of(desk, body):
+    return desk.run("capture", "--text", save(desk, body)).strip()
+
+
+def plain_rules_count_as_in_a_browser(folder, _):
+    desk = new_desk(folder)
+    hidden = [
+        ".x{display:none}", "i{visibility:hidden}", "#n{opacity:0}", "I.x.y{font-size:0px}",
+        "b,.x{DISPLAY: NONE}", "<!-- /* } */ .x{display:none} -->", "@media screen{.x{display:none}}",
+        "@layer a{.x{display:none}}", ".x{display:none}i{display:inline}",
+        ".x{display:none!important}#n{display:inline}", ".x{display:none}.x::after{display:block}",
+        ".x{display:none}nav i{display:inline}", ".x{display:none}@media print{.x{display:inline}}",
+        '@import "a";b{content:"}"}.x{background:url(data:a;b);display:none}', r".md\:z{display:none}"]
+    shown = [
+        ".X{display:none}", ".x.z{display:none}", "b.x{display:none}", "nav .x{display:none}",
+        ".x:hover{display:none}", ".x[open]{display:none}", ".x:before{display:none}",
+        "b:not(.a, .x, .b){display:none}", "@media print{.x{display:none}}",
+        "@media (max-width:9px){.x{display:none}}", ".x{display:none}.y{display:inline}",
+        r".x{display:none}@media (min-width:9px){.md\:z{display:inline}}",
+        r".x{display:none}.md\:z{@media (width>9px){display:inline}}",
+        ".x{display:none}p:hover .x{display:inline}", ".x{opacity:0;transition:1s}",
+        ".x{opacity:0.5;font-size:0.8em}", "body{display:none}", "@keyframes a{i{opacity:0}}",
+        "p{visibility:hidden;font-size:0}.x,u{visibility:visible;font:9px a}"]
+    for rules in hidden + shown:
+        text = text_of(desk, f"<p><u>a</u> <i id=n class='x y md:z'>b</i></p><style>{rules}</style>")
+        same([rules, text], [rules, "a" if rules in hidden else "a b"])
+    for body, text in [
+            ("a <b style='visibility: hidden'>b</b>", "a"),
+            ("<style>b{display:none}</style>a <b style='display:inline'>b</b>", "a b"),
+            ("<style media=print>b{display:none}</style>a <b>b</b>", "a b"),
+            ("<template><style>b{display:none}</style></template>a <b>b</b>", "a b"),
+            ("<style>p{vertical-align:super}b{vertical-align:sub}</style><p>1<b>2</b>", "1₂"),
+            ("<style>p{text-decoration:red line-through}</style><p>a <b>b</b>", struck("a b"))]:
+        same([body, text_of(desk, body)], [body, text])
+
+
+def a_browsers_copy_has_its_sheets_in_other_parts(folder, _):
+    desk = new_desk(folder)
+    parts = [("text/html", "https://laws.example/", '<link rel="stylesheet" href="cid:a"><p>a <b>b</b> <i>c</i>'),
+             ("text/css", "cid:a", "b { display: none; }"),
+             ("text/css", "cid:of-a-frame", "i { display: none; }")]
+    file = 'MIME-Version: 1.0\r\nContent-Type: multipart/related; boundary="B"\r\n\r\n' + "".join(
+        f"--B\r\nContent-Type: {kind}\r\nContent-Transfer-Encoding: quoted-printable\r\n"
+        f"Content-Location: {url}\r\n\r\n{quopri.encodestring(text.encode()).decode()}\r\n"
+        for kind, url, text in parts) + "--B--\r\n"
+    copy = desk.run("capture", desk.write("page.mhtml", file))
+    same(desk.run("capture", "--text", copy).strip(), "a c")
+
+
+def a_whole_page_is_quoted_only_where_its_words_stand(folder, start):
+    desk = new_desk(folder)
+    copy = save(desk, RULES)
+    for words, told in [("The fine is 900 euros.", struck("The fine is 900 euros.")),
+                        ("limit is 106 germs", "The page has: limit is [10⁶] germs"),
+                        ("limit is 10⁶ germs", "shows these words differently"),
+                        ("says that it sank", "hides these words")]:
+        check(told in flat(refuses(desk, copy, words)), desk.said)
+    node = start(desk, "--http", "127.0.0.1:0")
+    for words in ["It is 60 euros.", "CO2 in it", "The ferry runs.", "Tickets are free."]:
+        claim = cite(desk, copy, words)
+        place, page = place_of(desk, claim), page_of(node, claim)
+        same([place["text_quote"], place["state"], place["flaw"]], [words, "found", None])
+        check("Quill" not in page and "is 900" not in page and "106" not in page, page)
+
+
+def a_copy_keeps_what_the_styles_say(folder, _):
+    desk = new_desk(folder).keep_files()
+    copy = save(desk, RULES)
+    for words, signed in [("The fine is 900 euros.", struck("The fine is 900 euros.")),
+                          ("10⁶ germs", "10⁶ germs")]:
+        place = place_of(desk, cite(desk, copy, words))
+        same([place["text_quote"], place["flaw"]], [signed, None])
+    check("hides these words" in flat(refuses(desk, copy, "says that it sank")), desk.said)
+
+
+def a_post_is_judged_by_its_page(folder, _):
+    desk = new_desk(folder)
+    copy = save(desk, STYLES + '<table class=fatitem></table><table class=comment-tree><tr class="athing comtr" '
+                'id=2><td><a class=hnuser>bob</a><div class=commtext>It is late. <span class=old>It sank twice.'
+                '</span></div></table>', "https://news.ycombinator.com/item?id=1")
+    check(struck("It sank twice.") in flat(refuses(desk, copy, "It sank twice.")), desk.said)
+    desk.run("claim", "add", "--text", "Late.", "--capture", copy, "--quote", "It is late.")
+
+
+def a_black_out_copies_the_page_as_it_is_shown(folder, _):
+    desk = new_desk(folder)
+    copy = save(desk, RULES)
+    claim = desk.run("blackout", cite(desk, copy, "The ferry runs."), "--words", "Tom Vane", "--yes").split()[0]
+    text = desk.run("capture", "--text", place_of(desk, claim)["capture"])
+    check(struck("900 euros.") in text and "10⁶" in text, text)
+    same(files_with(desk.folder, "Quill"), [])
+
+
+def a_formula_must_mean_what_its_text_says(folder, _):
+    desk = new_desk(folder)
+    one, two, n, plus = "<mn>1</mn>", "<mn>2</mn>", "<mi>n</mi>", "<mo>+</mo>"
+    total = f"<mrow>{one}{plus}{two}</mrow>"
+    for formula, text, is_right in [
+            (f"<mfrac>{one}{two}</mfrac>", "1/2", True),
+            (f"<mfrac>{total}{two}</mfrac>", "1+2/2", False),
+            (f"<mfrac>{two}{total}</mfrac>", "2/1+2", False),
+            (f"<mfrac><mrow><mo>(</mo>{total}<mo>)</mo></mrow>{two}</mfrac>", "(1+2)/2", True),
+            (f"<mfrac linethickness=0>{n}{two}</mfrac>", "n/2", False),
+            (f"<msqrt>{two}</msqrt>", "√2", True), (f"<msqrt>{total}</msqrt>", "√1+2", False),
+            (f"<msup>{n}<mrow><mo>−</mo>{two}</mrow></msup>", "n⁻²", True),
+            (f"<msup>{two}{n}</msup>", "2n", False),
+            (f"<msup>{two}<msup>{two}{one}</msup></msup>", "2²¹", False),
+            ("<mroot><mn>27</mn><mn>3</mn></mroot>", "27 3", False),
+            (f"{one}<mphantom>{two}</mphantom>", "12", False)]:
+        copy = save(desk, f"<p>It is <math>{formula}</math> in all.")
+        for words, code in (("It is", 0), (f"is {text} in all", 0 if is_right else 3)):
+            desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", words, code=code)
+
+
+def what_the_page_shows_goes_before_its_source(folder, _):
+    desk = new_desk(folder)
+    copy = save(desk, '<meta name=description content="We found 106 germs in 9 lakes.">'
+                "<p>We found 10<sup>6</sup> germs in 8 lakes.")
+    said = refuses(desk, copy, "We found 106 germs")
+    check("[10⁶]" in said and "--in-source" not in said, said)
+    said = refuses(desk, copy, "germs in 9 lakes.")
+    check(0 <= said.find("[8]") < said.find("--in-source"), said)
+
+
+def a_quote_that_the_desks_copy_lacks_is_refused(folder, _):
+    desk = new_desk(folder)
+    save(desk, "<p>Every crossing takes 35 minutes." + "<p>Other words of the page." * 30)
+    desk.run("claim", "add", "--text", "Slow.", "--url", "https://laws.example/parking",
+             "--quote", "takes 53 minutes", code=3)
+    check("[35]" in desk.said and "--save" in desk.said, desk.said)
+
+
+main([plain_rules_count_as_in_a_browser, a_browsers_copy_has_its_sheets_in_other_parts,
+      a_whole_page_is_quoted_only_where_its_words_stand, a_copy_keeps_what_the_styles_say,
+      a_post_is_judged_by_its_page, a_black_out_copies_the_page_as_it_is_shown,
+      a_formula_must_mean_what_its_text_says, what_the_page_shows_goes_before_its_source,
+      a_quote_that_the_desks_copy_lacks_is_refused])
