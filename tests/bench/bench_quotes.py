@@ -3,12 +3,12 @@
 
     bench_quotes.py BUILD           the time of a chain with ten quotes
     bench_quotes.py BUILD PAGE...   how many sentences of UTF-8 pages can be quoted
-    bench_quotes.py BUILD PDF...    how many sentences of PDFs count as struck out or covered
+    bench_quotes.py BUILD PDF...    the same for PDFs
 
 Chromium shows each page without its scripts and without loading anything else,
 and selects all of it. Of its sentences, a seeded sample goes to "assay claim add".
 So does a sample of those that are only in comments and scripts. The sentences of a PDF
-are taken from Assay's own text. Look at each refused one, which is printed, on its page.
+are taken from the output of pdftotext. Look at each refused one, which is printed, on its page.
 """
 import collections
 import contextlib
@@ -27,7 +27,6 @@ import threading
 SEEN_MAX = 50
 UNSEEN_MAX = 10
 OF_PDF_MAX = 8
-SENTENCE_END = r"(?<=[.!?])\s+|(?<=。)|[\n\t]"
 
 SELECT = b"""<pre></pre><script>
 function select(frame) {
@@ -81,6 +80,14 @@ def letters(text):
     return re.sub(r"\W", "", text).casefold()
 
 
+def result_of(done):
+    if done.returncode == 0:
+        return "signed"
+    if "quote appears" in done.stderr:
+        return "to choose"
+    return "refused as not standing" if "words that stand" in done.stderr else "refused"
+
+
 def measure_pages(assay, folder, paths):
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Pages)
     threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -92,15 +99,13 @@ def measure_pages(assay, folder, paths):
         capture = assay("capture", path, "--whole", "--media-type", "text/html;charset=utf-8")
         unseen = [text for text in re.findall(r"\w+(?:,? \w+){5,}", source)
                   if letters(text) not in body]
-        seen = re.split(SENTENCE_END, seen)
+        seen = re.split(r"(?<=[.!?])\s+|(?<=。)|[\n\t]", seen)
         for kind, quotes in (("seen", sample(seen, SEEN_MAX)),
                              ("unseen", sample(unseen, UNSEEN_MAX))):
             for quote in quotes:
                 done = assay("claim", "add", "--text", "So.", "--capture",
                              capture.stdout.strip(), "--quote=" + quote, check=False)
-                result = ("signed" if done.returncode == 0 else
-                          "to choose" if "quote appears" in done.stderr else
-                          "refused for its style" if "words that stand" in done.stderr else "refused")
+                result = result_of(done)
                 counts[kind][result] += 1
                 if result.startswith("refused") == (kind == "seen"):
                     print(path, kind, repr(quote), done.stderr, file=sys.stderr)
@@ -113,15 +118,17 @@ def measure_pdfs(assay, paths):
     count = collections.Counter()
     for path in paths:
         capture = assay("capture", path, "--whole").stdout.strip()
-        text = assay("capture", "--text", capture, check=False).stdout
-        for quote in sample(re.split(SENTENCE_END, text), OF_PDF_MAX):
+        text = subprocess.run(["pdftotext", path, "-"], capture_output=True, text=True,
+                              errors="replace", check=False).stdout
+        sentences = re.findall(r"[^\W\d_][^.!?。\f]*(?:[.!?](?=\s)|。)", re.sub("\n\n", "\f", text))
+        for quote in sample([" ".join(each.split()) for each in sentences], OF_PDF_MAX):
             done = assay("claim", "add", "--text", "So.", "--capture", capture, "--quote=" + quote,
                          check=False)
-            is_drawn = "words that stand" not in done.stderr and "not draw" not in done.stderr
-            count[is_drawn] += 1
-            if not is_drawn:
-                print(path, repr(quote), file=sys.stderr)
-    print(f"{len(paths)} PDFs, {count.total()} sentences: {count[False]} refused for what is drawn")
+            result = result_of(done)
+            count[result] += 1
+            if result.startswith("refused"):
+                print(path, result, repr(quote), sep="\t", file=sys.stderr)
+    print(f"{len(paths)} PDFs, {count.total()} sentences: {dict(count)}")
 
 
 def measure_chain(assay, folder, build):

@@ -9,7 +9,7 @@ PAGE = ("<style>.old{text-decoration:line-through}.off{display:none}</style>"
         "<p>It held 10<sup>6</sup> <span class=off>dead</span> germs.<p>The pier is open."
         "<p>Cases grow as <math><msup><mn>2</mn><mi>n</mi></msup></math> now.")
 PDF = [(60, 700, "The toll is 900 euros.", 12), "60 703.5 118 0.8 re f", (60, 660, "Ask Tom Vane.", 12)]
-FLAWS = {"The fine is 900 euros.": ("differs", "shows these words differently"),
+FLAWS = {"The fine is 900 euros.": ("differs", "strikes"),
          "10⁶ dead germs": ("differs", "shows these words differently"),
          "The ferry sank.": ("hidden", "hides"), "grow as 2n now": ("formula", "misstate"),
          "The pier is open.": (None, "in the saved"), "The toll is 900 euros.": ("covered", "strikes out")}

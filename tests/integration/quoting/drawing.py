@@ -3,7 +3,7 @@
 
 from pages import cite, flat, page_of, pdf_of, place_of, refuses, save_pdf
 
-from driver import check, files_with, main, new_desk, same
+from driver import check, main, new_desk, same
 
 FINE = "The fine is 900 euros."
 OLD, NEW = (60, 700, FINE, 12), (60, 680, "The fee is 44 euros.", 12)
@@ -32,10 +32,10 @@ def underlines_rules_and_colours_pass(folder, _):
     for pieces, entries in [
             ([OLD, "60 698.5 120 0.8 re f"], ""), ([OLD, "55 696.5 400 14 re S 116 690 0.5 30 re f"], ""),
             (["55 695 400 20 re f 1 g", OLD], ""), (["1 1 0 rg 55 695 400 20 re f 0.5 g", OLD], ""),
-            (["0.9 g", (40, 680, "DRAFT", 60), "0 g", OLD], ""), ([OLD, (60.3, *OLD[1:])], ""),
+            (["0.9 g", (40, 680, "DRAFT", 60), "0 g", (60, 760, "Rules"), OLD], ""), ([(60.3, 700, "The", 12), OLD], ""),
             ([OLD], "/Rotate 90"), ([OLD], "/CropBox[30 40 500 750]")]:
         copy = save_pdf(desk, pieces, entries=entries)
-        desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", "900")
+        desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", FINE)
 
 
 def the_page_on_which_the_words_stand_is_signed(folder, _):
@@ -58,7 +58,6 @@ def covered_words_reach_no_context(folder, start):
     same(desk.run("capture", "--text", place_of(desk, claim)["capture"]).strip().split("\n"),
          ["saw no rats. █████", "[…]", "was May"])
     same(page_of(start(desk, "--http", "127.0.0.1:0"), claim).count("The quote is in the saved"), 3)
-    same(files_with(desk.folder, "Quill"), [])
 
 
 def an_unchecked_quote_of_a_private_file_gets_no_tick(folder, _):

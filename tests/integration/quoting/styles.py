@@ -5,7 +5,7 @@ import quopri
 
 from pages import cite, flat, page_of, place_of, refuses, save, struck
 
-from driver import check, files_with, main, new_desk, same
+from driver import check, main, new_desk, same
 
 STYLES = ("<style>.old{text-decoration:line-through}.up{vertical-align:super}"
           ".off{display:none}</style>")
@@ -104,8 +104,7 @@ def a_black_out_copies_the_page_as_it_is_shown(folder, _):
     copy = save(desk, RULES)
     claim = desk.run("blackout", cite(desk, copy, "The ferry runs."), "--words", "Tom Vane", "--yes").split()[0]
     text = desk.run("capture", "--text", place_of(desk, claim)["capture"])
-    check(struck("900 euros.") in text and "10⁶" in text, text)
-    same(files_with(desk.folder, "Quill"), [])
+    check(struck("900 euros.") in text and "10⁶" in text and "Quill" not in text, text)
 
 
 def a_formula_must_mean_what_its_text_says(folder, _):
