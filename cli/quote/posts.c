@@ -321,7 +321,9 @@ static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
                                struct assay_buffer *words,
                                struct cli_post *post)
 {
-    if (cli_posts_are_private(finding->posts) || from.is_for_signed_in) {
+    /* A PDF may cover the rest of a turn. */
+    if (cli_posts_are_private(finding->posts) || from.is_for_signed_in ||
+        capture_pdf_is(finding->posts->file.media_type)) {
         cut_to_quote(finding, &from);
     }
     const enum cli_exit code = cli_post_describe(finding->posts, &from, post);
@@ -385,6 +387,18 @@ static bool is_in_file(struct finding *finding,
             finding->count == 0);
 }
 
+static bool is_covered(const struct capture_quotable *page,
+                       struct assay_bytes name)
+{
+    enum store_quote_flaw flaw = STORE_FLAW_NONE;
+    struct fmt_matches matches;
+
+    return capture_quotable_is_pdf(page) &&
+           (capture_quotable_find(page, &(struct assay_place){.exact = name},
+                                  &matches, &flaw) != ASSAY_OK ||
+            flaw == STORE_FLAW_COVERED);
+}
+
 static enum cli_exit settle_in_transcript(struct finding *finding,
                                           const struct capture_quotable *page,
                                           struct assay_buffer *words,
@@ -399,6 +413,10 @@ static enum cli_exit settle_in_transcript(struct finding *finding,
         return code;
     }
     const struct fmt_post *turn = hit_at(finding, 0);
+
+    if (is_covered(page, turn->author)) {
+        return CLI_DONE;
+    }
     const bool needs_note = turn->author.len > 0 &&
                             finding->quoter->speaker.len == 0 &&
                             !finding->quoter->is_trial;
@@ -437,6 +455,7 @@ static bool is_of_one_day(const struct finding *finding)
 }
 
 static enum cli_exit settle_in_hit(struct finding *finding,
+                                   const struct capture_quotable *page,
                                    struct assay_buffer *words,
                                    struct cli_post *post)
 {
@@ -447,6 +466,8 @@ static enum cli_exit settle_in_hit(struct finding *finding,
     }
     struct fmt_post from = *chosen;
 
+    from.author =
+        is_covered(page, from.author) ? ASSAY_BYTES_NONE : from.author;
     if (finding->posts->thread.is_chat && !is_of_one_day(finding)) {
         cli_note("Messages of several days have these words, so the quote gets "
                  "no date. Quote more, or give the date yourself.");
@@ -490,7 +511,7 @@ static enum cli_exit settle(struct finding *finding,
                    : cli_quote_settle(page, finding->quoter, place, words);
     }
     return finding->count == 0 ? refuse_absent(finding)
-                               : settle_in_hit(finding, words, post);
+                               : settle_in_hit(finding, page, words, post);
 }
 
 bool cli_posts_are_private(const struct cli_posts *posts)

@@ -87,18 +87,26 @@ static enum cli_exit move_to_rule(const struct store_page *saved,
     struct store_quote_difference difference = {};
 
     store_page_judge(saved, &saved->marked, exact, &difference);
-    const enum cli_exit code = cli_advice_if_flawed(quoter, &difference);
+    const bool is_flawed = difference.flaw != STORE_FLAW_NONE;
 
     *match = (struct fmt_match){.exact = {exact.begin, exact.end},
                                 .whole = {whole.begin, whole.end}};
     assay_buffer_clear(&difference.words);
-    if (code == CLI_DONE && !make_unique(saved->marked.text, match)) {
+    if (is_flawed) {
+        cli_report(
+            "%s: the page's styles strike out, raise or hide words within "
+            "this passage, and a signed quote can't keep that. Quote only "
+            "words that stand on one side of them.",
+            quoter->where);
+        return CLI_REFUSED;
+    }
+    if (!make_unique(saved->marked.text, match)) {
         cli_report("%s: the page has this passage several times, with the same "
                    "text around it. Choose its first or last occurrence.",
                    quoter->where);
         return CLI_REFUSED;
     }
-    return code;
+    return CLI_DONE;
 }
 
 /* Replaces the typed words of a place by the page's. No rule gives the text of

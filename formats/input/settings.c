@@ -105,7 +105,8 @@ static bool continues_list(struct assay_bytes line, struct assay_bytes text)
     const size_t end = assay_ascii_until(text, 0, "=]:;#");
 
     return text.data > line.data &&
-           !fmt_chars_is_one_of(assay_ascii_at(text, end), "=]");
+           !fmt_chars_is_one_of(assay_ascii_at(text, end), "=]") &&
+           !assay_ascii_has(text, end, ": ");
 }
 
 /* Returns whether the line has a value or a fault. */

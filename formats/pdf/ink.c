@@ -3,6 +3,7 @@
 
 #include "protocol/reading/ascii.h"
 
+#include <math.h>
 #include <stdlib.h>
 
 /* Differences of grey, out of 255. */
@@ -19,6 +20,12 @@
 /* No letter has a stroke, and no word has a gap, that is so long. */
 #define STROKE_MIN 1.2F
 #define BLANK_MIN 1.6F
+
+/* Both in a number, where one digit matters. */
+#define DIGIT_MIN 0.5F
+
+/* In pixels. A narrower word, or an accent by itself, can't be judged. */
+#define LENGTH_MIN 8
 
 /* A stroke is thinner than this. */
 #define THICKNESS_MAX 0.12F
@@ -171,8 +178,9 @@ static bool strikes(const struct box *box, const struct fmt_pdf_word *word,
     const long length = stroke.end - stroke.begin;
     const long whole =
         box->length - 1 + (word->is_joined ? heights(box, OVERHANG) : 0);
-    const bool may_be_part = !word->is_joined && !word->has_dash &&
-                             length >= heights(box, STROKE_MIN);
+    const bool may_be_part =
+        !word->is_joined && !word->has_dash &&
+        length >= heights(box, word->is_number ? DIGIT_MIN : STROKE_MIN);
 
     return (length >= whole || (may_be_part && count_gaps(box, stroke) > 1)) &&
            (has_paper(box, stroke, stroke.y - 2) ||
@@ -204,10 +212,9 @@ enum fmt_pdf_ink fmt_pdf_ink_of(const struct fmt_pdf_picture *picture,
 {
     struct box box = box_of(picture, word);
     const long whole = box.length * 9 / 10;
-    const long part = heights(&box, BLANK_MIN);
+    const long part = heights(&box, word->is_number ? DIGIT_MIN : BLANK_MIN);
 
-    /* An accent that is drawn by itself has no width. */
-    if (box.length < box.height / 5) {
+    if (box.length < LENGTH_MIN || box.length < box.height / 5) {
         return FMT_PDF_STANDS;
     }
     if (has_blank(&box, word->is_joined || word->has_dash || whole < part
@@ -219,10 +226,11 @@ enum fmt_pdf_ink fmt_pdf_ink_of(const struct fmt_pdf_picture *picture,
     return has_stroke(&box, word) ? FMT_PDF_STRUCK : FMT_PDF_STANDS;
 }
 
+/* The part of the shorter one of two stretches that the other has, too. */
 static float overlap(float begin, float end, const float other[2])
 {
-    return (end < other[1] ? end : other[1]) -
-           (begin > other[0] ? begin : other[0]);
+    return (fminf(end, other[1]) - fmaxf(begin, other[0])) /
+           fmaxf(fminf(end - begin, other[1] - other[0]), 1);
 }
 
 /* A watermark is much larger. Some programs draw a word twice, perhaps in
@@ -239,7 +247,7 @@ bool fmt_pdf_is_overwritten(const struct fmt_pdf_word *word,
            (word->letters & ~later->letters) != 0 &&
            over.bottom - over.top < 1.5F * height &&
            overlap(own.top, own.bottom, (float[]){over.top, over.bottom}) >
-               0.7F * height &&
+               0.7F &&
            overlap(own.left, own.right, (float[]){over.left, over.right}) >
-               0.6F * (own.right - own.left);
+               0.6F;
 }

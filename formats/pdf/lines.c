@@ -458,12 +458,13 @@ static bool is_uneven(const struct page *page, const struct word *words,
 static struct fmt_pdf_word describe(const struct page *page,
                                     const struct word *word)
 {
-    struct fmt_pdf_word described = {.box = word->box};
+    struct fmt_pdf_word described = {.box = word->box, .is_number = true};
     bool has_bars = true;
 
     for (size_t i = word->begin; i < word->end; i++) {
         const uint32_t c = chars_of(page)[i];
 
+        described.is_number &= assay_text_is_in(c, U"012356789.,");
         described.letters |= UINT64_C(1) << c % 61;
         has_bars &= assay_text_is_in(c, U"4fit\u4e00") || uc_is_punct(c);
         described.has_dash |= uc_is_property_dash(c) || c == '_' ||

@@ -30,6 +30,7 @@ struct fmt_pdf_word {
     /* A line may run through all of it: its script joins letters, or each of
      * them has a bar, as in "44". */
     bool is_joined;
+    bool is_number; /* And has no "4", so none of its digits has a bar. */
     bool is_sideways;
 };
 

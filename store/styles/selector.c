@@ -6,14 +6,16 @@
 #define SPACES " \t\r\n\f"
 #define COMBINATORS SPACES ">+~"
 
-/* FNV-1a. The sign is '.', '#' or 0, for a tag. Only tags have no case. */
+/* FNV-1a. The sign is '.', '#', '[' or 0, for a tag. Only ids and classes have
+ * a case. */
 static uint64_t hash_of(int sign, struct assay_bytes name)
 {
     uint64_t hash = (14695981039346656037U ^ (unsigned)sign) * 1099511628211U;
 
     for (size_t i = 0; i < name.len; i++) {
-        const int byte =
-            sign == 0 ? assay_ascii_lower(name.data[i]) : name.data[i];
+        const int byte = sign == '.' || sign == '#'
+                             ? name.data[i]
+                             : assay_ascii_lower(name.data[i]);
 
         hash = byte == '\\' ? hash : (hash ^ (unsigned)byte) * 1099511628211U;
     }
@@ -47,20 +49,22 @@ static bool is_generated(struct assay_bytes part)
 static bool add_part(struct store_selector *selector, struct assay_bytes part)
 {
     const int first = part.data[0];
-    const int sign = first == '.' || first == '#' ? first : 0;
-    const bool is_tag = assay_ascii_is_letter(first);
+    const bool is_tag = assay_ascii_is_letter(first) || first == '*';
+    const size_t end =
+        first == '[' ? assay_ascii_until(part, 0, "]=~|^$* ") : part.len;
 
     if (strchr(COMBINATORS, first) != nullptr) {
         selector->name_count = 0;
     } else if (first != '*') {
         selector->specificity += is_tag ? 1 : first == '#' ? 1 << 16 : 1 << 8;
     }
-    if ((sign == 0 && !is_tag) ||
-        selector->name_count == STORE_SELECTOR_NAMES_MAX) {
-        selector->has_condition |= first != '*';
-    } else {
+    if ((is_tag || strchr(".#[", first) != nullptr) &&
+        selector->name_count < STORE_SELECTOR_NAMES_MAX) {
         selector->names[selector->name_count++] =
-            hash_of(sign, assay_ascii_slice(part, sign != 0, part.len));
+            hash_of(is_tag ? 0 : first, assay_ascii_slice(part, !is_tag, end));
+        selector->has_condition |= first == '[' || first == '*';
+    } else {
+        selector->has_condition = true;
     }
     return !is_generated(part);
 }
@@ -84,21 +88,31 @@ struct store_selector store_selector_next(struct assay_bytes *list)
         if (!add_part(&selector, assay_ascii_slice(text, pos, end))) {
             return (struct store_selector){};
         }
-        ends_with_tag = first == ':' || first == '['
+        ends_with_tag = first == ':'
                             ? ends_with_tag
-                            : assay_ascii_is_letter(first);
+                            : assay_ascii_is_letter(first) || first == '*';
     }
-    /* "nav p" would else speak for every paragraph of the page. */
-    return selector.has_condition && ends_with_tag ? (struct store_selector){}
-                                                   : selector;
+    /* "nav p" would else outweigh the class of every paragraph of the page. */
+    if (selector.has_condition && ends_with_tag && selector.specificity > 2) {
+        selector.specificity = 2;
+    }
+    return selector;
 }
 
 void store_names_read(const struct assay_html_token *tag,
                       struct assay_buffer *scratch,
                       struct store_names *names_out)
 {
+    struct assay_html_attribute attribute;
+
     names_out->list[0] = hash_of(0, tag->data);
-    names_out->count = 1;
+    names_out->list[1] = hash_of(0, assay_bytes_of("*"));
+    names_out->count = 2;
+    for (size_t pos = 0;
+         names_out->count < STORE_NAMES_MAX / 4 &&
+         assay_html_next_attribute(tag->attributes, &pos, &attribute);) {
+        names_out->list[names_out->count++] = hash_of('[', attribute.name);
+    }
     if (assay_html_attribute(tag, "id", scratch)) {
         names_out->list[names_out->count++] =
             hash_of('#', assay_buffer_bytes(scratch));

@@ -11,15 +11,15 @@
 #define STORE_NAMES_MAX 64
 #define STORE_SELECTOR_NAMES_MAX 4
 
-/* An element's tag, id and classes. */
+/* An element's tag, id, classes and the names of its attributes. */
 struct store_names {
     uint64_t list[STORE_NAMES_MAX];
     size_t count;
 };
 
 struct store_selector {
-    /* Those that the element itself must have, the rarest last. There are none
-     * if the selector means no words of a page, or too many to tell. */
+    /* Those that the element itself must have. There are none if the selector
+     * means no words of the page. */
     uint64_t names[STORE_SELECTOR_NAMES_MAX];
     size_t name_count;
     uint32_t specificity;

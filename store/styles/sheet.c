@@ -41,7 +41,8 @@ struct cascade {
     uint64_t weights[EFFECT_COUNT];
 };
 
-/* The value "0" stands for that number in any unit, and "" for any value. */
+/* The value "0" stands for that number in any unit, and "" for any but "none".
+ */
 static const struct {
     const char *property;
     const char *value;
@@ -73,8 +74,9 @@ static bool has_value(struct assay_bytes value, const char *wanted)
         return assay_ascii_has(value, 0, "0") &&
                assay_ascii_until(value, 0, "123456789") == value.len;
     }
-    return wanted[0] == '\0' ||
-           (has_word(value, wanted) && !has_word(value, "var("));
+    return wanted[0] == '\0'
+               ? !has_word(value, "none")
+               : has_word(value, wanted) && !has_word(value, "var(");
 }
 
 /* A declaration as a rule without a selector. */
@@ -98,6 +100,12 @@ static struct rule read_declaration(struct assay_bytes text)
     return rule;
 }
 
+static bool only_shows(struct store_effects effects)
+{
+    return (effects.present & ~(unsigned)STORE_EFFECT_ANIMATED) == 0 &&
+           (effects.decided & (STORE_EFFECT_STRUCK | STORE_EFFECT_RAISED)) == 0;
+}
+
 static void add_rules(struct store_sheet *sheet, struct block block,
                       struct rule rule)
 {
@@ -110,8 +118,7 @@ static void add_rules(struct store_sheet *sheet, struct block block,
             block.reach == STORE_SHEET_ALWAYS && !rule.selector.has_condition;
 
         if (rule.selector.name_count > 0 &&
-            (is_sure ||
-             (rule.effects.present & ~(unsigned)STORE_EFFECT_ANIMATED) == 0)) {
+            (is_sure || only_shows(rule.effects))) {
             rule.name = rule.selector.names[rule.selector.name_count - 1];
             rule.weight = importance |
                           (uint64_t)rule.selector.specificity << 32 |

@@ -5,8 +5,8 @@
  *
  * Only a plain rule has such an effect: one for a tag, classes and an id, which
  * holds on every screen. The cascade decides between rules, as in a browser. A
- * rule with a condition, such as an ancestor or a width, can only take an
- * effect away, since some reader may then see the words.
+ * rule with a condition, such as an ancestor or a width, can only show
+ * hidden words again, since some reader may then see them.
  */
 #ifndef ASSAY_STORE_STYLES_SHEET_H
 #define ASSAY_STORE_STYLES_SHEET_H

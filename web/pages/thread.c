@@ -11,6 +11,7 @@
 #include "marked_text.h"
 #include "protocol/reading/reading.h"
 #include "quote.h"
+#include "store/captures/page.h"
 #include "store/chain/original.h"
 #include "system/array.h"
 #include "workflow/capture/difference.h"
@@ -138,6 +139,20 @@ static void write_passages(struct web_page *page, const struct web_quoted *list,
     }
 }
 
+/* Posts are read without the styles of their page. */
+static bool is_styled(struct web_page *page,
+                      const struct assay_capture *capture)
+{
+    struct store_page saved = {};
+    const bool is =
+        store_page_may_differ(capture) &&
+        store_page_open(page->room->ledger, capture, &saved) == ASSAY_OK &&
+        saved.styles.adds_marks;
+
+    store_page_close(&saved);
+    return is;
+}
+
 static bool may_show_whole(struct web_page *page, const struct assay_id *id)
 {
     struct assay_capture capture;
@@ -149,7 +164,7 @@ static bool may_show_whole(struct web_page *page, const struct assay_id *id)
            row.record.body.data != NULL &&
            assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK &&
            assay_reading_has_text(capture.media_type) &&
-           capture.size <= WHOLE_FILE_MAX;
+           capture.size <= WHOLE_FILE_MAX && !is_styled(page, &capture);
 }
 
 /* The capture whose whole text may be shown, or NULL. Once there is a copy, the

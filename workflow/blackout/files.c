@@ -7,6 +7,7 @@
  */
 #include "parts.h"
 
+#include "../capture/pdf_drawing.h"
 #include "../capture/quotable.h"
 #include "../capture/sender.h"
 #include "formats/pdf/rows.h"
@@ -156,10 +157,10 @@ static struct assay_text_span locate_in_pdf(struct blackout *blackout,
         span = find_rows(file->text, place.exact);
     }
     if (span.end > 0) {
-        blackout_is_ok(
-            blackout,
-            capture_quotable_draws(
-                &file->open, (struct fmt_range){span.begin, span.end}, &draws));
+        blackout_is_ok(blackout,
+                       capture_pdf_shows(
+                           &file->open.pdf, file->open.saved.page.bytes,
+                           (struct fmt_range){span.begin, span.end}, &draws));
     }
     return draws ? span : (struct assay_text_span){};
 }

@@ -153,39 +153,56 @@ static enum assay_err look_at_page(const struct passage *passage, size_t page,
     return err;
 }
 
+/* Finds a part of the whole text in that of its pages. What stands before it on
+ * its page tells it from the same words elsewhere, unless that is cut off. */
+static enum assay_err find_again(const struct capture_pdf *pdf,
+                                 struct fmt_range part,
+                                 const struct capture_pdf *shown,
+                                 struct fmt_matches *matches)
+{
+    const size_t *begins = system_array_items(&pdf->pages);
+    const struct assay_bytes text = pdf->folded.original;
+    struct assay_place quote = {
+        .prefix = assay_ascii_slice(
+            text, begins[capture_pdf_page_at(pdf, part.begin) - 1], part.begin),
+        .exact = assay_ascii_slice(text, part.begin, part.end)};
+    const enum assay_err err =
+        fmt_matches_find(&shown->folded, &quote, matches);
+
+    quote.prefix = ASSAY_BYTES_NONE;
+    return err == ASSAY_OK && matches->count == 0
+               ? fmt_matches_find(&shown->folded, &quote, matches)
+               : err;
+}
+
 enum assay_err capture_pdf_shows(const struct capture_pdf *pdf,
                                  struct assay_bytes file, struct fmt_range part,
                                  bool *shows_out)
 {
     const struct fmt_range pages = {capture_pdf_page_at(pdf, part.begin),
                                     capture_pdf_page_at(pdf, part.end - 1) + 1};
-    const struct assay_place quote = {
-        .exact = assay_ascii_slice(pdf->folded.original, part.begin, part.end)};
     struct fmt_matches matches = {};
     struct assay_buffer words = {};
     struct capture_pdf shown = {};
 
-    *shows_out = pages.begin == 0 || pages.end == 1;
-    enum assay_err err =
-        *shows_out ? ASSAY_OK
-                   : capture_pdf_read_pages(&shown, file, pages, &words);
+    if (pages.begin == 0 || pages.end == 1) {
+        *shows_out = true;
+        return ASSAY_OK;
+    }
+    enum assay_err err = capture_pdf_read_pages(&shown, file, pages, &words);
 
     if (err == ASSAY_OK) {
-        err = fmt_matches_find(&shown.folded, &quote, &matches);
+        err = find_again(pdf, part, &shown, &matches);
     }
-    for (size_t i = 0; err == ASSAY_OK && !*shows_out && i < matches.count &&
-                       i < FMT_MATCHES_MAX;
-         i++) {
-        const struct passage passage = {file, system_array_items(&words),
-                                        words.len / sizeof(struct fmt_pdf_word),
-                                        pages.begin, matches.list[i].exact};
+    const struct passage passage = {file, system_array_items(&words),
+                                    words.len / sizeof(struct fmt_pdf_word),
+                                    pages.begin, matches.list[0].exact};
 
-        *shows_out = true;
-        for (size_t page = 1;
-             err == ASSAY_OK && *shows_out && page <= pages.end - pages.begin;
-             page++) {
-            err = look_at_page(&passage, page, shows_out);
-        }
+    *shows_out = matches.count > 0;
+    for (size_t page = 1;
+         err == ASSAY_OK && *shows_out && page <= pages.end - pages.begin;
+         page++) {
+        err = look_at_page(&passage, page, shows_out);
     }
     capture_pdf_clear(&shown);
     assay_buffer_clear(&words);

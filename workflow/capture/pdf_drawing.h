@@ -8,8 +8,8 @@
 
 #include "pdf_text.h"
 
-/* pdf has the text of the file. True if the words of that part stand anywhere
- * on their pages, or if the text has no pages. The errors are those of
+/* pdf has the text of the file. True if the words of that part stand, or
+ * if the text has no pages. The errors are those of
  * system_sandbox_run. */
 ASSAY_MUST_CHECK
 enum assay_err capture_pdf_shows(const struct capture_pdf *pdf,

@@ -20,7 +20,8 @@ static enum assay_err judge(const struct capture_quotable *file,
                 : STORE_FLAW_NONE;
         return ASSAY_OK;
     }
-    const enum assay_err err = capture_quotable_draws(file, part, &draws);
+    const enum assay_err err =
+        capture_pdf_shows(&file->pdf, file->saved.page.bytes, part, &draws);
 
     *flaw_out =
         fmt_pdf_rows_are_mixed(file->text->original, &file->pdf.breaks, part)
@@ -124,13 +125,6 @@ void capture_quotable_close(struct capture_quotable *file)
     store_page_close(&file->saved);
     capture_pdf_clear(&file->pdf);
     fmt_folded_clear(&file->folded);
-}
-
-enum assay_err capture_quotable_draws(const struct capture_quotable *file,
-                                      struct fmt_range part, bool *draws_out)
-{
-    return capture_pdf_shows(&file->pdf, file->saved.page.bytes, part,
-                             draws_out);
 }
 
 enum assay_err capture_quotable_find(const struct capture_quotable *file,

@@ -37,12 +37,6 @@ static inline bool capture_quotable_is_pdf(const struct capture_quotable *file)
     return file->pdf.text.len > 0;
 }
 
-/* Whether a PDF draws a part of its text, standing. The errors are those of
- * system_sandbox_run. */
-ASSAY_MUST_CHECK
-enum assay_err capture_quotable_draws(const struct capture_quotable *file,
-                                      struct fmt_range part, bool *draws_out);
-
 /* Finds typed words in the shown text, and leaves out the places with a flaw.
  * If all have one, they stay, and the flaw is that of the first. Words that a
  * page strikes out count only if none stand, and then have their strokes. */

@@ -19,6 +19,8 @@ def words_that_do_not_stand_are_refused(folder, _):
             ([OLD, STROKE], ""), ([OLD, "1 0 0 rg 118.5 703.5 20.5 0.5 re f 0 g"], ""), ([OLD], annotation),
             ([OLD, "1 g 55 695 400 20 re f 0 g"], ""), ([OLD, "117 696 23 15 re f"], ""),
             ([OLD, "1 g 117 696 23 15 re f 0 g", (119, 700, "150", 12)], ""),
+            ([OLD, "118.7 703.5 6.7 0.5 re f"], ""), ([OLD, "1 g 118.5 696 6.9 15 re f 0 g"], ""),
+            ([OLD, "117 696 23 15 re f 1 g", (120, 701, "b6 b7C", 6), "0 g"], ""),
             (["1 g", OLD, "0 g"], ""), (["q 3 Tr", OLD, "Q"], ""),
             (["q 0 0 100 792 re W n", OLD, "Q"], ""), ([OLD], "/CropBox[20 20 612 693]"),
             ([OLD, STROKE], "/Rotate 90"), ([OLD, STROKE], "/CropBox[30 40 500 750]")]:
@@ -42,6 +44,26 @@ def the_page_on_which_the_words_stand_is_signed(folder, _):
     desk = new_desk(folder)
     copy = desk.run("capture", desk.write("law.pdf", pdf_of([OLD, STROKE], [NEW], [OLD])))
     same(place_of(desk, cite(desk, copy, FINE))["page"], 3)
+
+
+def each_occurrence_is_judged_by_itself(folder, _):
+    desk = new_desk(folder)
+    copy = save_pdf(desk, [OLD, STROKE, (60, 680, "The fee is 900 euros.", 12), (60, 660, "So I say.", 6)])
+    for words, code in ((["900 euros", "--prefix", "fine is "], 3), (["900 euros"], 0), (["So I say."], 0)):
+        desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", *words, code=code)
+
+
+def a_turn_of_a_transcript_gives_only_its_quote(folder, _):
+    desk = new_desk(folder)
+    turns = ["00:01 Nora Quill: I live in Elm Lane. It was late.", "00:09 Tom Vane: Was it the ferry?",
+             "00:15 Nora Quill: Yes, it was.", "00:21 Tom Vane: Thank you."]
+    copy = save_pdf(desk, [*((60, 700 - 40 * i, turn, 12) for i, turn in enumerate(turns)),
+                           "92 696 157 15 re f 92 616 58 15 re f"])
+    claim = desk.run("claim", "add", "--text", "Late.", "--capture", copy, "--quote", "was late.")
+    chain = desk.json("chain", claim, code=(0, 1))
+    quoted = chain["claim"]["places"][0]["capture"]
+    told = str(chain) + ("" if quoted == copy else desk.run("capture", "--text", quoted))
+    check("Quill" not in told and "Elm" not in told, told)
 
 
 def covered_words_reach_no_context(folder, start):
@@ -68,5 +90,6 @@ def an_unchecked_quote_of_a_private_file_gets_no_tick(folder, _):
 
 
 main([words_that_do_not_stand_are_refused, underlines_rules_and_colours_pass,
-      the_page_on_which_the_words_stand_is_signed, covered_words_reach_no_context,
+      the_page_on_which_the_words_stand_is_signed, each_occurrence_is_judged_by_itself,
+      a_turn_of_a_transcript_gives_only_its_quote, covered_words_reach_no_context,
       an_unchecked_quote_of_a_private_file_gets_no_tick])

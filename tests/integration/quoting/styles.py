@@ -27,7 +27,8 @@ def plain_rules_count_as_in_a_browser(folder, _):
         "@layer a{.x{display:none}}", ".x{display:none}i{display:inline}",
         ".x{display:none!important}#n{display:inline}", ".x{display:none}.x::after{display:block}",
         ".x{display:none}nav i{display:inline}", ".x{display:none}@media print{.x{display:inline}}",
-        '@import "a";b{content:"}"}.x{background:url(data:a;b);display:none}', r".md\:z{display:none}"]
+        '@import "a";b{content:"}"}.x{background:url(data:a;b);display:none}', r".md\:z{display:none}",
+        ".x{display:none}[open]{display:inline}", ".x{opacity:0;transition:none}"]
     shown = [
         ".X{display:none}", ".x.z{display:none}", "b.x{display:none}", "nav .x{display:none}",
         ".x:hover{display:none}", ".x[open]{display:none}", ".x:before{display:none}",
@@ -37,6 +38,8 @@ def plain_rules_count_as_in_a_browser(folder, _):
         r".x{display:none}.md\:z{@media (width>9px){display:inline}}",
         ".x{display:none}p:hover .x{display:inline}", ".x{opacity:0;transition:1s}",
         ".x{opacity:0.5;font-size:0.8em}", "body{display:none}", "@keyframes a{i{opacity:0}}",
+        "p{font-size:0}p i,p>u{font-size:9px}", "p{font-size:0}p>*{font-size:9px}",
+        "i{display:none}p i{display:inline}", ".x{display:none}[id=n]{display:inline}",
         "p{visibility:hidden;font-size:0}.x,u{visibility:visible;font:9px a}"]
     for rules in hidden + shown:
         text = text_of(desk, f"<p><u>a</u> <i id=n class='x y md:z'>b</i></p><style>{rules}</style>")
@@ -47,6 +50,8 @@ def plain_rules_count_as_in_a_browser(folder, _):
             ("<style media=print>b{display:none}</style>a <b>b</b>", "a b"),
             ("<template><style>b{display:none}</style></template>a <b>b</b>", "a b"),
             ("<style>p{vertical-align:super}b{vertical-align:sub}</style><p>1<b>2</b>", "1₂"),
+            ("<style>.a{text-decoration:line-through}.a:hover{text-decoration:none}</style><b class=a>b",
+             struck("b")),
             ("<style>p{text-decoration:red line-through}</style><p>a <b>b</b>", struck("a b"))]:
         same([body, text_of(desk, body)], [body, text])
 
@@ -67,9 +72,9 @@ def a_browsers_copy_has_its_sheets_in_other_parts(folder, _):
 def a_whole_page_is_quoted_only_where_its_words_stand(folder, start):
     desk = new_desk(folder)
     copy = save(desk, RULES)
-    for words, told in [("The fine is 900 euros.", struck("The fine is 900 euros.")),
+    for words, told in [("The fine is 900 euros.", "a signed quote can't keep that"),
                         ("limit is 106 germs", "The page has: limit is [10⁶] germs"),
-                        ("limit is 10⁶ germs", "shows these words differently"),
+                        ("limit is 10⁶ germs", "a signed quote can't keep that"),
                         ("says that it sank", "hides these words")]:
         check(told in flat(refuses(desk, copy, words)), desk.said)
     node = start(desk, "--http", "127.0.0.1:0")
@@ -78,6 +83,19 @@ def a_whole_page_is_quoted_only_where_its_words_stand(folder, start):
         place, page = place_of(desk, claim), page_of(node, claim)
         same([place["text_quote"], place["state"], place["flaw"]], [words, "found", None])
         check("Quill" not in page and "is 900" not in page and "106" not in page, page)
+
+
+def a_released_page_shows_readers_no_more(folder, start):
+    desk = new_desk(folder)
+    words = "The ferry runs every day of the week."
+    copy = save(desk, f"{RULES}<p>{words}")
+    claim = desk.run("claim", "add", "--text", words, "--capture", copy, "--quote", words)
+    desk.add_verdict(claim, "false", "See there.", "--publish")
+    desk.run("room", "release", copy)
+    node = start(desk, "--http", "127.0.0.1:0")
+    for path in ("thread", "saved"):
+        page = node.get(f"/{path}/{copy}/")[1].decode()
+        check(words in page and "Quill" not in page and "is 900" not in page, page)
 
 
 def a_copy_keeps_what_the_styles_say(folder, _):
@@ -147,7 +165,8 @@ def a_quote_that_the_desks_copy_lacks_is_refused(folder, _):
 
 
 main([plain_rules_count_as_in_a_browser, a_browsers_copy_has_its_sheets_in_other_parts,
-      a_whole_page_is_quoted_only_where_its_words_stand, a_copy_keeps_what_the_styles_say,
+      a_whole_page_is_quoted_only_where_its_words_stand, a_released_page_shows_readers_no_more,
+      a_copy_keeps_what_the_styles_say,
       a_post_is_judged_by_its_page, a_black_out_copies_the_page_as_it_is_shown,
       a_formula_must_mean_what_its_text_says, what_the_page_shows_goes_before_its_source,
       a_quote_that_the_desks_copy_lacks_is_refused])

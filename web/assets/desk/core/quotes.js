@@ -27,6 +27,8 @@ function hasOnce(text, part) {
   return at >= 0 && !text.includes(part, at + 1);
 }
 
+const isPdf = (type = "") => /^[^;]*pdf\b/i.test(type);
+
 /** Browsers add and drop white space when they turn a selection into text. */
 export const squeezed = (text = "") => text.replace(/\s+/g, "");
 
@@ -121,14 +123,16 @@ export async function place(member, capture, selection) {
   }
   if (selection?.post) {
     const { post, ...words } = selection;
-    if (post.isForSignedIn) {
+    const isInFile = post.isTurn && !post.hasTimeLabels &&
+      (await hasWordsOnce(member, capture, exact));
+    const { body } = await entryOf(member.call, capture);
+    // A PDF may cover the rest of a turn.
+    if (post.isForSignedIn || (isPdf(body?.media_type) && !isInFile)) {
       const [begin, end] = locate(post.text, { ...words, exact });
       const text = post.text.slice(...wholeQuote(post.text, [begin, end]));
       const named = await signPost(member, capture, { ...post, text });
       return place(member, named, { exact: text });
     }
-    const isInFile = post.isTurn && !post.hasTimeLabels &&
-      (await hasWordsOnce(member, capture, exact));
     const named = isInFile ? capture : await signPost(member, capture, post);
     return place(member, named, words);
   }
@@ -147,7 +151,7 @@ export async function place(member, capture, selection) {
   const root = rootOf(text);
   const { flaw } = await member.call("judge", { id: capture, root, ...quote });
   need(!flaw, `quote-${flaw}`, "The saved copy doesn't show these words so.");
-  if (/^[^;]*pdf\b/i.test(type)) {
+  if (isPdf(type)) {
     // No rule gives the text of a PDF, which may cover the words around them.
     return { capture, url, exact: quote.exact, ...(page && { page }) };
   }
