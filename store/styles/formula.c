@@ -115,3 +115,11 @@ bool store_formula_misleads(const struct store_formula_part *part,
     }
     return misleads;
 }
+
+bool store_formula_is_power(struct assay_bytes text,
+                            const struct assay_bytes *raised)
+{
+    return text.len > 0 && assay_markup_is_digit(text.data[text.len - 1]) &&
+           assay_text_is_in(raised->data[0], U"kntx") &&
+           !assay_ascii_is_letter(assay_ascii_at(*raised, 1));
+}

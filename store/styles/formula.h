@@ -36,4 +36,9 @@ bool store_formula_misleads(const struct store_formula_part *part,
                             struct assay_bytes text,
                             const struct assay_bytes *characters);
 
+/* Whether raised characters after a text are a number's exponent, as the n of
+ * 2ⁿ is. Other letters are ordinals or the marks of footnotes. */
+bool store_formula_is_power(struct assay_bytes text,
+                            const struct assay_bytes *raised);
+
 #endif

@@ -2,10 +2,13 @@
 #include "sheet.h"
 
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/elements.h"
 #include "selector.h"
 #include "system/array.h"
 
-#define EFFECT_COUNT 8
+#include <ctype.h>
+
+#define EFFECT_COUNT 12
 
 /* Deeper blocks are passed over. */
 #define BLOCKS_MAX 16
@@ -41,8 +44,8 @@ struct cascade {
     uint64_t weights[EFFECT_COUNT];
 };
 
-/* The value "0" stands for that number in any unit, and "" for any but "none".
- */
+/* The value "0" stands for that number in any unit, "+" and "-" for a good part
+ * of a line's height, and "" for anything but "none". */
 static const struct {
     const char *property;
     const char *value;
@@ -60,7 +63,13 @@ static const struct {
     {"text-decoration", "line-through", STORE_EFFECT_STRUCK},
     {"text-decoration-line", "line-through", STORE_EFFECT_STRUCK},
     {"vertical-align", "super", STORE_EFFECT_RAISED},
+    {"vertical-align", "+", STORE_EFFECT_RAISED},
     {"vertical-align", "sub", STORE_EFFECT_LOWERED},
+    {"color", "transparent", STORE_EFFECT_COLOURLESS},
+    {"background-clip", "text", STORE_EFFECT_FILLED},
+    {"-webkit-background-clip", "text", STORE_EFFECT_FILLED},
+    {"position", "relative", STORE_EFFECT_RELATIVE},
+    {"top", "-", STORE_EFFECT_LIFTED},
 };
 
 static bool has_word(struct assay_bytes text, const char *word)
@@ -68,8 +77,33 @@ static bool has_word(struct assay_bytes text, const char *word)
     return assay_ascii_find(text, 0, word) < text.len;
 }
 
+/* Smaller lengths only align a symbol with its line. */
+static bool is_far(struct assay_bytes length)
+{
+    size_t pos = 0;
+    unsigned tenths = 0;
+
+    for (; pos < 4 && isdigit(assay_ascii_at(length, pos)); pos++) {
+        tenths = 10 * (tenths + length.data[pos] - '0');
+    }
+    if (assay_ascii_at(length, pos) == '.' &&
+        isdigit(assay_ascii_at(length, pos + 1))) {
+        tenths += (unsigned)length.data[pos + 1] - '0';
+    }
+    if (has_word(length, "p")) {
+        return tenths >= 40 && tenths <= 90;
+    }
+    return has_word(length, "%") ? tenths >= 250 : tenths >= 3 && tenths <= 10;
+}
+
 static bool has_value(struct assay_bytes value, const char *wanted)
 {
+    if (wanted[0] == '+' || wanted[0] == '-') {
+        const size_t sign_len = wanted[0] == '-';
+
+        return assay_ascii_has(value, 0, "-") == (sign_len > 0) &&
+               is_far(assay_ascii_slice(value, sign_len, value.len));
+    }
     if (strcmp(wanted, "0") == 0) {
         return assay_ascii_has(value, 0, "0") &&
                assay_ascii_until(value, 0, "123456789") == value.len;
@@ -102,7 +136,8 @@ static struct rule read_declaration(struct assay_bytes text)
 
 static bool only_shows(struct store_effects effects)
 {
-    return (effects.present & ~(unsigned)STORE_EFFECT_ANIMATED) == 0 &&
+    return (effects.present &
+            ~(unsigned)(STORE_EFFECT_ANIMATED | STORE_EFFECT_FILLED)) == 0 &&
            (effects.decided & (STORE_EFFECT_STRUCK | STORE_EFFECT_RAISED)) == 0;
 }
 
@@ -232,6 +267,28 @@ static void weigh_for_name(struct cascade *cascade,
     }
 }
 
+/* What is transparent and animated is about to fade in. No block is raised. */
+static unsigned combine(unsigned effects, const struct assay_html_token *tag)
+{
+    const unsigned lifted = STORE_EFFECT_RELATIVE | STORE_EFFECT_LIFTED;
+    const unsigned heights = STORE_EFFECT_RAISED | STORE_EFFECT_LOWERED;
+
+    if ((effects & (STORE_EFFECT_TRANSPARENT | STORE_EFFECT_ANIMATED)) ==
+        STORE_EFFECT_TRANSPARENT) {
+        effects |= STORE_EFFECT_GONE;
+    }
+    if ((effects & STORE_EFFECT_FILLED) != 0) {
+        effects &= ~(unsigned)STORE_EFFECT_COLOURLESS;
+    }
+    effects |= (effects & lifted) == lifted ? STORE_EFFECT_RAISED : 0;
+    if ((effects & heights) != 0 &&
+        (assay_element_find(tag->data)->groups &
+         (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) != 0) {
+        effects &= ~heights;
+    }
+    return effects;
+}
+
 enum store_sheet_reach store_sheet_reach_of(struct assay_bytes media)
 {
     const bool is_for_screens =
@@ -300,6 +357,7 @@ struct store_effects store_sheet_apply(struct store_sheet *sheet,
         }
     }
     sheet->rules.has_failed |= sheet->scratch.has_failed;
+    cascade.effects.present = combine(cascade.effects.present, tag);
     return cascade.effects;
 }
 

@@ -21,7 +21,12 @@ enum store_effect {
     STORE_EFFECT_ANIMATED = 1 << 4,
     STORE_EFFECT_STRUCK = 1 << 5,
     STORE_EFFECT_RAISED = 1 << 6,
-    STORE_EFFECT_LOWERED = 1 << 7
+    STORE_EFFECT_LOWERED = 1 << 7,
+    STORE_EFFECT_COLOURLESS = 1 << 8,
+    STORE_EFFECT_FILLED = 1
+                          << 9, /* The background shows through the letters. */
+    STORE_EFFECT_RELATIVE = 1 << 10,
+    STORE_EFFECT_LIFTED = 1 << 11 /* If it is relative. */
 };
 
 /* From the surest to the least sure. */

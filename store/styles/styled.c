@@ -17,9 +17,9 @@
 #define FILES_MAX 256
 
 /* An element within can undo these. */
-#define INHERITED (STORE_EFFECT_INVISIBLE | STORE_EFFECT_SIZELESS)
+#define INHERITED                                                              \
+    (STORE_EFFECT_INVISIBLE | STORE_EFFECT_SIZELESS | STORE_EFFECT_COLOURLESS)
 #define HIDING (STORE_EFFECT_GONE | INHERITED)
-#define HEIGHTS (STORE_EFFECT_RAISED | STORE_EFFECT_LOWERED)
 
 struct reading {
     struct assay_lines *lines;
@@ -116,19 +116,9 @@ static void open_element(void *context, const struct assay_html_token *tag,
 {
     struct reading *reading = context;
     struct store_effects own = store_sheet_apply(&reading->sheet, tag);
-    /* What is transparent and animated is about to fade in. */
-    const unsigned opacity =
-        own.present & (STORE_EFFECT_TRANSPARENT | STORE_EFFECT_ANIMATED);
 
-    if (opacity == STORE_EFFECT_TRANSPARENT ||
-        assay_ascii_is(tag->data, "mphantom")) {
-        own.present |= STORE_EFFECT_GONE;
-    }
-    if ((own.present & HEIGHTS) != 0 &&
-        (assay_element_find(tag->data)->groups &
-         (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) != 0) {
-        own.present &= ~(unsigned)HEIGHTS;
-    }
+    own.present |=
+        assay_ascii_is(tag->data, "mphantom") ? STORE_EFFECT_GONE : 0;
     reading->effects[depth] =
         (reading->effects[depth - 1] & ~(own.decided & INHERITED)) |
         own.present;
@@ -147,8 +137,12 @@ static unsigned mark(void *context, struct assay_bytes characters, size_t depth)
         ((effects & STORE_EFFECT_RAISED) != 0 ? ASSAY_MARK_RAISED : 0) |
         ((effects & STORE_EFFECT_LOWERED) != 0 ? ASSAY_MARK_LOWERED : 0);
 
+    const bool is_raised =
+        ((marks | reading->lines->marks) & ASSAY_MARK_RAISED) != 0;
+
     if (words.len > 0 &&
-        store_formula_misleads(&reading->parts[depth], text, &words)) {
+        (store_formula_misleads(&reading->parts[depth], text, &words) ||
+         (is_raised && store_formula_is_power(text, &words)))) {
         const size_t begin =
             text.len + (text.len > 0 && (reading->lines->gap != 0 ||
                                          words.data != characters.data));

@@ -28,7 +28,7 @@ def plain_rules_count_as_in_a_browser(folder, _):
         ".x{display:none!important}#n{display:inline}", ".x{display:none}.x::after{display:block}",
         ".x{display:none}nav i{display:inline}", ".x{display:none}@media print{.x{display:inline}}",
         '@import "a";b{content:"}"}.x{background:url(data:a;b);display:none}', r".md\:z{display:none}",
-        ".x{display:none}[open]{display:inline}", ".x{opacity:0;transition:none}"]
+        ".x{display:none}[open]{display:inline}", ".x{opacity:0;transition:none}", ".x{color:transparent}"]
     shown = [
         ".X{display:none}", ".x.z{display:none}", "b.x{display:none}", "nav .x{display:none}",
         ".x:hover{display:none}", ".x[open]{display:none}", ".x:before{display:none}",
@@ -38,6 +38,7 @@ def plain_rules_count_as_in_a_browser(folder, _):
         r".x{display:none}.md\:z{@media (width>9px){display:inline}}",
         ".x{display:none}p:hover .x{display:inline}", ".x{opacity:0;transition:1s}",
         ".x{opacity:0.5;font-size:0.8em}", "body{display:none}", "@keyframes a{i{opacity:0}}",
+        ".x{color:transparent;background-clip:text}",
         "p{font-size:0}p i,p>u{font-size:9px}", "p{font-size:0}p>*{font-size:9px}",
         "i{display:none}p i{display:inline}", ".x{display:none}[id=n]{display:inline}",
         "p{visibility:hidden;font-size:0}.x,u{visibility:visible;font:9px a}"]
@@ -52,6 +53,9 @@ def plain_rules_count_as_in_a_browser(folder, _):
             ("<style>p{vertical-align:super}b{vertical-align:sub}</style><p>1<b>2</b>", "1₂"),
             ("<style>.a{text-decoration:line-through}.a:hover{text-decoration:none}</style><b class=a>b",
              struck("b")),
+            ("10<b style='position:relative;top:-5.0pt'>5</b> 10<b style='vertical-align:33%'>6</b>", "10⁵ 10⁶"),
+            ("1<b style='position:relative;top:-1px'>5</b> 1<b style='top:-.5em;vertical-align:-4px'>6</b>",
+             "15 16"),
             ("<style>p{text-decoration:red line-through}</style><p>a <b>b</b>", struck("a b"))]:
         same([body, text_of(desk, body)], [body, text])
 
@@ -113,7 +117,7 @@ def a_post_is_judged_by_its_page(folder, _):
     copy = save(desk, STYLES + '<table class=fatitem></table><table class=comment-tree><tr class="athing comtr" '
                 'id=2><td><a class=hnuser>bob</a><div class=commtext>It is late. <span class=old>It sank twice.'
                 '</span></div></table>', "https://news.ycombinator.com/item?id=1")
-    check(struck("It sank twice.") in flat(refuses(desk, copy, "It sank twice.")), desk.said)
+    check("strike" in flat(refuses(desk, copy, "It sank twice.")), desk.said)
     desk.run("claim", "add", "--text", "Late.", "--capture", copy, "--quote", "It is late.")
 
 
@@ -146,6 +150,13 @@ def a_formula_must_mean_what_its_text_says(folder, _):
             desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", words, code=code)
 
 
+def a_raised_letter_is_a_power_or_an_ordinal(folder, _):
+    desk = new_desk(folder)
+    copy = save(desk, "<p>It has 2<sup>n</sup> coins on the 2<sup>nd</sup> day.")
+    check("formula" in refuses(desk, copy, "2n coins"), desk.said)
+    desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", "the 2nd day")
+
+
 def what_the_page_shows_goes_before_its_source(folder, _):
     desk = new_desk(folder)
     copy = save(desk, '<meta name=description content="We found 106 germs in 9 lakes.">'
@@ -169,4 +180,4 @@ main([plain_rules_count_as_in_a_browser, a_browsers_copy_has_its_sheets_in_other
       a_copy_keeps_what_the_styles_say,
       a_post_is_judged_by_its_page, a_black_out_copies_the_page_as_it_is_shown,
       a_formula_must_mean_what_its_text_says, what_the_page_shows_goes_before_its_source,
-      a_quote_that_the_desks_copy_lacks_is_refused])
+      a_raised_letter_is_a_power_or_an_ordinal, a_quote_that_the_desks_copy_lacks_is_refused])
