@@ -392,7 +392,10 @@ static bool follow_typed(struct cli_import *import,
     const struct assay_bytes word = fmt_url_cut(&typed, " ");
     const struct assay_bytes rest = assay_ascii_trim(typed);
 
-    if (import_answer_of(question->doubt, word) == IMPORT_ANSWER_OPEN) {
+    const enum import_answer answer = import_answer_of(question->doubt, word);
+
+    if (answer == IMPORT_ANSWER_OPEN ||
+        !import_question_offers(question, answer)) {
         cli_note("That is not one of the answers above.");
         return false;
     }

@@ -3,7 +3,6 @@
 
 #include "protocol/reading/ascii.h"
 
-#include <math.h>
 #include <stdlib.h>
 
 /* Differences of grey, out of 255. */
@@ -36,6 +35,9 @@
 /* Two pixels beside a stroke, so much of a row is paper, in percent. Letters
  * that run into each other have no such straight edge, nor has a photo. */
 #define PAPER_MIN 30
+
+/* Letters go on below a stroke, but not below their own feet. */
+#define PAPER_BELOW_MAX 92
 
 /* A word's box in a picture, turned so that the word runs along x. */
 struct box {
@@ -141,14 +143,15 @@ static bool has_blank(const struct box *box, long length_min)
     return box->length - begin >= length_min;
 }
 
-static bool has_paper(const struct box *box, struct stroke stroke, long y)
+/* How much of a row along a stroke is paper, in percent. */
+static long paper_in(const struct box *box, struct stroke stroke, long y)
 {
     long count = 0;
 
     for (long x = stroke.begin; x < stroke.end; x++) {
         count += !has_ink(box, x, y);
     }
-    return count * 100 >= PAPER_MIN * (stroke.end - stroke.begin);
+    return count * 100 / (stroke.end - stroke.begin);
 }
 
 /* How often a stroke is alone, as it is between two letters. */
@@ -183,8 +186,10 @@ static bool strikes(const struct box *box, const struct fmt_pdf_word *word,
         length >= heights(box, word->is_number ? DIGIT_MIN : STROKE_MIN);
 
     return (length >= whole || (may_be_part && count_gaps(box, stroke) > 1)) &&
-           (has_paper(box, stroke, stroke.y - 2) ||
-            has_paper(box, stroke, stroke.y + 2));
+           (paper_in(box, stroke, stroke.y - 2) >= PAPER_MIN ||
+            paper_in(box, stroke, stroke.y + 2) >= PAPER_MIN) &&
+           paper_in(box, stroke, stroke.y + heights(box, THICKNESS_MAX)) <=
+               PAPER_BELOW_MAX;
 }
 
 static bool has_stroke(const struct box *box, const struct fmt_pdf_word *word)
@@ -229,12 +234,16 @@ enum fmt_pdf_ink fmt_pdf_ink_of(const struct fmt_pdf_picture *picture,
 /* The part of the shorter one of two stretches that the other has, too. */
 static float overlap(float begin, float end, const float other[2])
 {
-    return (fminf(end, other[1]) - fmaxf(begin, other[0])) /
-           fmaxf(fminf(end - begin, other[1] - other[0]), 1);
+    const float shared = (end < other[1] ? end : other[1]) -
+                         (begin > other[0] ? begin : other[0]);
+    const float own = end - begin;
+    const float its = other[1] - other[0];
+
+    return shared > 0 ? shared / (own < its ? own : its) : 0;
 }
 
-/* A watermark is much larger. Some programs draw a word twice, perhaps in
- * pieces, to make it bold. */
+/* A watermark is much larger, and logos tuck a small letter into a large one.
+ * Some programs draw a word twice, perhaps in pieces, to make it bold. */
 bool fmt_pdf_is_overwritten(const struct fmt_pdf_word *word,
                             const struct fmt_pdf_word *later)
 {
@@ -242,7 +251,10 @@ bool fmt_pdf_is_overwritten(const struct fmt_pdf_word *word,
     const struct fmt_pdf_box over = later->box;
     const float height = own.bottom - own.top;
 
-    return later->page == word->page &&
+    const bool is_small_letter = (later->letters & (later->letters - 1)) == 0 &&
+                                 over.bottom - over.top < 0.9F * height;
+
+    return later->page == word->page && !is_small_letter &&
            (later->letters & ~word->letters) != 0 &&
            (word->letters & ~later->letters) != 0 &&
            over.bottom - over.top < 1.5F * height &&

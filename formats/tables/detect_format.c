@@ -209,11 +209,15 @@ void fmt_table_read(struct fmt_table *table, struct assay_bytes bytes,
     enum assay_err err = fmt_encoding_decode(
         bytes, charset != NULL ? charset : map->charset, &text, &remark);
     if (err == ASSAY_E_MALFORMED) {
-        fmt_table_refuse(table, "%s%s", remark.words,
-                         fmt_encoding_needs_name(bytes)
-                             ? " Or name its encoding, as in --encoding "
-                               "windows-1252 for a Western sheet from Excel."
-                             : "");
+        fmt_table_refuse(
+            table, "%s%s", remark.words,
+            fmt_encoding_needs_name(bytes)
+                ? " Or name its encoding, as in --encoding "
+                  "windows-1252. Excel uses that for Western languages, "
+                  "windows-1250 for Central European ones and windows-1251 for "
+                  "Cyrillic. "
+                  "Check the letters with --dry-run first."
+                : "");
     }
     fmt_table_fail(table, err);
     if (err == ASSAY_OK) {

@@ -114,11 +114,13 @@ def a_copy_keeps_what_the_styles_say(folder, _):
 
 def a_post_is_judged_by_its_page(folder, _):
     desk = new_desk(folder)
-    copy = save(desk, STYLES + '<table class=fatitem></table><table class=comment-tree><tr class="athing comtr" '
-                'id=2><td><a class=hnuser>bob</a><div class=commtext>It is late. <span class=old>It sank twice.'
-                '</span></div></table>', "https://news.ycombinator.com/item?id=1")
-    check("strike" in flat(refuses(desk, copy, "It sank twice.")), desk.said)
-    desk.run("claim", "add", "--text", "Late.", "--capture", copy, "--quote", "It is late.")
+    copy = save(desk, f"{STYLES}<table class=fatitem></table><table class=comment-tree><tr><td indent=0></td>"
+                "<td class=default><span class=comhead><a class=hnuser>bob</a><a href=item?id=2>now</a></span>"
+                "<div class=comment>It is late. <span class=old>It sank twice.</span></div></table>",
+                "https://news.ycombinator.com/item?id=1")
+    check(struck("It sank twice.") in flat(refuses(desk, copy, "It sank twice.")), desk.said)
+    claim = desk.run("claim", "add", "--text", "Late.", "--capture", copy, "--quote", "It is late.")
+    same(desk.json("chain", claim, code=(0, 1))["claim"]["speaker"], "bob")
 
 
 def a_black_out_copies_the_page_as_it_is_shown(folder, _):
