@@ -6,6 +6,7 @@
 #include "protocol/reading/elements.h"
 #include "protocol/reading/markup.h"
 #include "protocol/utf8.h"
+#include "store/styles/styled.h"
 
 #define HEIGHTS ((unsigned)ASSAY_MARK_RAISED | ASSAY_MARK_LOWERED)
 
@@ -26,6 +27,7 @@ struct reader {
     size_t depth;
     struct assay_buffer text; /* Of the page so far. */
     struct assay_buffer value;
+    struct store_sheet sheet;
     bool drops_struck;
     bool has_struck;
     bool has_failed;
@@ -141,32 +143,28 @@ static unsigned open_marks(const struct reader *reader)
     return reader->depth > 0 ? reader->open[reader->depth - 1].marks : 0;
 }
 
-static bool has(struct assay_bytes style, const char *word)
-{
-    return assay_ascii_find(style, 0, word) < style.len;
-}
-
-/* Of raised and lowered, the inner one counts. */
+/* Of raised and lowered, the inner one counts. Hidden words stay, since sites
+ * hide this markup on purpose. */
 static unsigned marks_inside(struct reader *reader,
-                             const struct assay_html_token *tag)
+                             const struct assay_html_token *tag,
+                             unsigned groups)
 {
-    const struct assay_bytes style =
-        assay_html_attribute(tag, "style", &reader->value)
-            ? assay_buffer_bytes(&reader->value)
-            : ASSAY_BYTES_NONE;
-    const size_t begin = assay_ascii_find(style, 0, "vertical-align");
-    const struct assay_bytes align =
-        assay_ascii_slice(style, begin, assay_ascii_until(style, begin, ";"));
+    const unsigned effects = store_sheet_apply(&reader->sheet, tag).present;
+    const unsigned height =
+        (groups & (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) == 0 ? effects : 0;
     unsigned marks = open_marks(reader);
 
     if (assay_ascii_is(tag->data, "del") || assay_ascii_is(tag->data, "s") ||
-        assay_ascii_is(tag->data, "strike") || has(style, "line-through")) {
+        assay_ascii_is(tag->data, "strike") ||
+        (effects & STORE_EFFECT_STRUCK) != 0) {
         marks |= ASSAY_MARK_STRUCK;
     }
-    if (assay_ascii_is(tag->data, "sup") || has(align, "super")) {
+    if (assay_ascii_is(tag->data, "sup") ||
+        (height & STORE_EFFECT_RAISED) != 0) {
         return (marks & ~HEIGHTS) | ASSAY_MARK_RAISED;
     }
-    return assay_ascii_is(tag->data, "sub") || has(align, "sub")
+    return assay_ascii_is(tag->data, "sub") ||
+                   (height & STORE_EFFECT_LOWERED) != 0
                ? (marks & ~HEIGHTS) | ASSAY_MARK_LOWERED
                : marks;
 }
@@ -190,7 +188,7 @@ static void read_start(struct reader *reader,
     }
     fmt_lenient_json_name(tag->data, element.tag);
     struct element *same = find_open(reader, element.tag);
-    element.marks = marks_inside(reader, tag);
+    element.marks = marks_inside(reader, tag, groups);
     element.only_marks = !is_item && !is_text;
     if ((!element.only_marks || element.marks != open_marks(reader)) &&
         reader->depth < FMT_LENIENT_JSON_DEPTH_MAX) {
@@ -300,7 +298,7 @@ static bool read_page(struct reader *reader, struct assay_bytes page)
     const size_t whole_count = table->row_count;
     close_up_to(reader, reader->open);
     if (reader->has_failed || reader->text.has_failed ||
-        reader->value.has_failed) {
+        reader->value.has_failed || reader->sheet.rules.has_failed) {
         fmt_table_fail(table, ASSAY_E_NOMEM);
     }
     assay_buffer_clear(&reader->text);
@@ -329,6 +327,11 @@ bool fmt_microdata_read(struct fmt_markup *markup, struct assay_bytes page)
     struct fmt_table *table = markup->table;
     struct reader reader = {.markup = markup};
     const size_t first = table->row_count;
+
+    if (assay_ascii_find(page, 0, "itemscope") == page.len) {
+        return true;
+    }
+    store_styles_collect(page, false, &(struct assay_buffer){}, &reader.sheet);
     const bool is_whole = read_page(&reader, page);
     const size_t count = table->row_count - first;
 
@@ -342,5 +345,6 @@ bool fmt_microdata_read(struct fmt_markup *markup, struct assay_bytes page)
         }
         fmt_table_drop(table, table->row_count - first - count);
     }
+    store_sheet_clear(&reader.sheet);
     return is_whole;
 }

@@ -8,7 +8,6 @@
 #include "protocol/reading/mime.h"
 #include "protocol/reading/mime_encodings.h"
 #include "protocol/reading/open_elements.h"
-#include "sheet.h"
 #include "system/array.h"
 
 #define DEPTH_COUNT (ASSAY_OPEN_ELEMENTS_MAX + 2)
@@ -26,34 +25,33 @@ struct reading {
     struct store_styles *styles;
     struct store_sheet sheet;
     struct assay_buffer files; /* Of struct assay_entity. */
-    struct assay_buffer value;
     unsigned effects[DEPTH_COUNT];
     struct store_formula_part parts[DEPTH_COUNT];
 };
 
-static struct assay_bytes value_of(struct reading *reading,
+static struct assay_bytes value_of(struct store_sheet *sheet,
                                    const struct assay_html_token *tag,
                                    const char *name)
 {
-    return assay_html_attribute(tag, name, &reading->value)
-               ? assay_buffer_bytes(&reading->value)
+    return assay_html_attribute(tag, name, &sheet->scratch)
+               ? assay_buffer_bytes(&sheet->scratch)
                : ASSAY_BYTES_NONE;
 }
 
-static enum store_sheet_reach reach_of(struct reading *reading,
+static enum store_sheet_reach reach_of(struct store_sheet *sheet,
                                        const struct assay_html_token *tag)
 {
-    return store_sheet_reach_of(value_of(reading, tag, "media"));
+    return store_sheet_reach_of(value_of(sheet, tag, "media"));
 }
 
 /* A browser saves each style sheet as a part of its own. It is read once. */
-static void add_linked(struct reading *reading,
+static void add_linked(struct store_sheet *sheet, struct assay_buffer *parts,
                        const struct assay_html_token *link)
 {
-    struct assay_entity *files = system_array_items(&reading->files);
-    const size_t count = reading->files.len / sizeof(*files);
-    const enum store_sheet_reach reach = reach_of(reading, link);
-    const struct assay_bytes address = value_of(reading, link, "href");
+    struct assay_entity *files = system_array_items(parts);
+    const size_t count = parts->len / sizeof(*files);
+    const enum store_sheet_reach reach = reach_of(sheet, link);
+    const struct assay_bytes address = value_of(sheet, link, "href");
     struct assay_buffer css = {};
 
     for (size_t i = 0; address.len > 0 && i < count && i < FILES_MAX; i++) {
@@ -67,27 +65,26 @@ static void add_linked(struct reading *reading,
             files[i] = (struct assay_entity){};
         }
     }
-    store_sheet_add(&reading->sheet, assay_buffer_bytes(&css), reach);
-    assay_buffer_clear_for(&css, &reading->lines->text);
+    store_sheet_add(sheet, assay_buffer_bytes(&css), reach);
+    assay_buffer_clear_for(&css, &sheet->rules);
 }
 
 /* A sheet also styles what stands before it. One in a template styles only
  * that. */
-static void begin_page(void *context, struct assay_bytes page, bool is_xml)
+void store_styles_collect(struct assay_bytes page, bool is_xml,
+                          struct assay_buffer *parts, struct store_sheet *sheet)
 {
-    struct reading *reading = context;
     struct assay_html_tokenizer tokenizer = {.source = page,
                                              .allows_cdata = is_xml};
     struct assay_html_token token;
     enum store_sheet_reach reach = STORE_SHEET_NEVER;
     size_t template_count = 0;
 
-    reading->sheet.rules.len = 0;
     while (assay_html_next(&tokenizer, &token)) {
         const struct assay_element *element = nullptr;
 
         if (token.type == ASSAY_HTML_TEXT && reach != STORE_SHEET_NEVER) {
-            store_sheet_add(&reading->sheet, token.data, reach);
+            store_sheet_add(sheet, token.data, reach);
         } else if (token.type == ASSAY_HTML_END_TAG) {
             reach = STORE_SHEET_NEVER;
             template_count -=
@@ -102,13 +99,21 @@ static void begin_page(void *context, struct assay_bytes page, bool is_xml)
             continue;
         }
         if (assay_ascii_is(token.data, "style")) {
-            reach = reach_of(reading, &token);
+            reach = reach_of(sheet, &token);
         } else if (assay_ascii_is(token.data, "link") &&
-                   assay_ascii_is(value_of(reading, &token, "rel"),
+                   assay_ascii_is(value_of(sheet, &token, "rel"),
                                   "stylesheet")) {
-            add_linked(reading, &token);
+            add_linked(sheet, parts, &token);
         }
     }
+}
+
+static void begin_page(void *context, struct assay_bytes page, bool is_xml)
+{
+    struct reading *reading = context;
+
+    reading->sheet.rules.len = 0;
+    store_styles_collect(page, is_xml, &reading->files, &reading->sheet);
 }
 
 static void open_element(void *context, const struct assay_html_token *tag,
@@ -173,7 +178,6 @@ enum assay_err store_styles_read(struct assay_bytes media_type,
     lines->text.has_failed |=
         reading.sheet.rules.has_failed || styles->formulas.has_failed;
     assay_buffer_clear_for(&reading.files, &lines->text);
-    assay_buffer_clear_for(&reading.value, &lines->text);
     store_sheet_clear(&reading.sheet);
     return err == ASSAY_OK ? assay_buffer_err(&lines->text) : err;
 }

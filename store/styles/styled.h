@@ -10,6 +10,7 @@
 
 #include "protocol/reading/lines.h"
 #include "protocol/rules/sighting.h"
+#include "sheet.h"
 
 /* Begin with zeros, and clear formulas in any case. */
 struct store_styles {
@@ -18,6 +19,12 @@ struct store_styles {
      * misleads there. */
     struct assay_buffer formulas;
 };
+
+/* Adds the rules of a page's own style sheets. parts has a struct assay_entity
+ * for each file that a link may name. */
+void store_styles_collect(struct assay_bytes page, bool is_xml,
+                          struct assay_buffer *parts,
+                          struct store_sheet *sheet);
 
 /* As assay_reading_add. */
 ASSAY_MUST_CHECK
