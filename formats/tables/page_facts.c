@@ -64,7 +64,6 @@ struct reader {
     bool is_own_over;
     uint64_t post; /* WordPress's number for the page's own post; or 0. */
     bool has_own_box;
-    bool has_other_box;
     struct assay_buffer value;
 };
 
@@ -209,40 +208,27 @@ static uint64_t number_in(const struct assay_html_token *tag, const char *name,
     return number;
 }
 
-/* WordPress says which post a box for a password belongs to. */
-static void read_post_number(struct reader *reader,
-                             const struct assay_html_token *tag)
-{
-    if (assay_ascii_is(tag->data, "body")) {
-        reader->post = number_in(tag, "class", "postid-", &reader->value);
-    } else if (reader->post != 0 && assay_ascii_is(tag->data, "input")) {
-        const uint64_t post = number_in(tag, "id", "pwbox-", &reader->value);
-
-        reader->has_own_box |= post == reader->post;
-        reader->has_other_box |= post != 0 && post != reader->post;
-    }
-}
-
-/* Lists of other posts show their dates and their forms for a password, too. */
+/* Lists of other posts show their dates and their boxes for a password, too.
+ * WordPress may say which post a box belongs to. */
 static void read_own_tag(struct reader *reader,
                          const struct assay_html_token *tag)
 {
     struct assay_buffer *value = &reader->value;
+    const bool is_own =
+        reader->aside_depth == 0 && !reader->is_own_over &&
+        (reader->own_depth == 0 || reader->article_depth == reader->own_depth);
 
-    if (reader->aside_depth > 0 || reader->is_own_over ||
-        (reader->own_depth > 0 && reader->article_depth > reader->own_depth)) {
-        return;
-    }
-    if (has_word(tag, "itemprop", "datemodified", value)) {
+    if (assay_ascii_is(tag->data, "body")) {
+        reader->post = number_in(tag, "class", "postid-", value);
+    } else if (has_word(tag, "name", "post_password", value)) {
+        const uint64_t post = number_in(tag, "id", "pwbox-", value);
+
+        reader->has_own_box |= post != 0 && post == reader->post;
+        reader->has_password |= is_own && (post == 0 || reader->post == 0);
+    } else if (is_own && has_word(tag, "itemprop", "datemodified", value)) {
         note_attribute(reader, MODIFIED_ITEM, tag, "content");
         note_attribute(reader, MODIFIED_ITEM, tag, "datetime");
     }
-    reader->has_password |=
-        (assay_ascii_is(tag->data, "form") ||
-         assay_ascii_is(tag->data, "input")) &&
-        (has_word(tag, "name", "post_password", value) ||
-         has_word(tag, "class", "post-password-form", value) ||
-         has_word(tag, "action", "action=postpass", value));
 }
 
 static void read_tags(struct reader *reader, struct assay_bytes page)
@@ -257,7 +243,6 @@ static void read_tags(struct reader *reader, struct assay_bytes page)
         if (token.type != ASSAY_HTML_START_TAG) {
             continue;
         }
-        read_post_number(reader, &token);
         read_own_tag(reader, &token);
         if (assay_ascii_is(name, "meta")) {
             read_meta(reader, &token);
@@ -420,8 +405,7 @@ struct fmt_page_facts fmt_page_facts(struct fmt_table *table,
         .published = best(&reader, ARTICLE_DATE, OTHER_DATE),
         .modified_s = fmt_listing_time(
             assay_bytes_of(best(&reader, MODIFIED, MODIFIED_ITEM))),
-        .has_password = reader.has_own_box ||
-                        (reader.has_password && !reader.has_other_box),
+        .has_password = reader.has_own_box || reader.has_password,
         .language = best(&reader, LANGUAGE, LANGUAGE)};
     fmt_table_fail(table, assay_buffer_err(&reader.value));
     assay_buffer_clear(&reader.value);
