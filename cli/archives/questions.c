@@ -114,9 +114,8 @@ static const struct {
          "now they are back. Publish them again?",
          NULL, "yes, sign them again"},
     [IMPORT_DOUBT_CONFLICT] =
-        {"These checks have changed at their source, but Assay can't tell "
-         "whether that is the last word. Take what the source says, in place "
-         "of what readers have?",
+        {"Assay can't tell whether the source is right about these checks. "
+         "Take what it says, in place of anything that readers have?",
          NULL, "yes, sign what the source says"},
     [IMPORT_DOUBT_BLOCKED] = {"These changes can't be signed yet. Each is "
                               "taken up again once its obstacle is gone.",

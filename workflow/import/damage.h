@@ -9,8 +9,7 @@
 
 #include "job.h"
 
-/* Once the changes are known: sets is_damaged of the rows that would replace
- * the words of a check, or may be a second copy of one. */
+/* Once the changes are known: sets is_damaged of new and changed rows. */
 void import_damage_find(struct import_job *job);
 
 #endif

@@ -44,7 +44,8 @@ static const struct {
          "reasons."},
     [IMPORT_DAMAGED] = {"conflict",
                         "Letters seem to have become question marks or other "
-                        "signs. Save the source again as UTF-8."},
+                        "signs. Save the source again as UTF-8. If the text "
+                        "is right, answer \"conflict\" with \"import\"."},
     [IMPORT_RESEMBLES] = {
         "resembles",
         "This claim or address is much like one that is withdrawn, "

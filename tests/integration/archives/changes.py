@@ -233,6 +233,33 @@ def damaged_letters_are_no_change(folder, _):
         takes(desk, sheet(rows), "--own", changed=1, unchanged=3)
 
 
+def good_letters_are_not_taken_for_damage(folder, _):
+    desk = desk_with_site(folder)
+    claims = ["L’école ferme", "Das Loch ist „groß“", "Le «\u00a0café\u00a0» est gratuit",
+              "Мэр закрыл школу на Садовой улице вчера."]
+    rows = [row(n, Claim=claim, Speaker="Дія") for n, claim in enumerate(claims)]
+    takes(desk, sheet(rows), new=4)
+    for cells in rows:
+        damaged = cells["Claim"].encode().decode("cp1252", "ignore")
+        only_question(takes(desk, sheet([{**cells, "Claim": damaged}]), "--force", waiting=1),
+                      "conflict")
+    rows[3]["Claim"] = "Мэр закрыл школу на Садовой улице?"
+    takes(desk, sheet(rows), changed=1, unchanged=3)
+
+
+def a_damaged_new_row_waits_until_somebody_says_it_is_right(folder, _):
+    desk = desk_with_site(folder)
+    rows = [row(1), row(2, Claim="??? ?????? ?????."), row(3, Speaker="?ukasz Wa??sik"),
+            row(4, Explanation="Le cafÃ© est cher.")]
+    for fates in {"new": 1}, {"unchanged": 1}:
+        report = takes(desk, sheet(rows), waiting=3, **fates)
+    check('answer "conflict" with "import"' in str(report), report)
+    takes(desk, sheet(rows), *answers(report, "import", "conflict"), new=3, unchanged=1)
+    takes(desk, sheet(rows), unchanged=4)
+    rows[2]["Speaker"] = "?ukasz WaÅ‚Ä™sik"
+    only_question(takes(desk, sheet(rows), waiting=1, unchanged=3), "conflict")
+
+
 def a_partial_file_asks_before_it_ends_the_reasons(folder, _):
     desk = desk_with_site(folder)
     takes(desk, sheet([row(1)]), new=1)
@@ -562,9 +589,9 @@ main([no_other_file_ends_the_reasons_unasked, an_approval_names_a_row_that_is_re
       a_status_withdraws_only_with_an_answer, a_refused_removal_is_not_asked_again,
       a_changed_row_updates_the_report_of_a_partner, short_rows_and_quoted_tabs_are_told_apart,
       a_renamed_file_asks_before_it_moves_or_goes_back, emptied_reasons_go_only_with_an_answer,
-        a_renamed_file_asks_before_it_adds_a_speaker,
-        force_brings_back_no_blacked_out_words,
-        damaged_letters_are_no_change,
+      a_renamed_file_asks_before_it_adds_a_speaker, force_brings_back_no_blacked_out_words,
+      damaged_letters_are_no_change, good_letters_are_not_taken_for_damage,
+      a_damaged_new_row_waits_until_somebody_says_it_is_right,
       a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
       an_import_that_an_editor_has_rejected_needs_an_answer,
       a_loss_under_a_new_name_outlasts_the_rest_of_its_row,
