@@ -9,7 +9,6 @@
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
 #include "workflow/import/cells.h"
-#include "workflow/import/unread_columns.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -268,10 +267,10 @@ static void close_answered(struct cli_map_file *file, struct import_job *job)
 }
 
 /* A guess that is in question would count as a person's word in the map. */
-static bool is_in_doubt(const struct import_job *job, enum import_doubt doubt)
+static bool are_columns_in_doubt(const struct import_job *job)
 {
     for (size_t i = 0; i < job->question_count; i++) {
-        if (job->questions[i].doubt == doubt &&
+        if (job->questions[i].doubt == IMPORT_DOUBT_COLUMNS &&
             job->questions[i].answer != IMPORT_ANSWER_IMPORT) {
             return true;
         }
@@ -441,17 +440,14 @@ enum cli_exit cli_map_file_save(struct cli_map_file *file,
     for (size_t i = 0; table->separator != 0 && i < table->header.count; i++) {
         const struct assay_bytes name = assay_bytes_of(table->header.cells[i]);
         const char *field = import_tally_field(table, i);
+        const bool is_open = i + 1 == table->columns[FMT_FIELD_WORD] &&
+                             are_columns_in_doubt(job);
 
-        const bool is_open = i + 1 == table->columns[FMT_FIELD_WORD]
-                                 ? is_in_doubt(job, IMPORT_DOUBT_COLUMNS)
-                                 : is_in_doubt(job, IMPORT_DOUBT_UNREAD) &&
-                                       import_unread_has_texts(job, i);
-
-        if (name.len > 0 && !is_open &&
+        /* Only a person says "skip": the column may get long texts later. */
+        if (name.len > 0 && field != NULL && !is_open &&
             fmt_dictionary_find(&job->map.columns, name) == 0 &&
             fmt_dictionary_find(&listed, name) == 0) {
-            add_line(&file->text, "column", name,
-                     assay_bytes_of(field != NULL ? field : "skip"));
+            add_line(&file->text, "column", name, assay_bytes_of(field));
             fmt_dictionary_put(&listed, name, 1);
         }
     }

@@ -11,6 +11,23 @@ static const char *cell_at(const struct fmt_row *row, size_t index)
     return index < row->count ? row->cells[index] : "";
 }
 
+static bool has_unread_text(const struct import_job *job, size_t index)
+{
+    const struct fmt_table *table = &job->table;
+    bool has = false;
+
+    if (table->separator == 0 ||
+        fmt_table_field(table, index) != FMT_FIELD_COUNT ||
+        fmt_dictionary_find(&job->map.columns,
+                            assay_bytes_of(table->header.cells[index])) != 0) {
+        return false;
+    }
+    for (size_t i = 0; !has && i < table->row_count; i++) {
+        has = fmt_cell_is_long(cell_at(&table->rows[i], index));
+    }
+    return has;
+}
+
 void import_unread_doubt(struct import_job *job,
                          const struct import_group *rows)
 {
@@ -25,7 +42,7 @@ void import_unread_doubt(struct import_job *job,
     for (size_t i = 0; columns != nullptr && i < table->header.count; i++) {
         const char *name = table->header.cells[i];
 
-        if (!import_unread_has_texts(job, i)) {
+        if (!has_unread_text(job, i)) {
             continue;
         }
         assay_hasher_add(&hasher, assay_bytes_of(name));
@@ -47,25 +64,4 @@ void import_unread_doubt(struct import_job *job,
                 entry);
         }
     }
-}
-
-bool import_unread_has_texts(const struct import_job *job, size_t index)
-{
-    const struct fmt_table *table = &job->table;
-    size_t filled_count = 0;
-    size_t long_count = 0;
-
-    if (table->separator == 0 ||
-        fmt_table_field(table, index) != FMT_FIELD_COUNT ||
-        fmt_dictionary_find(&job->map.columns,
-                            assay_bytes_of(table->header.cells[index])) != 0) {
-        return false;
-    }
-    for (size_t i = 0; i < table->row_count; i++) {
-        const char *cell = cell_at(&table->rows[i], index);
-
-        filled_count += cell[0] != '\0';
-        long_count += fmt_cell_is_long(cell);
-    }
-    return long_count > 0 && 3 * long_count >= filled_count;
 }

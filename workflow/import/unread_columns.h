@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * unread_columns.h - asks before columns of long texts are left out. They may
+ * unread_columns.h - asks before a column with a long text is left out. It may
  * be the reasons, under a name that Assay doesn't know, or private notes. A
  * column that the map names raises no question.
  */
@@ -12,8 +12,5 @@
 /* Asks about the rows that have a text in such a column. */
 void import_unread_doubt(struct import_job *job,
                          const struct import_group *rows);
-
-/* Whether the column at an index is such a one. */
-bool import_unread_has_texts(const struct import_job *job, size_t index);
 
 #endif

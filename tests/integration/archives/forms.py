@@ -200,6 +200,28 @@ def microdata_keeps_heights_and_asks_about_strokes(folder, _):
          [("10⁻⁶ of CO₂ is 5", "Only on Sundays."), (row(2)["Claim"], "It is 60.")])
 
 
+def microdata_follows_the_pages_style_sheet(folder, _):
+    desk = desk_with_site(folder)
+    text = microdata(row(1, Claim='Fee is <i class="old">900</i> 60 and 10<i class="up">6</i> germs'))
+    text += ("<style>div { display: none; vertical-align: sub } .up { vertical-align: super }"
+             ".old { text-decoration: line-through }</style>")
+    report = takes(desk, text, waiting=1)
+    same(asks(report), {"struck": 1})
+    takes(desk, text, f"--answer={report['questions'][0]['key']}=drop", new=1)
+    same(exported_column(desk, "claim"), ["Fee is 60 and 10⁶ germs"])
+
+
+def a_column_that_gets_a_long_text_later_is_asked_about(folder, _):
+    desk = desk_with_site(folder)
+    header = [*HEADER, "Thinking"]
+    rows = [row(n, Thinking="See article") for n in range(3)]
+    takes(desk, sheet(rows, header), "--map", "map", new=3)
+    check("= skip" not in (desk.folder / "map").read_text("utf-8"), "nobody has chosen that")
+    rows.append(row(3, Thinking="Tickets cost four euros every day."))
+    same(asks(takes(desk, sheet(rows, header), "--map", "map", unchanged=3, waiting=1)),
+         {"unread": 1})
+
+
 def the_apps_words_for_fields_are_known_as_columns(folder, _):
     desk = desk_with_site(folder)
     for path in (Path(__file__).parents[3] / "web/assets/desk/messages").glob("*.json"):
@@ -241,6 +263,8 @@ if __name__ == "__main__":
         dates_and_encodings_are_not_guessed_in_silence,
         an_encoding_is_asked_once_and_never_garbles_utf8,
         microdata_keeps_heights_and_asks_about_strokes,
+        microdata_follows_the_pages_style_sheet,
+        a_column_that_gets_a_long_text_later_is_asked_about,
         the_apps_words_for_fields_are_known_as_columns,
         long_texts_are_left_out_only_after_a_question,
     ])
