@@ -275,7 +275,7 @@ static void add_loss_to(struct assay_hasher *hasher,
     assay_hasher_add(hasher, (struct assay_bytes){record->hash, ASSAY_ID_SIZE});
 }
 
-static uint32_t code_with_cells(const struct import_entry *entry)
+uint32_t import_losses_row_code(const struct import_entry *entry)
 {
     struct assay_hasher hasher;
 
@@ -293,18 +293,18 @@ static uint32_t code_with_cells(const struct import_entry *entry)
 }
 
 /* Taking an import back signs its lost sources anew, in another order. */
-uint32_t import_losses_code(const struct import_entry *entry, bool with_cells)
+static uint32_t code_of(const struct import_entry *entry)
 {
     struct assay_hasher hasher;
     uint32_t code = 0;
 
     for (const struct import_loss *loss = entry->difference.losses;
-         !with_cells && loss != NULL; loss = loss->next) {
+         loss != NULL; loss = loss->next) {
         assay_hasher_init(&hasher);
         add_loss_to(&hasher, loss, &loss->record);
         code ^= import_code_end(&hasher);
     }
-    return with_cells ? code_with_cells(entry) : code;
+    return code;
 }
 
 bool import_losses_are_declined(struct import_job *job,
@@ -313,7 +313,7 @@ bool import_losses_are_declined(struct import_job *job,
     struct fmt_dictionary answers =
         import_row_answers(job, IMPORT_DOUBT_REMOVED);
     const enum import_answer answer =
-        import_code_answer(&answers, import_losses_code(entry, false));
+        import_code_answer(&answers, code_of(entry));
 
     fmt_dictionary_clear(&answers);
     return answer == IMPORT_ANSWER_SKIP;
@@ -367,7 +367,7 @@ void import_losses_ask(struct import_job *job)
         if (import_entry_is_written(entry) &&
             entry->difference.losses != NULL &&
             !import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
-            const uint32_t code = import_losses_code(entry, false);
+            const uint32_t code = code_of(entry);
 
             import_group_add(job, &group,
                              import_entry_is(entry, IMPORT_DIFFERENCE_REMOVED)

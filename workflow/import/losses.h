@@ -23,8 +23,8 @@ void import_losses_apply(struct import_job *job, struct import_entry *entry);
 /* Asks about those of the rows that are written. */
 void import_losses_ask(struct import_job *job);
 
-/* A code of the row's losses, and perhaps of its cells. */
-uint32_t import_losses_code(const struct import_entry *entry, bool with_cells);
+/* A code of the row's cells and losses. */
+uint32_t import_losses_row_code(const struct import_entry *entry);
 
 /* Whether the map says to keep what a row has lost. */
 bool import_losses_are_declined(struct import_job *job,

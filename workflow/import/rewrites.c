@@ -352,7 +352,7 @@ static void ask_about(struct import_job *job, enum import_doubt doubt,
         if (lsn != 0) {
             import_group_add(job, &group, entry,
                              import_signed_code(job, lsn) ^
-                                 import_losses_code(entry, true));
+                                 import_losses_row_code(entry));
         }
     }
     (void)import_group_ask(job, doubt, &group);
