@@ -15,11 +15,6 @@ KNOWN = [
     Known("drafts", "chain.json has an edit that missed a correction, though the desk is told "
           "that readers don't get it.", "/chain.json",
           ["published: minor+ blackout amend overrule|approve"]),
-    Known("importing", "A black-out erases what a website said before an edit, so its next "
-          "rating is a conflict.", "waits without a reason", ["rename blackout rating"]),
-    Known("importing", "After a desk has moved, a website's skipped conflict is asked about "
-          "again if its page has gained a link since.", "nothing is left to sign",
-          ["edit number skip link desk.move"]),
 ]
 
 

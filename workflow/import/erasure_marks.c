@@ -77,6 +77,15 @@ enum assay_err import_mark_key(enum import_mark sort,
     return err;
 }
 
+struct assay_id import_mark_of_record(struct assay_id key,
+                                      const struct assay_id *record)
+{
+    for (size_t i = 0; i < STORE_MARK_KEY_SIZE; i++) {
+        key.hash[i] ^= record->hash[i];
+    }
+    return key;
+}
+
 enum assay_err import_mark_find(struct store_view *view,
                                 const struct assay_id *key)
 {
@@ -178,10 +187,15 @@ static void add_claim(struct keys *keys, const struct assay_record *record)
 static void add_finding(struct keys *keys, const struct store_row *row)
 {
     struct workflow_check held = {.row = *row};
+    struct assay_id key;
 
     add_article(keys, &row->record);
-    if (is_ok(keys, workflow_check_read(keys->view, &held))) {
-        add_key(keys, IMPORT_MARK_VERSION, &held.check);
+    if (is_ok(keys, workflow_check_read(keys->view, &held)) &&
+        is_ok(keys, import_mark_key(IMPORT_MARK_VERSION, &keys->team,
+                                    &held.check, &key))) {
+        SYSTEM_ARRAY_ADD(&keys->all, key);
+        key = import_mark_of_record(key, &row->record.id);
+        SYSTEM_ARRAY_ADD(&keys->all, key);
     }
     workflow_check_clear(&held);
 }

@@ -26,6 +26,10 @@ enum assay_err import_mark_key(enum import_mark sort,
                                const struct fmt_check *check,
                                struct assay_id *key_out);
 
+/* Several records can share a version's key. Each also gets this one. */
+struct assay_id import_mark_of_record(struct assay_id key,
+                                      const struct assay_id *record);
+
 /* ASSAY_OK if a key marks a record that is erased; else ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err import_mark_find(struct store_view *view,

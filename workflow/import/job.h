@@ -107,6 +107,7 @@ struct import_input {
     bool is_backlog;    /* An old article without markup. */
     bool may_be_erased; /* See struct website_article. */
     bool is_old_copy;   /* Of a file at an address, by the server's answer. */
+    bool is_piped;      /* So its origin stands only for its header. */
     const char *confirmed; /* The code of its columns (sheets.h); or NULL. */
 };
 
@@ -206,6 +207,9 @@ struct import_entry {
     bool hides_page;    /* Its page is neither named, signed nor kept. */
     unsigned trail;     /* A bit for each key that is new to a removed check. */
     unsigned as_erased; /* The fields that are those of an erased version. */
+    /* Of the version marks of its blacked-out check with the row's reasons:
+     * with the check's rating, and with the row's. */
+    struct assay_id unedited_keys[2];
     bool lacks_bars;    /* The words of its check's black-out are not known. */
     bool stays_pending; /* Its page is looked at again, although nothing waits.
                          */

@@ -424,6 +424,35 @@ static unsigned find_as_erased(const struct walk *walk)
                                                            : 0);
 }
 
+/* The fields that the erased base is known to share with the check. */
+static unsigned find_unedited(const struct walk *walk)
+{
+    struct import_job *job = walk->job;
+    unsigned fields = 0;
+    struct store_mark_value mark;
+    struct store_row row;
+
+    if (!walk->entry->hides_page || walk->erased_lsn == 0 ||
+        !import_job_has_found(
+            job, store_view_by_lsn(job->room.view, walk->erased_lsn, &row))) {
+        return 0;
+    }
+    for (size_t i = 0; i < 2; i++) {
+        const struct assay_id key = import_mark_of_record(
+            walk->entry->unedited_keys[i], &row.record.id);
+
+        if (import_job_has_found(job, import_mark_find(job->room.view, &key))) {
+            fields |= IMPORT_CLAIM | IMPORT_URL | (i == 0 ? IMPORT_RATING : 0U);
+        }
+    }
+    for (unsigned bit = 0; bit < IMPORT_FIELD_BITS; bit++) {
+        if (find_field_mark(job, &row.record.id, bit, &mark)) {
+            fields &= ~(1U << bit);
+        }
+    }
+    return fields;
+}
+
 /* Whether an erased version has had the address of a check. */
 static bool was_erased_at(struct import_job *job, const struct fmt_check *check)
 {
@@ -493,8 +522,10 @@ void import_last_signed_find(struct import_job *job, struct import_entry *entry)
         !was_erased_at(job, &entry->check)) {
         walk.unknown &= ~(unsigned)IMPORT_URL;
     }
-    walk.as_base |=
-        walk.unknown != 0 ? walk.unknown & find_as_erased(&walk) : 0;
+    if (walk.unknown != 0) {
+        walk.as_base |= walk.unknown & find_as_erased(&walk);
+        walk.unknown &= ~(differing & ~walk.as_base & find_unedited(&walk));
+    }
     const unsigned between = differing & walk.as_between & ~walk.as_base;
 
     change->old =
@@ -538,12 +569,11 @@ static unsigned keeping_base(const struct import_job *job,
     const struct import_change *change = entry->change;
     const bool has_copy =
         job->inputs[entry->row->file].saved != NULL && !entry->hides_page;
-    unsigned fields = change->old | (change->earlier & ~change->caught_up &
-                                     ~(change->changed & ~IMPORT_LISTS));
+    const unsigned unsaid = change->earlier & ~change->caught_up &
+                            ~(change->changed & ~IMPORT_LISTS);
+    unsigned fields =
+        change->old | (has_copy ? unsaid & change->written : unsaid);
 
-    if (has_copy) {
-        fields &= change->written;
-    }
     fields = entry->difference.losses == NULL ? fields | change->lost
                                               : fields & ~change->lost;
     /* A note that belongs to a finding is in its copy, too. */

@@ -389,7 +389,7 @@ struct assay_bytes import_removed_bar(struct import_job *job,
     return text;
 }
 
-/* An erased version has the row's address or the check's. */
+/* An erased version has the row's address and claim, or the check's. */
 static unsigned fields_as_erased(struct import_job *job,
                                  const struct import_entry *entry)
 {
@@ -403,6 +403,10 @@ static unsigned fields_as_erased(struct import_job *job,
     if ((removal_by(job, &check, IMPORT_MARK_VERSION) & IMPORT_ERASED) != 0) {
         fields |= IMPORT_CLAIM | IMPORT_RATING | IMPORT_BODY;
     }
+    check.texts[FMT_CHECK_CLAIM] = job->held.check.texts[FMT_CHECK_CLAIM];
+    if ((removal_by(job, &check, IMPORT_MARK_VERSION) & IMPORT_ERASED) != 0) {
+        fields |= IMPORT_RATING | IMPORT_BODY;
+    }
     fields |= has_erased_rest(job, entry) ? IMPORT_SPEAKER | IMPORT_BODY : 0;
     if (import_known_is_erased(job, entry)) {
         fields |= IMPORT_CLAIM | IMPORT_URL;
@@ -411,6 +415,21 @@ static unsigned fields_as_erased(struct import_job *job,
     }
     (void)import_known_read(job, entry->pair);
     return fields;
+}
+
+static void make_unedited_keys(struct import_job *job,
+                               struct import_entry *entry)
+{
+    struct fmt_check check = job->held.check;
+
+    check.texts[FMT_CHECK_RATIONALE] =
+        import_reasons_to_sign(entry).texts[FMT_CHECK_RATIONALE];
+    for (size_t i = 0; i < 2; i++) {
+        fmt_table_fail(&job->table,
+                       import_mark_key(IMPORT_MARK_VERSION, &job->team, &check,
+                                       &entry->unedited_keys[i]));
+        check.rating = entry->check.rating;
+    }
 }
 
 static bool had_blackout(struct import_job *job,
@@ -473,6 +492,7 @@ void import_removed_bar_row(struct import_job *job, struct import_entry *entry)
     if (!had_blackout(job, entry)) {
         return;
     }
+    make_unedited_keys(job, entry);
     blackout_phrases_of(job->room.view, &job->team, &job->held.row,
                         &job->blacked_out);
     entry->hides_page = true;

@@ -37,7 +37,9 @@ FEW = ["draft move approve", "draft reasons discard", "takedown rating undo", "e
        "rating blackout", "pull draft blackout", "blackout reasons pull withdraw",
        "edit desk.restore typo", "edit typo desk.move", "edit rating desk.move",
        "blackout desk.move rating", "draft desk.move speaker typo", "takedown pull",
-       "draft rating skip approve", "edit takedown rating skip undo", "retract rating move"]
+       "draft rating skip approve", "edit takedown rating skip undo", "retract rating move",
+       "rename blackout rating", "rename blackout typo", "edit blackout typo",
+       "edit number skip link desk.move"]
 
 
 def imagined(meant, act):
