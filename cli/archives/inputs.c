@@ -24,7 +24,7 @@
 static struct import_input input_of(const struct fmt_table *table,
                                     const char *identity)
 {
-    struct import_input input = {.saved = NULL};
+    struct import_input input = {.is_piped = identity == NULL};
     uint8_t hash[ASSAY_HASH_SIZE];
     struct assay_hasher hasher;
 

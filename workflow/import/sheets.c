@@ -56,7 +56,7 @@ static bool is_confirmed(struct import_job *job,
                          const struct import_input *input,
                          const struct import_question *question)
 {
-    if (question->answer != IMPORT_ANSWER_OPEN) {
+    if (question->answer != IMPORT_ANSWER_OPEN || input->is_piped) {
         return question->answer == IMPORT_ANSWER_IMPORT;
     }
     return has_mark(job, input, ANY_COLUMNS)
@@ -107,7 +107,8 @@ void import_sheets_mark(struct import_job *job,
     const struct import_input *input = &job->inputs[entry->row->file];
     const char *const codes[] = {ANY_COLUMNS, input->confirmed};
 
-    for (size_t i = 0; i < 2 && codes[i] != NULL && !job->is_site; i++) {
+    for (size_t i = 0;
+         i < 2 && codes[i] != NULL && !job->is_site && !input->is_piped; i++) {
         const struct assay_id key =
             import_identity_of_sheet(&job->team, input->origin, codes[i]);
 

@@ -5,8 +5,8 @@
  *
  * A sheet is known by the names of its columns of claims and speakers, so
  * choosing another column asks again. Marks (store/desk/imports.h) remember the
- * confirmation for a file. Releases up to 0.6.0 left none for it, so a file
- * that they have imported counts as confirmed.
+ * confirmation for a file, but not for a pipe. Releases up to 0.6.0 left none,
+ * so a file that they have imported counts as confirmed.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_SHEETS_H
 #define ASSAY_WORKFLOW_IMPORT_SHEETS_H

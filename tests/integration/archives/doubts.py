@@ -477,6 +477,14 @@ def a_confirmation_is_for_one_file_or_one_map(folder, _):
     same(desk.json("import", other, "--map", f"{folder}/map")["new"], 1)
 
 
+def only_a_map_keeps_the_confirmation_of_a_pipe(folder, _):
+    desk = desk_with_site(folder)
+    desk.run("import", "-", "--yes", "--map", f"{folder}/map", stdin=sheet([row(1)]))
+    other = sheet([row(2)])
+    same(asks(desk.json("import", "-", stdin=other, code=5)), {"sheet": 1})
+    same(desk.json("import", "-", "--map", f"{folder}/map", stdin=other)["new"], 1)
+
+
 def filler_and_sentences_are_read_as_people_mean_them(folder, _):
     desk = desk_with_site(folder)
     takes(desk, sheet([
@@ -557,6 +565,7 @@ if __name__ == "__main__":
         each_row_of_a_mixed_sheet_is_asked_about,
         a_new_sheet_waits_in_a_script,
         a_confirmation_is_for_one_file_or_one_map,
+        only_a_map_keeps_the_confirmation_of_a_pipe,
         filler_and_sentences_are_read_as_people_mean_them,
         html_in_a_claim_gets_a_note,
         a_folder_accounts_for_each_file,
