@@ -108,7 +108,7 @@ def each_signed_field_of_a_page_is_followed(desk):
     ]:
         part[member] = value
         desk.put("/water", markup, **page)
-        if value is None and member in ("reviewBody", "name"):
+        if not value and member in ("title", "reviewBody", "name"):
             desk.answer(desk.asks("conflict", "corrected"), "import")
         else:
             desk.signs("corrected")
