@@ -110,6 +110,7 @@ def each_signed_field_of_a_page_is_followed(desk):
         desk.put("/water", markup, **page)
         if not value and member in ("title", "reviewBody", "name"):
             desk.answer(desk.asks("conflict", "corrected"), "import")
+            (desk.folder / "site.map").unlink()  # The answer would cover the next lost title.
         else:
             desk.signs("corrected")
         found = desk.public(column)[markup["claimReviewed"]]
