@@ -71,10 +71,7 @@ def an_address_finds_the_saved_copy(folder, start):
                         "--url", "https://www.a.example/x/")
     desk.refuses("not in the saved copy", *add, "cost 26", "--capture", page, code=3)
     for words, reason in (("It cost 26 million", "[25]"), ("l", "2 times")):
-        done = desk.attempt(*add, words)
-        check(reason in done.stderr and "without a copy" in done.stderr, done.stderr)
-        place = place_of(desk, done.stdout.strip())
-        same((done.returncode, place["capture"], place["url"]), (0, None, add[-2]))
+        desk.refuses(reason, *add, words, code=3)
     desk.run(*add, "cost 25", "--page", "2")
     same(place_of(desk, desk.run(*add, "cost 25"))["capture"], page)
     same(place_of(desk, desk.run(*add, "spoken", "--moment", "5"))["capture"], None)
