@@ -58,5 +58,3 @@ install(CODE [[
 install(FILES ${ASSAY_CLI_ZSH_COMPLETIONS}
   DESTINATION "${CMAKE_INSTALL_DATADIR}/zsh/\${ASSAY_ZSH_FOLDER}"
   COMPONENT programs)
-set_source_files_properties(commands/cmd_model.c PROPERTIES
-  COMPILE_DEFINITIONS _DEFAULT_SOURCE)

@@ -4,7 +4,6 @@
 #include "formats/image/picture.h"
 #include "formats/threads/sandboxed.h"
 #include "process/allowed_commands.h"
-#include "search/model/server.h"
 #include "store/contents.h"
 #include "store/where.h"
 #include "system/launcher.h"
@@ -83,8 +82,7 @@ static enum assay_err start_launcher(const struct node_options *options,
                                      const char *ledger)
 {
     static const char *const helpers[] = {
-        FMT_PICTURE_CHILD, FMT_SANDBOXED_CHILD, SEARCH_SERVER_WATCHER,
-        system_lookup_helper, NULL};
+        FMT_PICTURE_CHILD, FMT_SANDBOXED_CHILD, system_lookup_helper, NULL};
     struct own own = {options, {ledger, config->backup.folder}, ""};
     const struct system_launcher_rules rules = {.may_run_assay = may_run_assay,
                                                 .may_read = may_read,

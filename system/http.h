@@ -69,8 +69,7 @@ struct system_http_request {
     unsigned redirects_max;
 
     enum system_proxy_scope proxy;
-    bool always_tunnels;     /* Asks a proxy for CONNECT even without TLS. */
-    const char *socket_path; /* A Unix socket in place of the URL's host. */
+    bool always_tunnels; /* Asks a proxy for CONNECT even without TLS. */
 
     uint64_t announced_len_max; /* A hook must count what really comes. */
     long timeout_ms;

@@ -228,7 +228,6 @@ static void set_route(struct transfer *transfer)
     set_proxy(transfer, host);
     free(host);
     SET(transfer, CURLOPT_URL, request->url);
-    SET(transfer, CURLOPT_UNIX_SOCKET_PATH, request->socket_path);
     SET(transfer, CURLOPT_PROTOCOLS_STR, "http,https");
     SET(transfer, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
     if (authorities != NULL && authorities[0] != '\0') {

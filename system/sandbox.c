@@ -41,7 +41,6 @@ struct task {
     bool is_job;
     struct system_sandbox_limits limits;
     bool has_threads;
-    bool is_server;
     bool may_truncate;
     bool hides_cores;
     struct sock_filter filter[FILTER_MAX];
@@ -159,24 +158,6 @@ static bool deny_truncating(const struct seccomp *lib, scmp_filter_ctx filter,
                                  truncates) == 0;
 }
 
-/* A server may listen on a Unix socket, but can reach no other. */
-static bool deny_reaching_out(const struct seccomp *lib, scmp_filter_ctx filter)
-{
-    const struct scmp_arg_cmp is_far = {0, SCMP_CMP_NE, AF_UNIX, 0};
-    /* Datagrams, raw sockets and packets in sequence. */
-    const struct scmp_arg_cmp types[] = {{1, SCMP_CMP_MASKED_EQ, 2, 2},
-                                         {1, SCMP_CMP_MASKED_EQ, 4, 4}};
-    const uint32_t deny = SCMP_ACT_ERRNO(EPERM);
-    const int call = lib->seccomp_syscall_resolve_name("socket");
-
-    return lib->seccomp_rule_add(filter, deny, call, 1, is_far) == 0 &&
-           lib->seccomp_rule_add(filter, deny, call, 1, types[0]) == 0 &&
-           lib->seccomp_rule_add(filter, deny, call, 1, types[1]) == 0 &&
-           lib->seccomp_rule_add(filter, deny,
-                                 lib->seccomp_syscall_resolve_name("connect"),
-                                 0) == 0;
-}
-
 /* Decoders such as dav1d heed no variable. Without this call and /sys, the C
  * library counts two cores at most. ffmpeg would warn, and takes options. */
 static bool hide_cores(const struct seccomp *lib, scmp_filter_ctx filter)
@@ -223,10 +204,6 @@ static enum assay_err make_filter(struct task *task, const char *const *names,
         /* A program may signal itself, as abort() does. */
         const unsigned condition_count = strstr(*names, "kill") != NULL;
 
-        if (task->is_server && strcmp(*names, "socket") == 0) {
-            is_made = deny_reaching_out(&lib, filter);
-            continue;
-        }
         is_made = task->has_threads && strstr(*names, "clone") != NULL
                       ? deny_clone(&lib, filter, *names)
                       : lib.seccomp_rule_add(filter, actions[allows], call,
@@ -289,8 +266,7 @@ static void allow_reading(long rules, const char *path)
                   &rule, 0);
 }
 
-/* The paths in also stay readable. The exceptions are optional, and end with
- * one that allows nothing. */
+/* The paths in also stay readable. The exception is optional. */
 static bool hide_files(const char *const *also,
                        const struct landlock_path_beneath_attr *exception)
 {
@@ -306,7 +282,7 @@ static bool hide_files(const char *const *also,
     for (const char *const *path = readable; *path != NULL; path++) {
         allow_reading(rules, *path);
     }
-    for (; exception != NULL && exception->allowed_access != 0; exception++) {
+    if (exception != NULL) {
         (void)syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH,
                       exception, 0);
     }
@@ -371,16 +347,14 @@ static int confine_program(void *context)
 {
     static const char *const variables[] = {ENVIRONMENT, NULL};
     struct task *task = context;
-    const struct landlock_path_beneath_attr output[2] = {
-        {LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE,
-         JOB_OUTPUT_FD}};
-    const struct landlock_path_beneath_attr *exception =
-        task->is_job ? output : NULL;
+    const struct landlock_path_beneath_attr output = {
+        LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE,
+        JOB_OUTPUT_FD};
 
     if ((task->file != NULL && !reopen_input(task->file)) ||
         !filter_calls(task) ||
         !hide_files((const char *[]){task->program, task->file, NULL},
-                    exception)) {
+                    task->is_job ? &output : NULL)) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
     set_environment(variables);
@@ -660,30 +634,6 @@ enum assay_err system_sandbox_enter(struct system_sandbox_limits limits)
 
     set_limits(&task, mapped);
     return mapped > 0 && filter_calls(&task) && hide_files(font_lists, NULL)
-               ? ASSAY_OK
-               : ASSAY_E_UNSAFE;
-}
-
-enum assay_err system_sandbox_enter_server(const char *const *paths,
-                                           const char *listed, size_t log_max)
-{
-    struct task task = {.has_threads = true, .is_server = true};
-    const enum assay_err err = make_filter(&task, denied_to_programs, false);
-
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
-    (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){log_max, log_max});
-    (void)signal(SIGXFSZ, SIG_IGN);
-    struct landlock_path_beneath_attr rules[3] = {
-        {LANDLOCK_ACCESS_FS_MAKE_SOCK, open(".", O_PATH | O_CLOEXEC)}};
-
-    if (listed != NULL) {
-        rules[1].allowed_access = LANDLOCK_ACCESS_FS_READ_DIR;
-        rules[1].parent_fd = open(listed, O_PATH | O_CLOEXEC);
-    }
-    return clearenv() == 0 && filter_calls(&task) && hide_files(paths, rules)
                ? ASSAY_OK
                : ASSAY_E_UNSAFE;
 }

@@ -104,14 +104,6 @@ void system_sandbox_cancel(bool cancels);
 ASSAY_MUST_CHECK enum assay_err
 system_sandbox_enter(struct system_sandbox_limits limits);
 
-/* The same before a server's program replaces this process. It has no limit of
- * memory, may read paths, which end with NULL, and may listen on a Unix socket
- * in the current folder. Of what it writes, log_max bytes are kept. Unless
- * listed is NULL, it may see the names in and below that folder. */
-ASSAY_MUST_CHECK enum assay_err
-system_sandbox_enter_server(const char *const *paths, const char *listed,
-                            size_t log_max);
-
 /* Makes the named system calls, which end with NULL, fail in this process,
  * which has one thread. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
 ASSAY_MUST_CHECK enum assay_err system_sandbox_deny(const char *const *calls);

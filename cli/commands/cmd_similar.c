@@ -6,6 +6,7 @@
 #include "formats/url/claim_page.h"
 #include "present/json/fields.h"
 #include "search/marks/long_text.h"
+#include "search/model/advice.h"
 #include "search/words/url_terms.h"
 
 #include <sys/stat.h>
@@ -128,6 +129,12 @@ static enum cli_exit find_words(struct cli_context *context,
     }
     if (code <= CLI_NO && search.hits != NULL && !context->json) {
         note_unread(args, search.query.words);
+    }
+    if (code == CLI_DONE && !context->json &&
+        search_model_take_advice(search.view)) {
+        cli_note("This ledger has claims in several languages, but only words "
+                 "were compared. To find checks across languages, run: assay "
+                 "model use");
     }
     cli_search_end(&search);
     return code;

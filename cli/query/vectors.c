@@ -3,35 +3,9 @@
 
 #include "../interrupt.h"
 #include "../report.h"
-#include "protocol/reading/ascii.h"
-#include "search/model/install.h"
-#include "search/model/server.h"
 #include "search_options.h"
-#include "system/files.h"
 
 #include <inttypes.h>
-
-#define LOG_SHOWN 300
-
-/* The first line names the cause; the others follow from it. */
-static void show_log(const struct search_model *model)
-{
-    uint8_t head[LOG_SHOWN];
-    struct assay_bytes rest = {head, 0};
-    struct stat info;
-    int fd = -1;
-
-    if (system_files_open(model->folder, SEARCH_MODEL_LOG, &fd, &info) ==
-            ASSAY_OK &&
-        system_files_read(fd, head, sizeof(head), &rest.len) == ASSAY_OK &&
-        rest.len > 0) {
-        const struct assay_bytes line = assay_ascii_line(&rest);
-
-        cli_note("%s said: %.*s", SEARCH_SERVER_PROGRAM, (int)line.len,
-                 (const char *)line.data);
-    }
-    system_files_close(fd);
-}
 
 static enum cli_exit report_index(struct cli_context *context,
                                   enum assay_err err)
@@ -108,8 +82,7 @@ enum cli_exit cli_vectors_make_if_on(struct cli_context *context)
         return code;
     }
     counts.model = &model;
-    if (search_model_open(context->ledger, false, &model) == ASSAY_OK &&
-        model.choice.is_tried) {
+    if (search_model_open(context->ledger, false, &model) == ASSAY_OK) {
         code = cli_vectors_count(context, &counts);
     }
     if (code == CLI_DONE && counts.made < counts.all) {
@@ -125,19 +98,10 @@ enum cli_exit cli_vectors_report(const struct search_model *model,
     if (err == ASSAY_OK || err == ASSAY_E_STOPPED) {
         return err == ASSAY_OK ? CLI_DONE : CLI_INTERRUPTED;
     }
-    if (model->choice.url[0] != '\0') {
-        cli_report("the model can't be used: %s. Check that the server runs, "
-                   "and that the address is that of /v1/embeddings.",
-                   model->detail);
-    } else {
-        cli_report("the model can't be used: %s. Check that %s is a whole GGUF "
-                   "file of a sentence model.",
-                   model->detail, model->choice.file);
-        show_log(model);
-        if (strstr(model->choice.file, "/" SEARCH_STANDARD_FILE) != NULL) {
-            cli_note(
-                "To get it anew, delete that file and run: assay model use");
-        }
-    }
+    cli_report("the model can't be used: %s. %s", model->detail,
+               search_model_is_table(model)
+                   ? "To get it anew, run: assay model use"
+                   : "Check that the server runs, and that the address is that "
+                     "of /v1/embeddings.");
     return CLI_ENVIRONMENT;
 }

@@ -3,7 +3,7 @@
 
 #include "../process/clock.h"
 #include "../process/memory.h"
-#include "search/model/server.h"
+#include "search/model/rest.h"
 #include "store/captures/remote.h"
 #include "system/library.h"
 #include "system/sandbox.h"
@@ -61,40 +61,61 @@ static bool stays_busy(struct node_indexing *indexing)
     return now_s >= indexing->model_busy_s + MODEL_BUSY_MAX_S;
 }
 
+static void set_trouble(struct node_indexing *indexing, const char *trouble)
+{
+    (void)snprintf(indexing->model_trouble, sizeof(indexing->model_trouble),
+                   "%s", trouble);
+}
+
+static void make_vectors(struct node_job_run *run, struct search_model *model)
+{
+    struct node_indexing *indexing = run->state;
+
+    model->watch = run->watch;
+    indexing->embedding.model = model;
+    indexing->embedding.patience = SEARCH_BACKGROUND;
+    indexing->err = search_index_embed(run->ledger, &indexing->embedding);
+    indexing->embedding.model = NULL;
+}
+
+/* The first cause stays until the server works again. */
+static void judge_server(struct node_indexing *indexing,
+                         const struct search_model *model)
+{
+    const enum assay_err err = indexing->embedding.err;
+    const bool is_new = indexing->model_trouble[0] == '\0';
+
+    if (err != ASSAY_OK && err != ASSAY_E_BUSY && err != ASSAY_E_STOPPED) {
+        search_server_set_resting(model, true);
+    }
+    if (stays_busy(indexing) && is_new) {
+        set_trouble(indexing, "its server stays busy or unavailable");
+    } else if (indexing->embedding.made_count > 0) {
+        set_trouble(indexing, "");
+    } else if (search_server_is_resting(model) && is_new) {
+        set_trouble(indexing, err != ASSAY_OK ? model->detail
+                                              : "its server has just failed");
+    }
+}
+
 /* A failure of the model is logged once, and delays nothing else. */
 static void embed(struct node_job_run *run)
 {
     struct node_indexing *indexing = run->state;
-    struct search_embedding *embedding = &indexing->embedding;
     struct search_model model;
+    const enum assay_err err = search_model_open(run->ledger, false, &model);
 
-    if (search_model_open(run->ledger, false, &model) == ASSAY_OK &&
-        model.choice.is_tried) {
-        model.watch = run->watch;
-        search_server_wake(&model);
-        embedding->model = &model;
-        embedding->patience = SEARCH_BACKGROUND;
-        indexing->err = search_index_embed(run->ledger, embedding);
-        embedding->model = NULL;
-        if (embedding->err != ASSAY_OK && embedding->err != ASSAY_E_BUSY &&
-            embedding->err != ASSAY_E_STOPPED) {
-            search_server_set_resting(&model, true);
-        }
-        if (stays_busy(indexing) && indexing->model_trouble[0] == '\0') {
-            (void)snprintf(indexing->model_trouble,
-                           sizeof(indexing->model_trouble),
-                           "its server stays busy or unavailable");
-        } else if (embedding->made_count > 0) {
-            indexing->model_trouble[0] = '\0';
-        } else if (search_server_is_resting(&model) &&
-                   indexing->model_trouble[0] == '\0') {
-            (void)snprintf(
-                indexing->model_trouble, sizeof(indexing->model_trouble), "%s",
-                embedding->err != ASSAY_OK ? model.detail
-                                           : "its server has just failed");
-        }
+    if (err != ASSAY_OK) {
+        set_trouble(indexing,
+                    err == ASSAY_E_VERSION ? SEARCH_MODEL_OUTDATED : "");
+    } else if (!search_model_is_table(&model)) {
+        make_vectors(run, &model);
+        judge_server(indexing, &model);
+    } else if (search_model_map(&model, false) == ASSAY_OK) {
+        make_vectors(run, &model);
+        set_trouble(indexing, "");
     } else {
-        indexing->model_trouble[0] = '\0'; /* The model was turned off. */
+        set_trouble(indexing, model.detail);
     }
     search_model_close(&model);
 }

@@ -6,6 +6,8 @@
 #include "store/handle.h"
 #include "vectors.h"
 
+#include <stdlib.h>
+
 /* A model is known by its vector for one sentence. So a file or a server that
  * has been swapped is noticed, and the same model under a new name is not. */
 #define PROBE "The harbour was closed on Monday. El puerto abre el martes."
@@ -13,10 +15,11 @@
 
 struct batch {
     size_t count;
-    uint64_t claims[SEARCH_EMBED_MAX];
-    struct assay_bytes texts[SEARCH_EMBED_MAX];
-    struct assay_bytes langs[SEARCH_EMBED_MAX];
-    struct search_vector vectors[SEARCH_EMBED_MAX];
+    size_t count_max; /* Each array has room for so many. */
+    uint64_t *claims;
+    struct assay_bytes *texts;
+    struct assay_bytes *langs;
+    struct search_vector *vectors;
 };
 
 static bool read_probe(struct search_index *index,
@@ -67,7 +70,7 @@ static void read_batch(struct search_index *index, struct store_view *view,
         SEARCH_SQL(&index->sql,
                    "SELECT claim FROM unembedded WHERE claim <= ? ORDER BY "
                    "claim DESC LIMIT ?",
-                   store_view_last_lsn(view), SEARCH_EMBED_MAX);
+                   store_view_last_lsn(view), batch->count_max);
     struct assay_claim claim;
     struct store_row row;
 
@@ -135,34 +138,54 @@ static void write_batch(struct search_index *index,
     search_sql_end(&index->sql);
 }
 
+static void embed_batch(struct search_index *index, struct store_view *view,
+                        struct search_embedding *embedding, struct batch *batch)
+{
+    read_batch(index, view, batch);
+    if (batch->count == 0) {
+        return;
+    }
+    embedding->err = search_embed(embedding->model, embedding->patience,
+                                  batch->texts, batch->count, batch->vectors);
+    if (may_be_the_text(embedding->err)) {
+        embedding->err = embed_singly(embedding, batch);
+    }
+    for (size_t i = 0; i < batch->count; i++) {
+        if (!search_embed_has_words(batch->texts[i])) {
+            memset(batch->vectors[i].values, 0,
+                   sizeof(batch->vectors[i].values));
+        }
+    }
+    if (embedding->err == ASSAY_OK) {
+        write_batch(index, embedding, batch);
+    }
+}
+
 void search_embedding_step(struct search_index *index, struct store_view *view,
                            struct search_embedding *embedding)
 {
-    struct batch batch = {.count = 0};
+    const size_t count = search_embed_count_max(embedding->model);
+    struct batch batch = {.count_max = count,
+                          .claims = calloc(count, sizeof(*batch.claims)),
+                          .texts = calloc(count, sizeof(*batch.texts)),
+                          .langs = calloc(count, sizeof(*batch.langs)),
+                          .vectors = calloc(count, sizeof(*batch.vectors))};
 
     embedding->made_count = 0;
     embedding->err = ASSAY_OK;
     if (!embedding->is_probed) {
         probe(index, embedding);
     }
-    if (embedding->is_probed) {
-        read_batch(index, view, &batch);
+    if (batch.claims == NULL || batch.texts == NULL || batch.langs == NULL ||
+        batch.vectors == NULL) {
+        (void)search_sql_ok(&index->sql, ASSAY_E_NOMEM);
+    } else if (embedding->is_probed) {
+        embed_batch(index, view, embedding, &batch);
     }
-    if (batch.count > 0) {
-        embedding->err = search_embed(embedding->model, embedding->patience,
-                                      batch.texts, batch.count, batch.vectors);
-    }
-    if (batch.count > 0 && may_be_the_text(embedding->err)) {
-        embedding->err = embed_singly(embedding, &batch);
-    }
-    for (size_t i = 0; i < batch.count; i++) {
-        if (!search_embed_has_words(batch.texts[i])) {
-            memset(batch.vectors[i].values, 0, sizeof(batch.vectors[i].values));
-        }
-    }
-    if (batch.count > 0 && embedding->err == ASSAY_OK) {
-        write_batch(index, embedding, &batch);
-    }
+    free(batch.claims);
+    free(batch.texts);
+    free(batch.langs);
+    free(batch.vectors);
 }
 
 bool search_embedding_fits(struct search_index *index,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "maintenance.h"
 
-#include "../model/server.h"
+#include "../model/rest.h"
 #include "full_text.h"
 #include "listings.h"
 #include "pictures.h"

@@ -30,9 +30,8 @@ static uint64_t claim_of(uint64_t block, const uint8_t *entry)
     return block << BLOCK_BITS | (uint64_t)entry[0] << 8 | entry[1];
 }
 
-/* Leaves a claim out of its block, and adds entry unless that is empty. */
-static void set_signs(struct search_sql *sql, uint64_t claim, size_t entry_len,
-                      struct assay_bytes entry)
+static void remove_signs(struct search_sql *sql, uint64_t claim,
+                         size_t entry_len)
 {
     const uint64_t block = claim >> BLOCK_BITS;
     struct search_statement *row =
@@ -49,7 +48,6 @@ static void set_signs(struct search_sql *sql, uint64_t claim, size_t entry_len,
             }
         }
     }
-    assay_buffer_add(&list, entry);
     (void)search_sql_ok(sql, assay_buffer_err(&list));
     row = SEARCH_SQL(sql, "REPLACE INTO signs VALUES(?, ?)", block);
     search_sql_bind(row, 2, assay_buffer_bytes(&list));
@@ -166,7 +164,7 @@ void search_vectors_note(struct search_index *index, uint64_t claim,
         SEARCH_SQL_RUN(sql, "DELETE FROM unembedded WHERE claim = ?", claim);
     } else if (!has_text) {
         SEARCH_SQL_RUN(sql, "DELETE FROM vectors WHERE claim = ?", claim);
-        set_signs(sql, claim, ENTRY_HEAD + SIGNS_LEN(count), ASSAY_BYTES_NONE);
+        remove_signs(sql, claim, ENTRY_HEAD + SIGNS_LEN(count));
     }
 }
 
@@ -196,7 +194,12 @@ void search_vectors_put(struct search_index *index, uint64_t claim,
         entry[ENTRY_HEAD + i / 8] |=
             (uint8_t)((vector->values[i] > 0) << (i % 8));
     }
-    set_signs(sql, claim, len, (struct assay_bytes){entry, len});
+    put = SEARCH_SQL(sql,
+                     "INSERT INTO signs VALUES(?, ?) ON CONFLICT DO UPDATE SET "
+                     "list = CAST(list || excluded.list AS BLOB)",
+                     claim >> BLOCK_BITS);
+    search_sql_bind(put, 2, (struct assay_bytes){entry, len});
+    (void)search_sql_next(put);
 }
 
 bool search_vectors_get(struct search_index *index, uint64_t claim,

@@ -14,7 +14,7 @@
 
 /* The claims that are nearest by their signs, and the nearest in each language.
  */
-#define SEARCH_NEAREST 100
+#define SEARCH_NEAREST 200
 #define SEARCH_LANGUAGE_MARKS 256
 #define SEARCH_NEAREST_MAX (SEARCH_NEAREST + SEARCH_LANGUAGE_MARKS)
 

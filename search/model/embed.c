@@ -4,272 +4,49 @@
 #include "../words/url_terms.h"
 #include "../words/words.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/text.h"
-#include "server.h"
-#include "system/files.h"
-#include "system/http.h"
-#include "system/library.h"
-#include "system/lock.h"
+#include "word_vectors.h"
 
-#include <fcntl.h>
 #include <float.h>
-#include <jansson.h>
-#include <poll.h>
-#include <stdio.h>
 
-/* About the 128 tokens on which such models are trained. A server refuses a
- * text that is too long for it, which is then halved. */
-#define LETTERS_MAX 480
-#define LETTERS_MIN 60
-
-#define ANSWER_MAX ((size_t)SEARCH_EMBED_MAX * SEARCH_DIMENSIONS_MAX * 64)
-#define TURN "turn.lock"
-#define TURN_MS 300
-#define STEP_MS 20
-
-/* A large model takes long to load. */
-#define START_MS 120000
+/* The table reads so many in a few milliseconds. */
+#define TABLE_TEXTS_MAX 256
 
 /* Sentences of one meaning lead unrelated ones by this share of the rest. */
 #define LEAD_MIN 0.25F
 
-static const long timeouts_ms[] = {[SEARCH_HURRIED] = 1500,
-                                   [SEARCH_BACKGROUND] = 10000,
-                                   [SEARCH_PATIENT] = 30000};
-
-struct request {
-    struct search_model *model;
-    enum search_patience patience;
-    struct assay_buffer answer;
-    long timeout_ms;
-};
-
-static json_t *input_of(struct assay_bytes text, size_t letters_max)
+static enum assay_err try_server(struct search_model *model)
 {
-    struct assay_buffer kept = {0};
-    size_t count = 0;
-
-    for (size_t pos = 0; pos < text.len && count < letters_max;) {
-        const size_t end = assay_ascii_until(text, pos, " \t\r\n");
-        const struct assay_bytes run = assay_ascii_slice(text, pos, end);
-
-        if (run.len > 0 && !search_address_is(run)) {
-            assay_buffer_add(&kept, assay_bytes_of(count++ > 0 ? " " : ""));
-            for (size_t at = 0; at < run.len && count < letters_max; count++) {
-                const uint32_t code = assay_text_next(run, &at);
-
-                assay_buffer_add_char(&kept, code < ' ' ? ' ' : code);
-            }
-        }
-        pos = end + 1;
-    }
-    json_t *input =
-        json_stringn((const char *)assay_buffer_bytes(&kept).data, kept.len);
-    const bool is_usable = input != NULL && kept.len > 0;
-
-    assay_buffer_clear(&kept);
-    if (is_usable) {
-        return input;
-    }
-    json_decref(input);
-    return json_string("?");
-}
-
-static char *body_of(const struct search_choice *choice,
-                     const struct assay_bytes *texts, size_t count,
-                     size_t letters_max)
-{
-    json_t *inputs = json_array();
-
-    for (size_t i = 0; i < count; i++) {
-        (void)json_array_append_new(inputs, input_of(texts[i], letters_max));
-    }
-    json_t *object = json_pack("{s:o, s:s*}", "input", inputs, "model",
-                               choice->name[0] != '\0' ? choice->name : NULL);
-    char *body = json_dumps(object, JSON_COMPACT);
-
-    json_decref(object);
-    return body;
-}
-
-static enum assay_err take_answer(void *context, struct assay_bytes piece)
-{
-    struct request *request = context;
-
-    assay_buffer_add(&request->answer, piece);
-    return request->answer.len > ANSWER_MAX
-               ? ASSAY_E_LIMIT
-               : assay_buffer_err(&request->answer);
-}
-
-static enum assay_err check_stop(void *context, uint64_t done, uint64_t total)
-{
-    const struct request *request = context;
-
-    (void)done;
-    (void)total;
-    return search_model_is_stopped(request->model) ? ASSAY_E_STOPPED : ASSAY_OK;
-}
-
-static enum assay_err post(struct request *request, const char *body,
-                           struct system_http_response *response_out)
-{
-    const struct search_model *model = request->model;
-    char name[SEARCH_SERVER_SOCKET_SIZE];
-    char socket_path[sizeof("/proc/self/fd/2147483647/") + sizeof(name)];
-    struct system_http_request message = {
-        .url = model->choice.url,
-        .post = assay_bytes_of(body),
-        .proxy = SYSTEM_PROXY_NEVER, /* The texts may be drafts. */
-        .timeout_ms = request->timeout_ms,
-        .hooks = {
-            .context = request, .body = take_answer, .progress = check_stop}};
-    struct system_http *http = NULL;
-    const enum assay_err err = system_http_open(&http);
+    const struct assay_bytes texts[] = {
+        assay_bytes_of("The bridge is closed to trucks."),
+        assay_bytes_of("Lorries may not cross the bridge."),
+        assay_bytes_of("The recipe needs two eggs."),
+        assay_bytes_of("Interest rates rose in March."),
+    };
+    struct search_vector vectors[4];
+    const enum assay_err err =
+        search_server_ask(model, SEARCH_PATIENT, texts, 4, vectors);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    if (message.url[0] == '\0') {
-        search_server_name_socket(&model->choice, name);
-        /* The folder's own path may be too long for a socket. */
-        (void)snprintf(socket_path, sizeof(socket_path), "/proc/self/fd/%d/%s",
-                       model->folder, name);
-        message.url = "http://localhost/v1/embeddings";
-        message.socket_path = socket_path;
-    }
-    request->answer.len = 0;
-    system_http_add_header(http, "Content-Type: application/json");
-    system_http_send(http, &message, response_out);
-    system_http_close(http);
-    return ASSAY_OK;
-}
+    const float unrelated = (search_vector_cosine(&vectors[0], &vectors[2]) +
+                             search_vector_cosine(&vectors[1], &vectors[3]) +
+                             search_vector_cosine(&vectors[2], &vectors[3])) /
+                            3;
 
-/* ASSAY_E_LIMIT if shorter texts may help. */
-static enum assay_err send_once(struct request *request, const char *body)
-{
-    struct search_model *model = request->model;
-    struct system_http_response response;
-    const enum assay_err err = post(request, body, &response);
-    const bool is_ours = model->choice.url[0] == '\0';
-
-    if (err != ASSAY_OK) {
-        return search_model_fail(model, err, assay_err_phrase(err));
-    }
-    if (search_model_is_stopped(model)) {
-        return search_model_fail(model, ASSAY_E_STOPPED, "interrupted");
-    }
-    if (response.status == 503 ||
-        (is_ours && response.result == SYSTEM_HTTP_NO_CONNECTION)) {
-        return search_model_fail(model, ASSAY_E_BUSY, "its server is starting");
-    }
-    if (response.result != SYSTEM_HTTP_OK) {
-        if (request->patience == SEARCH_HURRIED) {
-            search_server_doubt(model);
-        } else {
-            search_server_set_resting(model, true);
-        }
-        return search_model_fail(model,
-                                 response.result == SYSTEM_HTTP_TIMED_OUT
-                                     ? ASSAY_E_BUSY
-                                     : ASSAY_E_IO,
-                                 response.phrase);
-    }
-    /* The answer's own words may repeat a draft. */
-    (void)snprintf(model->detail, sizeof(model->detail),
-                   "its server answered with HTTP status %ld", response.status);
-    if (response.status == 400 || response.status == 413 ||
-        response.status == 422 || response.status == 500) {
-        return ASSAY_E_LIMIT;
-    }
-    return response.status == 200 ? ASSAY_OK : ASSAY_E_IO;
-}
-
-static enum assay_err send_when_up(struct request *request, const char *body)
-{
-    struct search_model *model = request->model;
-
-    for (int ms = 0;; ms += 5 * STEP_MS) {
-        if (search_server_is_resting(model)) {
-            return search_model_fail(model, ASSAY_E_BUSY,
-                                     "its server has just failed");
-        }
-        if (ms > 0 && search_server_is_replaced(model)) {
-            return search_model_fail(model, ASSAY_E_BUSY,
-                                     "another model was chosen meanwhile");
-        }
-        search_server_wake(model);
-        const enum assay_err err = send_once(request, body);
-
-        if (err != ASSAY_E_BUSY || request->patience != SEARCH_PATIENT ||
-            model->choice.url[0] != '\0' || ms > START_MS) {
-            return err;
-        }
-        (void)poll(NULL, 0, 5 * STEP_MS);
-    }
-}
-
-static bool read_vector(const json_t *numbers, struct search_vector *vector_out)
-{
-    float values[SEARCH_DIMENSIONS_MAX];
-    const size_t count = json_array_size(numbers);
-
-    if (count == 0 || count > SEARCH_DIMENSIONS_MAX) {
-        return false;
-    }
-    for (size_t i = 0; i < count; i++) {
-        const json_t *number = json_array_get(numbers, i);
-        const double value = json_number_value(number);
-
-        if (!json_is_number(number) || value > FLT_MAX || value < -FLT_MAX) {
-            return false;
-        }
-        values[i] = (float)value;
-    }
-    vector_out->count = count;
-    (void)search_vector_round(values, count, vector_out->values);
-    return true;
-}
-
-static enum assay_err read_answer(struct request *request, size_t count,
-                                  struct search_vector *vectors_out)
-{
-    json_t *answer =
-        json_loadb((const char *)assay_buffer_bytes(&request->answer).data,
-                   request->answer.len, 0, NULL);
-    const json_t *list = json_object_get(answer, "data");
-    unsigned missing = (1U << count) - 1;
-
-    for (size_t i = 0; i < json_array_size(list); i++) {
-        const json_t *entry = json_array_get(list, i);
-        const json_t *index = json_object_get(entry, "index");
-        const size_t at = index != NULL ? (size_t)json_integer_value(index) : i;
-
-        if (at < count && read_vector(json_object_get(entry, "embedding"),
-                                      &vectors_out[at])) {
-            missing &= ~(1U << at);
-        }
-    }
-    json_decref(answer);
-    return missing == 0
+    model->choice.baseline = unrelated > 0 ? unrelated : 0;
+    return search_vector_cosine(&vectors[0], &vectors[1]) >
+                   unrelated + LEAD_MIN * (1 - unrelated) + FLT_EPSILON * 100
                ? ASSAY_OK
-               : search_model_fail(request->model, ASSAY_E_MALFORMED,
-                                   "its server's answer has no vectors");
+               : search_model_fail(model, ASSAY_E_MALFORMED,
+                                   "its vectors don't tell sentences of one "
+                                   "meaning from others");
 }
 
-/* A crowd of readers must not queue at the model. Returns the lock, or -1. */
-static int take_turn(const struct search_model *model)
+size_t search_embed_count_max(const struct search_model *model)
 {
-    const int fd = system_lock_open(model->folder, TURN);
-
-    for (int ms = 0; fd >= 0 && ms < TURN_MS; ms += STEP_MS) {
-        if (system_lock_try(fd, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_OK) {
-            return fd;
-        }
-        (void)poll(NULL, 0, STEP_MS);
-    }
-    system_files_close(fd);
-    return -1;
+    return search_model_is_table(model) ? TABLE_TEXTS_MAX
+                                        : SEARCH_SERVER_TEXTS_MAX;
 }
 
 bool search_embed_has_words(struct assay_bytes text)
@@ -292,64 +69,24 @@ enum assay_err search_embed(struct search_model *model,
                             const struct assay_bytes *texts, size_t count,
                             struct search_vector *vectors_out)
 {
-    /* One text is soon read, and somebody may be waiting for the answer. */
-    const bool is_brief = patience == SEARCH_PATIENT && count == 1;
-    struct request request = {
-        .model = model,
-        .patience = patience,
-        .timeout_ms = timeouts_ms[is_brief ? SEARCH_BACKGROUND : patience]};
-    enum assay_err err = ASSAY_E_LIMIT;
-
-    if (!system_http_load()) {
-        return search_model_fail(model, ASSAY_E_LIBRARY,
-                                 system_library_phrase(ASSAY_E_LIBRARY));
+    if (!search_model_is_table(model)) {
+        return search_server_ask(model, patience, texts, count, vectors_out);
     }
-    const int turn = patience == SEARCH_HURRIED ? take_turn(model) : -1;
-
-    if (patience == SEARCH_HURRIED && turn < 0) {
-        return search_model_fail(model, ASSAY_E_BUSY, "its server is busy");
-    }
-    for (size_t letters = LETTERS_MAX;
-         err == ASSAY_E_LIMIT && letters >= LETTERS_MIN; letters /= 2) {
-        char *body = body_of(&model->choice, texts, count, letters);
-
-        err = body == NULL ? ASSAY_E_NOMEM : send_when_up(&request, body);
-        free(body);
-    }
-    if (err == ASSAY_OK) {
-        err = read_answer(&request, count, vectors_out);
-    }
-    system_files_close(turn);
-    system_http_leave_thread();
-    assay_buffer_clear(&request.answer);
-    return err;
-}
-
-enum assay_err search_embed_try(struct search_model *model)
-{
-    const struct assay_bytes texts[] = {
-        assay_bytes_of("The bridge is closed to trucks."),
-        assay_bytes_of("Lorries may not cross the bridge."),
-        assay_bytes_of("The recipe needs two eggs."),
-        assay_bytes_of("Interest rates rose in March."),
-    };
-    struct search_vector vectors[4];
-    const enum assay_err err =
-        search_embed(model, SEARCH_PATIENT, texts, 4, vectors);
+    struct search_word_reader reader = {.table = &model->table};
+    enum assay_err err = search_model_map(model, false);
 
     if (err != ASSAY_OK) {
         return err;
     }
-    const float unrelated = (search_vector_cosine(&vectors[0], &vectors[2]) +
-                             search_vector_cosine(&vectors[1], &vectors[3]) +
-                             search_vector_cosine(&vectors[2], &vectors[3])) /
-                            3;
+    for (size_t i = 0; i < count; i++) {
+        search_word_reader_sum(&reader, texts[i], &vectors_out[i]);
+    }
+    err = search_word_reader_end(&reader);
+    return search_model_fail(model, err, assay_err_phrase(err));
+}
 
-    model->choice.baseline = unrelated > 0 ? unrelated : 0;
-    return search_vector_cosine(&vectors[0], &vectors[1]) >
-                   unrelated + LEAD_MIN * (1 - unrelated) + FLT_EPSILON * 100
-               ? ASSAY_OK
-               : search_model_fail(model, ASSAY_E_MALFORMED,
-                                   "its vectors don't tell sentences of one "
-                                   "meaning from others");
+enum assay_err search_embed_try(struct search_model *model)
+{
+    return search_model_is_table(model) ? search_model_map(model, true)
+                                        : try_server(model);
 }

@@ -16,8 +16,7 @@
 
 #define HUB "https://huggingface.co"
 /* The commit that has the files with the hashes below. */
-#define REVISION "e8f8c211226b894fcb81acc59f3b34ba3efd5f42"
-#define STANDARD_SIZE 194798848
+#define REVISION "73908c3438cf03b6a01bcb9611d62b23d0726f08"
 #define STALL_S 300L
 #define REDIRECTS_MAX 10
 
@@ -28,10 +27,10 @@ struct part {
 };
 
 static const struct part parts[] = {
-    {"tokenizer.json", 9081518,
-     "2c3387be76557bd40970cec13153b3bbf80407865484b209e655e5e4729076b8"},
-    {"model.safetensors", 470641600,
-     "eaa086f0ffee582aeb45b36e34cdd1fe2d6de2bef61f8a559a1bbc9bd955917b"},
+    {"tokenizer.json", 18616131,
+     "19f1909063da3cfe3bd83a782381f040dccea475f4816de11116444a73e1b6a1"},
+    {"model.safetensors", 512361560,
+     "14b5eb39cb4ce5666da8ad1f3dc6be4346e9b2d601c073302fa0a31bf7943397"},
 };
 
 struct download {
@@ -139,6 +138,21 @@ static enum assay_err check(const struct part *part, int fd)
                                                              : err;
 }
 
+/* What was there before may be the beginning of another model's file. */
+static enum assay_err fetch_checked(struct search_model *model,
+                                    const struct part *part, int fd)
+{
+    const bool is_resumed = lseek(fd, 0, SEEK_END) > 0;
+    enum assay_err err = fetch(model, part, fd);
+
+    err = err == ASSAY_OK ? check(part, fd) : err;
+    if (err == ASSAY_E_MALFORMED && is_resumed && ftruncate(fd, 0) == 0) {
+        err = fetch(model, part, fd);
+        err = err == ASSAY_OK ? check(part, fd) : err;
+    }
+    return err;
+}
+
 /* A folder of Hugging Face's cache has links. */
 static enum assay_err open_part(struct search_model *model, int folder,
                                 const struct part *part, int *fd_out)
@@ -153,24 +167,15 @@ static enum assay_err open_part(struct search_model *model, int folder,
     if (*fd_out < 0) {
         return system_files_err(errno);
     }
-    enum assay_err err = folder >= 0 ? ASSAY_OK : fetch(model, part, *fd_out);
+    const enum assay_err err = folder >= 0
+                                   ? check(part, *fd_out)
+                                   : fetch_checked(model, part, *fd_out);
 
-    if (err == ASSAY_OK) {
-        err = check(part, *fd_out);
-    }
     if (folder < 0 && (err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED)) {
         (void)unlinkat(model->folder, part->name, 0);
     }
     return err == ASSAY_OK && search_model_is_stopped(model) ? ASSAY_E_STOPPED
                                                              : err;
-}
-
-bool search_model_is_installed(const struct search_model *model)
-{
-    struct stat info;
-
-    return fstatat(model->folder, SEARCH_STANDARD_FILE, &info, 0) == 0 &&
-           info.st_size == STANDARD_SIZE;
 }
 
 enum assay_err search_model_install(struct search_model *model, int folder)
@@ -190,14 +195,15 @@ enum assay_err search_model_install(struct search_model *model, int folder)
         err = search_model_convert(fds[0], fds[1], aside.fd);
     }
     if (err == ASSAY_OK) {
-        err = system_aside_place(&aside, model->folder, SEARCH_STANDARD_FILE,
-                                 SYSTEM_ASIDE_REPLACE);
+        err = search_model_is_stopped(model)
+                  ? ASSAY_E_STOPPED
+                  : system_aside_place(&aside, model->folder, SEARCH_TABLE_FILE,
+                                       SYSTEM_ASIDE_REPLACE);
     }
-    for (size_t i = 0; i < 2; i++) {
-        system_files_close(fds[i]);
-        if (err == ASSAY_OK) {
-            (void)unlinkat(model->folder, parts[i].name, 0);
-        }
+    system_files_close(fds[0]);
+    system_files_close(fds[1]);
+    for (size_t i = 0; i < 2 && err == ASSAY_OK; i++) {
+        (void)unlinkat(model->folder, parts[i].name, 0);
     }
     system_aside_drop(&aside);
     return err;

@@ -7,18 +7,11 @@
 
 #include "model.h"
 
-#define SEARCH_STANDARD_MODEL                                                  \
-    "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2"
+#define SEARCH_STANDARD_MODEL "minishlab/potion-multilingual-128M"
 
-/* What it becomes, in the model's folder. */
-#define SEARCH_STANDARD_FILE "standard.gguf"
-
-/* Whether that file is there, and whole. */
-bool search_model_is_installed(const struct search_model *model);
-
-/* Checks the makers' files in a folder, and converts them. With a folder of -1
- * they are downloaded, or the rest of them, while the watch is told the bytes.
- * The detail names the file for ASSAY_E_NOT_FOUND, ASSAY_E_TRUNCATED and
+/* Checks the makers' files in a folder, and makes the table. With a folder of
+ * -1 they are downloaded, or the rest of them, while the watch is told the
+ * bytes. The detail names the file for ASSAY_E_NOT_FOUND, ASSAY_E_TRUNCATED and
  * ASSAY_E_MALFORMED (it is another), and the cause of ASSAY_E_BUSY (the
  * download failed). ASSAY_E_STOPPED, ASSAY_E_LIBRARY, the errors of files. */
 ASSAY_MUST_CHECK

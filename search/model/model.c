@@ -13,33 +13,38 @@
 #include <unistd.h>
 
 #define CHOICE "choice"
-#define FORM "{s:I, s:b, s:f, s:s, s:s, s:s, s:s}"
+#define FORM "{s:I, s:f, s:s, s:s}"
 
 static bool take(char *out, size_t size, const char *text)
 {
     return (size_t)snprintf(out, size, "%s", text) < size;
 }
 
-static bool read_choice(json_t *object, struct search_choice *choice)
+/* Earlier versions named a file for llama-server, and saved a choice before
+ * they had tried it. */
+static enum assay_err read_choice(json_t *object, struct search_choice *choice)
 {
-    const char *texts[4] = {NULL};
+    const char *url = NULL;
+    const char *name = NULL;
     json_int_t id = 0;
-    int is_tried = 0;
     double baseline = 0;
 
-    if (json_unpack(object, FORM, "id", &id, "is_tried", &is_tried, "baseline",
-                    &baseline, "file", &texts[0], "program", &texts[1], "url",
-                    &texts[2], "name", &texts[3]) != 0) {
-        return false;
+    if (json_is_false(json_object_get(object, "is_tried"))) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (json_string_length(json_object_get(object, "file")) > 0) {
+        return ASSAY_E_VERSION;
+    }
+    if (json_unpack(object, FORM, "id", &id, "baseline", &baseline, "url", &url,
+                    "name", &name) != 0 ||
+        id <= 0 || baseline >= 1 ||
+        !take(choice->url, sizeof(choice->url), url) ||
+        !take(choice->name, sizeof(choice->name), name)) {
+        return ASSAY_E_MALFORMED;
     }
     choice->id = (uint64_t)id;
-    choice->is_tried = is_tried != 0;
     choice->baseline = (float)baseline;
-    return id > 0 && baseline < 1 &&
-           take(choice->file, sizeof(choice->file), texts[0]) &&
-           take(choice->program, sizeof(choice->program), texts[1]) &&
-           take(choice->url, sizeof(choice->url), texts[2]) &&
-           take(choice->name, sizeof(choice->name), texts[3]);
+    return ASSAY_OK;
 }
 
 enum assay_err search_model_open(struct store_ledger *ledger, bool makes_folder,
@@ -56,14 +61,34 @@ enum assay_err search_model_open(struct store_ledger *ledger, bool makes_folder,
 
 void search_model_close(struct search_model *model)
 {
+    search_table_close(&model->table);
     system_files_close(model->folder);
     model->folder = -1;
 }
 
-bool search_model_is_on(struct store_ledger *ledger)
+uint64_t search_model_chosen(struct store_ledger *ledger)
 {
-    return faccessat(store_ledger_dir_fd(ledger), STORE_PATH_MODEL "/" CHOICE,
-                     F_OK, 0) == 0;
+    struct search_model model;
+    const enum assay_err err = search_model_open(ledger, false, &model);
+
+    search_model_close(&model);
+    return err == ASSAY_OK ? model.choice.id : 0;
+}
+
+enum assay_err search_model_map(struct search_model *model, bool checks)
+{
+    if (model->table.head != NULL && !checks) {
+        return ASSAY_OK;
+    }
+    search_table_close(&model->table);
+    const enum assay_err err =
+        search_table_open(model->folder, checks, &model->table);
+
+    return search_model_fail(model, err,
+                             err == ASSAY_E_NOT_FOUND ? "its table is missing"
+                             : err == ASSAY_E_CORRUPT
+                                 ? "its table is damaged or cut short"
+                                 : assay_err_phrase(err));
 }
 
 enum assay_err search_model_load(struct search_model *model)
@@ -74,14 +99,13 @@ enum assay_err search_model_load(struct search_model *model)
     enum assay_err err = system_files_open(model->folder, CHOICE, &fd, &info);
 
     if (err == ASSAY_OK) {
-        err = system_files_load(fd, 2 * sizeof(model->choice), -1, &text);
+        err = system_files_load(fd, 4 * sizeof(model->choice), -1, &text);
     }
     if (err == ASSAY_OK) {
         json_t *object = json_loadb(
             (const char *)assay_buffer_bytes(&text).data, text.len, 0, NULL);
 
-        err =
-            read_choice(object, &model->choice) ? ASSAY_OK : ASSAY_E_MALFORMED;
+        err = read_choice(object, &model->choice);
         json_decref(object);
     }
     if (err != ASSAY_OK) {
@@ -101,10 +125,9 @@ enum assay_err search_model_save(const struct search_model *model)
                    ? ASSAY_OK
                    : system_files_err(errno);
     }
-    json_t *object = json_pack(
-        FORM, "id", (json_int_t)choice->id, "is_tried", choice->is_tried,
-        "baseline", (double)choice->baseline, "file", choice->file, "program",
-        choice->program, "url", choice->url, "name", choice->name);
+    json_t *object = json_pack(FORM, "id", (json_int_t)choice->id, "baseline",
+                               (double)choice->baseline, "url", choice->url,
+                               "name", choice->name);
     if (object == NULL) {
         return ASSAY_E_MALFORMED;
     }

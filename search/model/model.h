@@ -8,28 +8,28 @@
 
 #include "store/ledger.h"
 #include "store/watch.h"
+#include "table.h"
 
 #include <limits.h>
 
-/* The server's messages, in the model's folder. */
-#define SEARCH_MODEL_LOG "server.log"
+#define SEARCH_MODEL_OUTDATED                                                  \
+    "it is the model of an earlier version. To replace it, run: assay model "  \
+    "use"
 
 #define SEARCH_MODEL_DETAIL_SIZE 256
 
 /* The file has this struct as JSON. */
 struct search_choice {
-    uint64_t id;            /* New with each choice. */
-    bool is_tried;          /* Until then, nobody else asks the model. */
-    float baseline;         /* The cosine of unrelated sentences. */
-    char file[PATH_MAX];    /* A GGUF file, and */
-    char program[PATH_MAX]; /* the server for it; */
-    char url[PATH_MAX];     /* or else the operator's own server, and */
-    char name[NAME_MAX];    /* its name for the model. */
+    uint64_t id;        /* New with each choice; 0 if there is none. */
+    float baseline;     /* The cosine of unrelated sentences. */
+    char url[PATH_MAX]; /* The operator's own server, unless it is the table, */
+    char name[NAME_MAX]; /* and its name for the model. */
 };
 
 struct search_model {
     int folder;
     struct search_choice choice;
+    struct search_table table;       /* Once it is mapped. */
     const struct store_watch *watch; /* Can stop a wait. May be NULL. */
     /* After a failure: what the server or the network said, in English. */
     char detail[SEARCH_MODEL_DETAIL_SIZE];
@@ -37,14 +37,25 @@ struct search_model {
 
 /* Opens the folder and reads the choice, which is zeros if there is none. Close
  * the model in any case. ASSAY_E_NOT_FOUND if no model is chosen,
- * ASSAY_E_MALFORMED, the errors of files. */
+ * ASSAY_E_VERSION for one that ran in llama-server, ASSAY_E_MALFORMED, the
+ * errors of files. */
 ASSAY_MUST_CHECK
 enum assay_err search_model_open(struct store_ledger *ledger, bool makes_folder,
                                  struct search_model *model_out);
 void search_model_close(struct search_model *model);
 
-/* Whether a ledger has a choice. */
-bool search_model_is_on(struct store_ledger *ledger);
+/* The id of a ledger's choice; 0 if it has none that works. */
+uint64_t search_model_chosen(struct store_ledger *ledger);
+
+static inline bool search_model_is_table(const struct search_model *model)
+{
+    return model->choice.url[0] == '\0';
+}
+
+/* As search_table_open, unless it is mapped and needs no check. A failure has a
+ * detail. */
+ASSAY_MUST_CHECK
+enum assay_err search_model_map(struct search_model *model, bool checks);
 
 /* Reads and writes model->choice. Saving one with the id 0 turns the model off.
  * The errors are as above. */

@@ -1,274 +1,272 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "server.h"
 
+#include "../words/url_terms.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+#include "rest.h"
 #include "system/files.h"
+#include "system/http.h"
 #include "system/library.h"
 #include "system/lock.h"
-#include "system/process.h"
-#include "system/sandbox.h"
 
-#include <fcntl.h>
-#include <glob.h>
-#include <inttypes.h>
-#include <signal.h>
+#include <float.h>
+#include <jansson.h>
+#include <poll.h>
 #include <stdio.h>
-#include <stdlib.h>
-#include <time.h>
-#include <unistd.h>
 
-/* The watcher has a lock on this file. Its time is that of the last use. */
-#define LOCK "server.lock"
-#define RESTING "resting"
-#define DOUBTED "doubted"
+/* About the 128 tokens on which such models are trained. A server refuses a
+ * text that is too long for it, which is then halved. */
+#define LETTERS_MAX 480
+#define LETTERS_MIN 60
 
-#define IDLE_S 600
-#define REST_S 10
-#define LOOK_MS 200
-#define PATHS_MAX 128
+#define ANSWER_MAX                                                             \
+    ((size_t)SEARCH_SERVER_TEXTS_MAX * SEARCH_DIMENSIONS_MAX * 64)
+#define TURN "turn.lock"
+#define TURN_MS 300
+#define STEP_MS 20
 
-/* Older versions log every text, but their start has filled so much by then. */
-#define LOG_MAX 512
-#define NICENESS 10
+static const long timeouts_ms[] = {[SEARCH_HURRIED] = 1500,
+                                   [SEARCH_BACKGROUND] = 10000,
+                                   [SEARCH_PATIENT] = 30000};
 
-/* The descriptors that the watcher gets. */
-enum { FOLDER_FD = 3, LOCK_FD };
+struct request {
+    struct search_model *model;
+    enum search_patience patience;
+    struct assay_buffer answer;
+    long timeout_ms;
+};
 
-static int open_own(const struct search_model *model, const char *name)
+static json_t *input_of(struct assay_bytes text, size_t letters_max)
 {
-    return openat(model->folder, name,
-                  O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
-}
-
-static bool is_recent(int folder, const char *name, time_t seconds)
-{
-    struct stat info;
-
-    return fstatat(folder, name, &info, 0) == 0 &&
-           labs(time(NULL) - info.st_mtime) < seconds;
-}
-
-static const char *const facts[] = {"/proc/cpuinfo", "/proc/meminfo",
-                                    "/sys/devices/system/cpu", "/dev/urandom"};
-
-/* The program finds its libraries beside itself, or in ../lib. Not its whole
- * folder: that may be the home with the ledger. */
-static void list_readable(const char *file, char program[PATH_MAX],
-                          const char *paths_out[PATHS_MAX])
-{
-    static char libraries[PATH_MAX + sizeof("/../lib")];
-    const int len = (int)(strrchr(program, '/') - program);
-    glob_t beside = {0};
+    struct assay_buffer kept = {0};
     size_t count = 0;
 
-    paths_out[count++] = program;
-    paths_out[count++] = file;
-    paths_out[count++] = libraries;
-    for (size_t i = 0; i < sizeof(facts) / sizeof(facts[0]); i++) {
-        paths_out[count++] = facts[i];
-    }
-    (void)snprintf(libraries, sizeof(libraries), "%.*s/lib*.so*", len, program);
-    (void)glob(libraries, 0, NULL, &beside);
-    for (size_t i = 0; i < beside.gl_pathc && count + 1 < PATHS_MAX; i++) {
-        paths_out[count++] = beside.gl_pathv[i];
-    }
-    (void)snprintf(libraries, sizeof(libraries), "%.*s/../lib", len, program);
-    paths_out[count] = NULL;
-}
+    for (size_t pos = 0; pos < text.len && count < letters_max;) {
+        const size_t end = assay_ascii_until(text, pos, " \t\r\n");
+        const struct assay_bytes run = assay_ascii_slice(text, pos, end);
 
-/* llama.cpp's own releases have a library for each sort of CPU, and list their
- * folder to find them. Gives that folder, or NULL for other builds. */
-static const char *folder_to_list(const char *const *paths,
-                                  char folder_out[PATH_MAX])
-{
-    for (; *paths != NULL; paths++) {
-        const char *name = strstr(*paths, "/libggml-cpu-");
+        if (run.len > 0 && !search_address_is(run)) {
+            assay_buffer_add(&kept, assay_bytes_of(count++ > 0 ? " " : ""));
+            for (size_t at = 0; at < run.len && count < letters_max; count++) {
+                const uint32_t code = assay_text_next(run, &at);
 
-        if (name != NULL) {
-            (void)snprintf(folder_out, PATH_MAX, "%.*s/", (int)(name - *paths),
-                           *paths);
-            return folder_out;
+                assay_buffer_add_char(&kept, code < ' ' ? ' ' : code);
+            }
         }
+        pos = end + 1;
     }
-    return NULL;
+    json_t *input =
+        json_stringn((const char *)assay_buffer_bytes(&kept).data, kept.len);
+    const bool is_usable = input != NULL && kept.len > 0;
+
+    assay_buffer_clear(&kept);
+    if (is_usable) {
+        return input;
+    }
+    json_decref(input);
+    return json_string("?");
 }
 
-/* The choice is in the ledger, where an intruder in the node could change it.
- */
-static bool is_model(const char *path)
+static char *body_of(const struct search_choice *choice,
+                     const struct assay_bytes *texts, size_t count,
+                     size_t letters_max)
 {
-    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
-    char start[4];
-    const bool is_gguf = pread(fd, start, sizeof(start), 0) == sizeof(start) &&
-                         memcmp(start, "GGUF", sizeof(start)) == 0;
+    json_t *inputs = json_array();
 
-    system_files_close(fd);
-    return is_gguf;
+    for (size_t i = 0; i < count; i++) {
+        (void)json_array_append_new(inputs, input_of(texts[i], letters_max));
+    }
+    json_t *object = json_pack("{s:o, s:s*}", "input", inputs, "model",
+                               choice->name[0] != '\0' ? choice->name : NULL);
+    char *body = json_dumps(object, JSON_COMPACT);
+
+    json_decref(object);
+    return body;
 }
 
-static int confine(void *context)
+static enum assay_err take_answer(void *context, struct assay_bytes piece)
 {
-    const struct search_choice *choice = context;
-    const char *paths[PATHS_MAX];
-    char folder[PATH_MAX];
-    char program[PATH_MAX];
-    char file[PATH_MAX];
+    struct request *request = context;
 
-    if (realpath(choice->program, program) == NULL) {
-        (void)dprintf(STDERR_FILENO, "%s is missing\n", choice->program);
-        return SYSTEM_EXIT_NOT_FOUND;
-    }
-    if (realpath(choice->file, file) == NULL || !is_model(file)) {
-        (void)dprintf(STDERR_FILENO, "%s is missing, or not a GGUF file\n",
-                      choice->file);
-        return SYSTEM_EXIT_CANNOT_RUN;
-    }
-    list_readable(file, program, paths);
-    (void)close(FOLDER_FD);
-    (void)close(LOCK_FD);
-    (void)!nice(NICENESS);
-    const enum assay_err err = system_sandbox_enter_server(
-        paths, folder_to_list(paths, folder), LOG_MAX);
+    assay_buffer_add(&request->answer, piece);
+    return request->answer.len > ANSWER_MAX
+               ? ASSAY_E_LIMIT
+               : assay_buffer_err(&request->answer);
+}
+
+static enum assay_err check_stop(void *context, uint64_t done, uint64_t total)
+{
+    const struct request *request = context;
+
+    (void)done;
+    (void)total;
+    return search_model_is_stopped(request->model) ? ASSAY_E_STOPPED : ASSAY_OK;
+}
+
+static enum assay_err post(struct request *request, const char *body,
+                           struct system_http_response *response_out)
+{
+    const struct search_model *model = request->model;
+    struct system_http_request message = {
+        .url = model->choice.url,
+        .post = assay_bytes_of(body),
+        .proxy = SYSTEM_PROXY_NEVER, /* The texts may be drafts. */
+        .timeout_ms = request->timeout_ms,
+        .hooks = {
+            .context = request, .body = take_answer, .progress = check_stop}};
+    struct system_http *http = NULL;
+    const enum assay_err err = system_http_open(&http);
 
     if (err != ASSAY_OK) {
-        (void)dprintf(STDERR_FILENO, "%s\n",
-                      err == ASSAY_E_LIBRARY
-                          ? system_library_phrase(err)
-                          : "confining it needs Linux 5.13 with Landlock");
-        return SYSTEM_EXIT_CANNOT_RUN;
+        return err;
     }
-    /* Older versions pass over a variable, but not over an option. */
-    (void)setenv("LLAMA_ARG_CACHE_RAM", "0", 1);
-    (void)setenv("LLAMA_LOG_VERBOSITY", "1", 1);
-    /* Threads that spin would take the cores from the node. */
-    (void)setenv("OMP_WAIT_POLICY", "passive", 1);
-    /* The service may not pin threads to cores, and OpenMP would end at that.
-     */
-    (void)setenv("KMP_AFFINITY", "disabled", 1);
-    return 0;
+    request->answer.len = 0;
+    system_http_add_header(http, "Content-Type: application/json");
+    system_http_send(http, &message, response_out);
+    system_http_close(http);
+    return ASSAY_OK;
 }
 
-static int watch(void *context)
+/* ASSAY_E_LIMIT if shorter texts may help. */
+static enum assay_err send_once(struct request *request, const char *body)
 {
-    struct search_model *model = context;
-    struct search_choice choice = model->choice;
-    char socket_name[SEARCH_SERVER_SOCKET_SIZE];
-    const char *const argv[] = {choice.program,
-                                "--embeddings",
-                                "--model",
-                                choice.file,
-                                "--host",
-                                socket_name,
-                                "--parallel",
-                                "4",
-                                "--ctx-size",
-                                "2048",
-                                "--batch-size",
-                                "512",
-                                "--ubatch-size",
-                                "512",
-                                NULL};
-    const struct system_process server = {.argv = argv,
-                                          .orphan_signal = SIGKILL,
-                                          .in_child = confine,
-                                          .context = &choice};
+    struct search_model *model = request->model;
+    struct system_http_response response;
+    const enum assay_err err = post(request, body, &response);
 
-    search_server_name_socket(&choice, socket_name);
-    (void)unlink(socket_name);
-    (void)!ftruncate(STDERR_FILENO, 0);
-    const pid_t pid = system_process_start(&server);
-    bool has_crashed = false;
-
-    while (!has_crashed && !search_server_is_resting(model) &&
-           !search_server_is_replaced(model) &&
-           is_recent(FOLDER_FD, LOCK, IDLE_S)) {
-        has_crashed = system_process_poll(pid, LOOK_MS) >= 0;
+    if (err != ASSAY_OK) {
+        return search_model_fail(model, err, assay_err_phrase(err));
     }
-    if (has_crashed) {
-        search_server_set_resting(model, true);
-    } else {
-        (void)system_process_stop(pid, SIGKILL);
+    if (search_model_is_stopped(model)) {
+        return search_model_fail(model, ASSAY_E_STOPPED, "interrupted");
     }
-    (void)unlink(socket_name);
-    return EXIT_SUCCESS;
-}
-
-/* The watcher is this program, started anew, so it has no keys or drafts in its
- * memory. It forks once more, so that nobody has to wait for it. */
-__attribute__((constructor)) static void watch_if_child(int argc, char **argv)
-{
-    if (argc == 1 && strcmp(argv[0], SEARCH_SERVER_WATCHER) == 0) {
-        struct search_model model = {.folder = FOLDER_FD};
-
-        _exit(fchdir(FOLDER_FD) != 0 || search_model_load(&model) != ASSAY_OK ||
-              system_process_start(&(struct system_process){
-                  .in_child = watch, .context = &model}) < 0);
+    if (response.status == 503) {
+        return search_model_fail(model, ASSAY_E_BUSY, "its server is starting");
     }
-}
-
-static void start_watcher(const struct search_model *model, int lock)
-{
-    const char *const argv[] = {SEARCH_SERVER_WATCHER, NULL};
-    const int log = open_own(model, SEARCH_MODEL_LOG);
-    const struct system_process watcher = {
-        .kind = SYSTEM_CHILD_SELF,
-        .argv = argv,
-        .path = SYSTEM_PROGRAM_SELF,
-        .fds = {-1, log, log, model->folder, lock},
-        .fd_count = LOCK_FD + 1,
-        .is_detached = true};
-
-    if (system_process_wait(system_process_start(&watcher)) != 0) {
-        search_server_set_resting(model, true);
+    if (response.result != SYSTEM_HTTP_OK) {
+        if (request->patience == SEARCH_HURRIED) {
+            search_server_doubt(model);
+        } else {
+            search_server_set_resting(model, true);
+        }
+        return search_model_fail(model,
+                                 response.result == SYSTEM_HTTP_TIMED_OUT
+                                     ? ASSAY_E_BUSY
+                                     : ASSAY_E_IO,
+                                 response.phrase);
     }
-    system_files_close(log);
-}
-
-void search_server_name_socket(const struct search_choice *choice,
-                               char name_out[SEARCH_SERVER_SOCKET_SIZE])
-{
-    (void)snprintf(name_out, SEARCH_SERVER_SOCKET_SIZE, "%" PRIx64 ".sock",
-                   choice->id);
-}
-
-bool search_server_is_replaced(const struct search_model *model)
-{
-    struct search_model now = {.folder = model->folder};
-
-    return search_model_load(&now) != ASSAY_OK ||
-           now.choice.id != model->choice.id;
-}
-
-void search_server_wake(const struct search_model *model)
-{
-    const int lock = model->choice.file[0] == '\0' ? -1 : open_own(model, LOCK);
-
-    if (lock >= 0 && futimens(lock, NULL) == 0 &&
-        system_lock_try(lock, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_OK &&
-        !search_server_is_resting(model)) {
-        start_watcher(model, lock);
+    /* The answer's own words may repeat a draft. */
+    (void)snprintf(model->detail, sizeof(model->detail),
+                   "its server answered with HTTP status %ld", response.status);
+    if (response.status == 400 || response.status == 413 ||
+        response.status == 422 || response.status == 500) {
+        return ASSAY_E_LIMIT;
     }
-    system_files_close(lock);
+    return response.status == 200 ? ASSAY_OK : ASSAY_E_IO;
 }
 
-void search_server_set_resting(const struct search_model *model, bool rests)
+static bool read_vector(const json_t *numbers, struct search_vector *vector_out)
 {
-    (void)unlinkat(model->folder, RESTING, 0);
-    if (rests && !search_server_is_replaced(model)) {
-        system_files_close(open_own(model, RESTING));
+    float values[SEARCH_DIMENSIONS_MAX];
+    const size_t count = json_array_size(numbers);
+
+    if (count == 0 || count > SEARCH_DIMENSIONS_MAX) {
+        return false;
     }
+    for (size_t i = 0; i < count; i++) {
+        const json_t *number = json_array_get(numbers, i);
+        const double value = json_number_value(number);
+
+        if (!json_is_number(number) || value > FLT_MAX || value < -FLT_MAX) {
+            return false;
+        }
+        values[i] = (float)value;
+    }
+    vector_out->count = count;
+    search_vector_round(values, count, vector_out->values);
+    return true;
 }
 
-bool search_server_is_resting(const struct search_model *model)
+static enum assay_err read_answer(struct request *request, size_t count,
+                                  struct search_vector *vectors_out)
 {
-    return is_recent(model->folder, RESTING, REST_S);
+    json_t *answer =
+        json_loadb((const char *)assay_buffer_bytes(&request->answer).data,
+                   request->answer.len, 0, NULL);
+    const json_t *list = json_object_get(answer, "data");
+    unsigned missing = (1U << count) - 1;
+
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        const json_t *entry = json_array_get(list, i);
+        const json_t *index = json_object_get(entry, "index");
+        const size_t at = index != NULL ? (size_t)json_integer_value(index) : i;
+
+        if (at < count && read_vector(json_object_get(entry, "embedding"),
+                                      &vectors_out[at])) {
+            missing &= ~(1U << at);
+        }
+    }
+    json_decref(answer);
+    return missing == 0
+               ? ASSAY_OK
+               : search_model_fail(request->model, ASSAY_E_MALFORMED,
+                                   "its server's answer has no vectors");
 }
 
-void search_server_doubt(const struct search_model *model)
+/* A crowd of readers must not queue at the model. Returns the lock, or -1. */
+static int take_turn(const struct search_model *model)
 {
-    system_files_close(open_own(model, DOUBTED));
+    const int fd = system_lock_open(model->folder, TURN);
+
+    for (int ms = 0; fd >= 0 && ms < TURN_MS; ms += STEP_MS) {
+        if (system_lock_try(fd, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_OK) {
+            return fd;
+        }
+        (void)poll(NULL, 0, STEP_MS);
+    }
+    system_files_close(fd);
+    return -1;
 }
 
-bool search_server_take_doubt(const struct search_model *model)
+enum assay_err search_server_ask(struct search_model *model,
+                                 enum search_patience patience,
+                                 const struct assay_bytes *texts, size_t count,
+                                 struct search_vector *vectors_out)
 {
-    return unlinkat(model->folder, DOUBTED, 0) == 0;
+    /* One text is soon read, and somebody may be waiting for the answer. */
+    const bool is_brief = patience == SEARCH_PATIENT && count == 1;
+    struct request request = {
+        .model = model,
+        .patience = patience,
+        .timeout_ms = timeouts_ms[is_brief ? SEARCH_BACKGROUND : patience]};
+    enum assay_err err = ASSAY_E_LIMIT;
+
+    if (search_server_is_resting(model)) {
+        return search_model_fail(model, ASSAY_E_BUSY,
+                                 "its server has just failed");
+    }
+    if (!system_http_load()) {
+        return search_model_fail(model, ASSAY_E_LIBRARY,
+                                 system_library_phrase(ASSAY_E_LIBRARY));
+    }
+    const int turn = patience == SEARCH_HURRIED ? take_turn(model) : -1;
+
+    if (patience == SEARCH_HURRIED && turn < 0) {
+        return search_model_fail(model, ASSAY_E_BUSY, "its server is busy");
+    }
+    for (size_t letters = LETTERS_MAX;
+         err == ASSAY_E_LIMIT && letters >= LETTERS_MIN; letters /= 2) {
+        char *body = body_of(&model->choice, texts, count, letters);
+
+        err = body == NULL ? ASSAY_E_NOMEM : send_once(&request, body);
+        free(body);
+    }
+    if (err == ASSAY_OK) {
+        err = read_answer(&request, count, vectors_out);
+    }
+    system_files_close(turn);
+    system_http_leave_thread();
+    assay_buffer_clear(&request.answer);
+    return err;
 }

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-float search_vector_round(const float *values, size_t count, int8_t *out)
+void search_vector_round(const float *values, size_t count, int8_t *out)
 {
     float largest = 0;
 
@@ -17,7 +17,6 @@ float search_vector_round(const float *values, size_t count, int8_t *out)
 
         out[i] = (int8_t)(value + (value < 0 ? -0.5F : 0.5F));
     }
-    return largest / INT8_MAX;
 }
 
 float search_vector_cosine(const struct search_vector *a,

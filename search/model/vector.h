@@ -18,9 +18,8 @@ struct search_vector {
     int8_t values[SEARCH_DIMENSIONS_MAX];
 };
 
-/* Rounds numbers so that the largest becomes 127. Returns what 1 then stands
- * for. */
-float search_vector_round(const float *values, size_t count, int8_t *out);
+/* Rounds numbers so that the largest becomes 127. */
+void search_vector_round(const float *values, size_t count, int8_t *out);
 
 /* From -1 to 1; 0 if one is all zeros, or their counts differ. */
 float search_vector_cosine(const struct search_vector *a,

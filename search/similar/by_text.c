@@ -56,10 +56,6 @@
 #define CLOSE_SHARE 0.3
 #define CLOSE_LEAD 1.35
 
-/* The nearness from which a claim is listed, and from which it is not weak. */
-#define NEARNESS_MIN 0.3F
-#define NEARNESS_RELATED 0.55F
-
 /* One of so many places is kept for another language. */
 #define PLACES 5
 
@@ -120,7 +116,7 @@ static void gather_other_language(struct search_scoring *scoring, size_t from)
 
     for (size_t i = from; i < meaning->count && has_room(scoring, count + 1);
          i++) {
-        if (meaning->list[i].nearness >= NEARNESS_RELATED &&
+        if (meaning->list[i].nearness >= scoring->meaning.related_min &&
             search_scoring_add(scoring, meaning->list[i].claim, true) ==
                 SEARCH_ADDED &&
             language_at(scoring, count) == language_at(scoring, 0)) {
@@ -144,7 +140,7 @@ static void keep_place_for_other_language(struct search_scoring *scoring,
         }
         if (i < scoring->count &&
             language_at(scoring, i) != language_at(scoring, 0) &&
-            scoring->list[i].hit.nearness >= NEARNESS_RELATED) {
+            scoring->list[i].hit.nearness >= scoring->meaning.related_min) {
             move_up(scoring, i, i < place ? i : place);
             return;
         }
@@ -166,7 +162,8 @@ static void gather_by_meaning(struct search_scoring *scoring, size_t limit,
     search_meaning_rank(meaning, &scoring->ranking);
     for (; next < meaning->count && has_room(scoring, count_max); next++) {
         (void)search_scoring_add(scoring, meaning->list[next].claim,
-                                 meaning->list[next].nearness >= NEARNESS_MIN);
+                                 meaning->list[next].nearness >=
+                                     scoring->meaning.listed_min);
     }
     search_scoring_sort(scoring, keeps_first, true);
     keep_place_for_other_language(scoring, limit, next);
@@ -242,8 +239,8 @@ static enum search_closeness closeness_of(const struct search_scoring *scoring,
              CLOSE_SHARE * scoring->ranking.total)) {
         return SEARCH_CLOSE;
     }
-    return scored->hit.nearness >= NEARNESS_RELATED ? SEARCH_RELATED
-                                                    : SEARCH_WEAK;
+    return scored->hit.nearness >= scoring->meaning.related_min ? SEARCH_RELATED
+                                                                : SEARCH_WEAK;
 }
 
 /* Of a claim in other words, nearly every word would be marked. */
@@ -280,7 +277,7 @@ static void hand_over(struct asking *asking)
         if (hit->closeness == SEARCH_WEAK && later != SEARCH_WEAK &&
             (i + 1) % PLACES != 0) {
             hit->closeness = scoring->list[i].scores[SEARCH_STEMS] > 0 ||
-                                     hit->nearness < NEARNESS_MIN
+                                     hit->nearness < scoring->meaning.listed_min
                                  ? SEARCH_CLOSE
                                  : SEARCH_RELATED;
         }
@@ -319,6 +316,7 @@ static void find(struct search_index *index, void *context)
     asking->hits->meaning = scoring->meaning.state;
     hand_over(asking);
     search_scoring_end(scoring);
+    search_meaning_end(&scoring->meaning);
 }
 
 enum assay_err search_by_text(struct store_view *view,

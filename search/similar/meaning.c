@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Turning the model on or off needs no restart of the node. Without a node,
- * each assay similar makes the vectors of up to 64 new claims, and assay model
- * use makes the rest.
+ * each assay similar makes the vectors of the newest claims that lack one, and
+ * assay model use makes the rest.
  */
 #include "meaning.h"
 
@@ -19,12 +19,25 @@
 #define CROWD 30
 #define CROWD_SHARE 0.7F
 
-/* Beside the lead: the scores of words as shares of the best ones, and the
- * share of the question's weight. docs/engineers/performance.md has the method.
+/* So many of the nearest claims are compared word by word. */
+#define FITTED 100
+
+/* With a server, beside the lead: the scores of words as shares of the best
+ * ones, and the share of the question's weight. docs/engineers/performance.md
+ * has the method.
  */
 #define WEIGHT_OF_STEMS 0.15F
 #define WEIGHT_OF_PIECES 0.35F
 #define WEIGHT_OF_SHARE 0.4F
+
+/* With the table, beside the fit as a share of the best one. */
+#define TABLE_WEIGHT_OF_LEAD 0.5F
+#define TABLE_WEIGHT_OF_PIECES 0.36F
+
+#define SERVER_LISTED_MIN 0.3F
+#define SERVER_RELATED_MIN 0.55F
+#define TABLE_LISTED_MIN 0.25F
+#define TABLE_RELATED_MIN 0.4F
 
 /* Which claims may pass the filters. */
 struct passing {
@@ -39,8 +52,9 @@ static void top_up(struct search_filter *filter, struct search_model *model)
     struct search_index *index = filter->index;
 
     search_sql_end(&index->sql);
-    for (int i = 0; i < TOP_UP_STEPS &&
-                    (i == 0 || embedding.made_count == SEARCH_EMBED_MAX);
+    for (int i = 0;
+         i < TOP_UP_STEPS &&
+         (i == 0 || embedding.made_count == search_embed_count_max(model));
          i++) {
         search_embedding_step(index, filter->view, &embedding);
     }
@@ -54,8 +68,12 @@ static enum search_meaning_state ask(struct search_meaning *meaning,
 {
     const struct search_query *query = filter->query;
     const bool is_hurried = filter->asker->has_budget;
+    const bool is_table = search_model_is_table(model);
     struct search_index *index = filter->index;
 
+    if (is_table && search_model_map(model, false) != ASSAY_OK) {
+        return SEARCH_MEANING_UNAVAILABLE;
+    }
     if (!search_embed_has_words(query->words)) {
         return SEARCH_MEANING_ON;
     }
@@ -75,6 +93,11 @@ static enum search_meaning_state ask(struct search_meaning *meaning,
     }
     return search_embedding_is_behind(index, model) ? SEARCH_MEANING_PARTIAL
                                                     : SEARCH_MEANING_ON;
+}
+
+static float share_of(float score, float best)
+{
+    return score > 0 ? score / best : 0;
 }
 
 static int compare_neighbours(const void *left, const void *right)
@@ -140,8 +163,8 @@ static void find_nearness(struct search_meaning *meaning,
         one->has_vector = get(meaning, index, i, &vector);
         if (one->has_vector) {
             one->nearness = (search_vector_cosine(&meaning->question, &vector) -
-                             meaning->baseline) /
-                            (1 - meaning->baseline);
+                             meaning->model.choice.baseline) /
+                            (1 - meaning->model.choice.baseline);
         }
         one->score = one->nearness;
     }
@@ -172,18 +195,42 @@ static void find_leads(struct search_meaning *meaning,
     }
 }
 
+/* The list is in the order of nearness. Only a claim's own text counts here.
+ * The titles of its reviews take longer to read, so they count only for the
+ * best claims. */
+static void find_fits(struct search_meaning *meaning, struct search_best *best)
+{
+    struct assay_claim claim;
+    struct store_row row;
+
+    for (size_t i = 0; i < meaning->count; i++) {
+        struct search_neighbour *one = &meaning->list[i];
+
+        if ((i < FITTED || one->is_worded) &&
+            search_filter_row(meaning->filter, one->claim, &row) &&
+            row.record.body.data != NULL &&
+            assay_claim_read_into(row.record.body, &claim, NULL) == ASSAY_OK) {
+            one->fit = search_fit_of(&meaning->fit, claim.text);
+        }
+        best->fit = one->fit > best->fit ? one->fit : best->fit;
+    }
+}
+
 /* A claim that has no vector yet must not fall behind those with worse words.
  */
 static void guess_leads(struct search_meaning *meaning,
-                        const struct search_ranking *ranking)
+                        const struct search_ranking *ranking,
+                        const struct search_best *best)
 {
-    float scores[SEARCH_FAMILIES];
     float lead = 0;
 
     for (size_t i = 0; i < meaning->count; i++) {
-        search_ranking_recall(ranking, meaning->list[i].claim, scores);
-        meaning->list[i].score =
-            search_meaning_score(ranking, 0, scores, ranking->best);
+        struct search_neighbour *one = &meaning->list[i];
+
+        search_ranking_recall(ranking, one->claim, one->words);
+        one->score = search_meaning_score(
+            meaning, ranking, &(struct search_neighbour){.fit = one->fit},
+            one->words, best);
     }
     qsort(meaning->list, meaning->count, sizeof(meaning->list[0]),
           compare_neighbours);
@@ -192,7 +239,8 @@ static void guess_leads(struct search_meaning *meaning,
 
         lead = one->lead > lead && one->score > 0 ? one->lead : lead;
         one->lead = one->has_vector ? one->lead : lead;
-        one->score += one->lead;
+        one->score =
+            search_meaning_score(meaning, ranking, one, one->words, best);
     }
 }
 
@@ -262,38 +310,46 @@ static size_t find_nearest(struct search_meaning *meaning,
     return count;
 }
 
-static void add(struct search_meaning *meaning, uint64_t claim)
+static void add(struct search_meaning *meaning, uint64_t claim, bool is_worded)
 {
     if (meaning->count < sizeof(meaning->list) / sizeof(meaning->list[0]) &&
         search_meaning_of(meaning, claim).claim == 0) {
         meaning->list[meaning->count++] =
-            (struct search_neighbour){.claim = claim};
+            (struct search_neighbour){.claim = claim, .is_worded = is_worded};
     }
 }
 
 void search_meaning_begin(struct search_meaning *meaning,
                           struct search_filter *filter, uint64_t claim)
 {
-    struct search_model model;
+    struct search_model *model = &meaning->model;
     const enum assay_err err =
-        search_model_open(store_view_ledger(filter->view), false, &model);
+        search_model_open(store_view_ledger(filter->view), false, model);
+    const bool is_table = search_model_is_table(model);
 
     meaning->count = meaning->question.count = 0;
     meaning->filter = filter;
-    meaning->baseline = model.choice.baseline;
-    if (err == ASSAY_OK && model.choice.is_tried) {
-        meaning->state = ask(meaning, filter, &model, claim);
+    meaning->listed_min = is_table ? TABLE_LISTED_MIN : SERVER_LISTED_MIN;
+    meaning->related_min = is_table ? TABLE_RELATED_MIN : SERVER_RELATED_MIN;
+    if (err == ASSAY_OK) {
+        meaning->state = ask(meaning, filter, model, claim);
     } else {
-        meaning->state = err == ASSAY_E_NOT_FOUND ? SEARCH_MEANING_OFF
-                                                  : SEARCH_MEANING_UNAVAILABLE;
+        meaning->state = err == ASSAY_E_NOT_FOUND || err == ASSAY_E_VERSION
+                             ? SEARCH_MEANING_OFF
+                             : SEARCH_MEANING_UNAVAILABLE;
     }
-    search_model_close(&model);
+}
+
+void search_meaning_end(struct search_meaning *meaning)
+{
+    search_fit_end(&meaning->fit, meaning->filter->index);
+    search_model_close(&meaning->model);
 }
 
 void search_meaning_add(struct search_meaning *meaning, uint64_t claim)
 {
     if (meaning->question.count > 0 && sees(meaning->filter, claim)) {
-        add(meaning, claim);
+        add(meaning, claim, true);
     }
 }
 
@@ -302,13 +358,20 @@ void search_meaning_rank(struct search_meaning *meaning,
 {
     uint64_t claims[SEARCH_NEAREST_MAX];
     const size_t count = find_nearest(meaning, claims);
+    struct search_best best = {};
 
     for (size_t i = 0; i < count; i++) {
-        add(meaning, claims[i]);
+        add(meaning, claims[i], false);
     }
     find_nearness(meaning, ranking->index);
     find_leads(meaning, ranking->index);
-    guess_leads(meaning, ranking);
+    memcpy(best.words, ranking->best, sizeof(best.words));
+    if (search_model_is_table(&meaning->model)) {
+        search_fit_begin(&meaning->fit, &meaning->model.table, ranking,
+                         meaning->filter->query->words);
+        find_fits(meaning, &best);
+    }
+    guess_leads(meaning, ranking, &best);
     qsort(meaning->list, meaning->count, sizeof(meaning->list[0]),
           compare_neighbours);
 }
@@ -324,16 +387,22 @@ struct search_neighbour search_meaning_of(const struct search_meaning *meaning,
     return (struct search_neighbour){.claim = 0};
 }
 
-float search_meaning_score(const struct search_ranking *ranking, float lead,
+float search_meaning_score(const struct search_meaning *meaning,
+                           const struct search_ranking *ranking,
+                           const struct search_neighbour *near,
                            const float scores[SEARCH_FAMILIES],
-                           const float best[SEARCH_FAMILIES])
+                           const struct search_best *best)
 {
-    const float stems = scores[SEARCH_STEMS];
-    const float pieces = scores[SEARCH_PIECES];
+    const float stems =
+        share_of(scores[SEARCH_STEMS], best->words[SEARCH_STEMS]);
+    const float pieces =
+        share_of(scores[SEARCH_PIECES], best->words[SEARCH_PIECES]);
 
-    return lead +
-           (stems > 0 ? WEIGHT_OF_STEMS * stems / best[SEARCH_STEMS] : 0) +
-           (pieces > 0 ? WEIGHT_OF_PIECES * pieces / best[SEARCH_PIECES] +
-                             WEIGHT_OF_SHARE * pieces / ranking->total
-                       : 0);
+    if (search_model_is_table(&meaning->model)) {
+        return share_of(near->fit, best->fit) +
+               TABLE_WEIGHT_OF_LEAD * near->lead +
+               TABLE_WEIGHT_OF_PIECES * pieces;
+    }
+    return near->lead + WEIGHT_OF_STEMS * stems + WEIGHT_OF_PIECES * pieces +
+           WEIGHT_OF_SHARE * share_of(scores[SEARCH_PIECES], ranking->total);
 }

@@ -186,21 +186,31 @@ enum search_outcome search_scoring_add(struct search_scoring *scoring,
 void search_scoring_sort(struct search_scoring *scoring, size_t from,
                          bool by_meaning)
 {
-    float best[SEARCH_FAMILIES] = {0};
+    struct search_best best = {};
 
     for (size_t i = 0; i < scoring->count; i++) {
-        search_ranking_raise(best, scoring->list[i].scores);
+        struct search_scored *one = &scoring->list[i];
+
+        if (by_meaning && one->fit == 0 && scoring->meaning.fit.asked.len > 0) {
+            read_wording(scoring, one->hit.check);
+            one->fit =
+                search_fit_of(&scoring->meaning.fit,
+                              assay_buffer_bytes(&scoring->wording.text));
+        }
+        search_ranking_raise(best.words, one->scores);
+        best.fit = one->fit > best.fit ? one->fit : best.fit;
     }
     for (size_t i = 0; i < scoring->count; i++) {
         struct search_scored *one = &scoring->list[i];
-        const struct search_neighbour near = search_meaning_of(
+        struct search_neighbour near = search_meaning_of(
             &scoring->meaning, one->hit.check->item->row->lsn);
 
         one->hit.nearness = near.nearness;
-        one->score = by_meaning
-                         ? search_meaning_score(&scoring->ranking, near.lead,
-                                                one->scores, best)
-                         : search_ranking_sum(one->scores, best);
+        near.fit = one->fit;
+        one->score = by_meaning ? search_meaning_score(&scoring->meaning,
+                                                       &scoring->ranking, &near,
+                                                       one->scores, &best)
+                                : search_ranking_sum(one->scores, best.words);
     }
     qsort(scoring->list + from, scoring->count - from, sizeof(*scoring->list),
           compare_scored);

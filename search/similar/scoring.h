@@ -14,6 +14,7 @@ struct search_scored {
     struct search_hit hit;
     struct search_terms terms; /* Of the claim's text alone. */
     float scores[SEARCH_FAMILIES];
+    float fit; /* Of its whole wording, once it is sorted by meaning. */
     float score;
     double share; /* Of its pieces, those that the question has. */
     bool is_same_text;

@@ -366,7 +366,7 @@ enum assay_err search_or_similar(struct store_view *view,
     const bool is_first_page = query->after.len == 0 && query->url.len == 0;
     const bool asks_model = is_first_page && !query->is_typing &&
                             is_sentence(query->words, MEANING_WORDS) &&
-                            search_model_is_on(store_view_ledger(view));
+                            search_model_chosen(store_view_ledger(view)) != 0;
     const size_t words_min = query->guesses ? STATEMENT_WORDS : SENTENCE_WORDS;
     struct search_hits *hits = NULL;
     enum assay_err err = search_claims(view, asker, query, &hits);

@@ -337,7 +337,8 @@ static void time_meaning(struct store_ledger *ledger)
         time_similar(view, &row.record.id, SEARCH_MEANING_OFF);
 
     ASSAY_CHECK(search_model_open(ledger, true, &model) == ASSAY_E_NOT_FOUND);
-    model.choice = (struct search_choice){.id = 1, .is_tried = true};
+    model.choice =
+        (struct search_choice){.id = 1, .url = "http://127.0.0.1:1/"};
     must(search_model_save(&model));
     const double both_ms =
         time_similar(view, &row.record.id, SEARCH_MEANING_ON);

@@ -131,14 +131,11 @@ def measure(name, finder, questions):
     print(line, flush=True)
 
 
-def measure_with_model(assay, parts):
-    assay.run("model", "use")
-    try:
-        for path, questions in parts.items():
-            print(f"{pathlib.Path(path).name}: with the standard model")
-            measure("assay", assay, questions)
-    finally:
-        assay.run("model", "off")
+def measure_with_model(assay, parts, model):
+    assay.run("model", "use", *([model] if model else []))
+    for path, questions in parts.items():
+        print(f"{pathlib.Path(path).name}: with the model")
+        measure("assay", assay, questions)
 
 
 def padding(claims, total):
@@ -159,8 +156,9 @@ def main():
     parser.add_argument("--pad", type=int, default=0, metavar="N",
                         help="fill the ledger up to N claims, to measure time")
     parser.add_argument("--only", choices=LEDGERS, help="load the claims in this way only")
-    parser.add_argument("--model", action="store_true",
-                        help="ask again with the standard model; needs llama-server")
+    parser.add_argument("--model", nargs="?", const="", metavar="DIR|URL",
+                        help="ask again with the model in this folder or server; "
+                             "by default each ledger downloads the standard model")
     args = parser.parse_args()
     claims = read_rows(args.claims)
     queries = {row[0]: row[1] for row in read_rows(args.queries)}
@@ -178,8 +176,8 @@ def main():
                       "with reviews' addresses" if with_reviews else "alone")
                 measure("plain BM25", plain, questions)
                 measure("assay", assay, questions)
-            if args.model:
-                measure_with_model(assay, parts)
+            if args.model is not None:
+                measure_with_model(assay, parts, args.model)
 
 
 if __name__ == "__main__":

@@ -172,12 +172,13 @@ static enum assay_err add_pairs(struct web_desk_call *call,
 
 static struct web_match_key match_key_of(const struct web_desk_call *call)
 {
-    const uint8_t has_model = search_model_is_on(call->desk->ledger);
+    const uint64_t model = search_model_chosen(call->desk->ledger);
     struct web_match_key key = {.team = call->me.team};
     struct assay_hasher hasher;
 
     assay_hasher_init(&hasher);
-    assay_hasher_add(&hasher, (struct assay_bytes){&has_model, 1});
+    assay_hasher_add(
+        &hasher, (struct assay_bytes){(const uint8_t *)&model, sizeof(model)});
     for (size_t i = 0; i < call->counted.count; i++) {
         assay_hasher_add(
             &hasher,

@@ -203,7 +203,7 @@ def every_example_runs(folder, start):
         if command == "host setup":
             line += " --print nginx"  # tests/install/package/ has machines to set up.
         if command == "model use":  # tests/integration/search/ has models.
-            line += " --program ./none 2>&1 | grep 'not a program'"
+            line += " /dev/null 2>&1 | grep 'is a file'"
         if command == "follow":
             line = first_line(line)
         if command in NEEDS_NODE:

@@ -95,8 +95,7 @@ def use_bucket(desk, _start, url):
 
 
 def download_model(desk, _start, url):
-    desk.run("model", "use", "--program", "/bin/true", code=(3, 4),
-             env={**desk.env, "HF_ENDPOINT": url})
+    desk.run("model", "use", code=(3, 4), env={**desk.env, "HF_ENDPOINT": url})
 
 
 def ask_model(desk, _start, url):

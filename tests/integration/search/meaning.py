@@ -2,7 +2,6 @@
 """Claims by meaning, with an operator's own server (docs/operators/growing.md)."""
 
 import contextlib
-import os
 import pathlib
 import sqlite3
 import threading
@@ -159,59 +158,12 @@ def vectors_are_remade_only_for_another_model(folder, _):
 
 def a_wrong_model_is_refused_and_the_old_one_stays(folder, _):
     corpus, model = with_model(folder, claim("otters", OTTERS))
-    files, deaf = pathlib.Path(folder, "files"), WordModel()
-    files.mkdir()
+    deaf = WordModel()
     deaf.vector = lambda _: [1, 2, 3]
-    os.environ["HF_ENDPOINT"] = model.url
-
-    def refuses(why, code, *words):
-        corpus.run("model", "use", *words, code=code)
-        check(why in " ".join(corpus.said.split()), corpus.said)
-
-    refuses("don't tell sentences", 4, deaf.url)
-    refuses("is missing", 3, str(files), "--program", "true")
-    (files / "tokenizer.json").write_text("{")
-    refuses("cut short", 3, str(files), "--program", "true")
-    os.truncate(files / "tokenizer.json", 9081518)
-    refuses("damaged or of another", 3, str(files), "--program", "true")
-    refuses("not a program", 2, str(files), "--program", "./none")
+    corpus.run("model", "use", deaf.url, code=4)
+    check("don't tell sentences" in " ".join(corpus.said.split()), corpus.said)
+    same(corpus.json("model", "status")["model"], model.url)
     corpus.finds("otters", foreign(OTTERS), command="similar")
-    corpus.run("model", "off")
-    refuses("in the download is cut short", 3, "--program", "true")
-
-
-def the_server_is_confined(folder, _):
-    corpus, model = SearchCorpus(folder), WordModel()
-    program = pathlib.Path(folder, "server")  # Beside the ledger.
-    program.write_text(f"""#!/usr/bin/perl
-use Socket;
-my $model = pack_sockaddr_in({model.server_port}, INADDR_LOOPBACK);
-print STDERR scalar grep {{ !$_ }} map {{ scalar $_->() }}
-    sub {{ socket(TCP, AF_INET, SOCK_STREAM, 0) && connect(TCP, $model) }},
-    sub {{ socket UDP, AF_UNIX, SOCK_DGRAM, 0 }},
-    sub {{ open FILE, "<", "../db/data.mdb" }}, sub {{ open FILE, "<", "choice" }},
-    sub {{ open FILE, ">", "new" }}, sub {{ opendir KEYS, "../keys" }},
-    sub {{ open FILE, "<&", 3 }};
-""")
-    program.chmod(0o755)
-    corpus.run("model", "use", corpus.write("some.gguf", "GGUF"),
-               "--program", str(program), code=4)
-    check("said: 7" in corpus.said, corpus.said)
-    corpus.run("model", "use", corpus.write("letter", "Dear Bob"), "--program", program, code=4)
-    check("not a GGUF file" in " ".join(corpus.said.split()), corpus.said)
-
-
-def a_server_finds_the_library_for_its_cpu(folder, _):
-    corpus, release = SearchCorpus(folder), pathlib.Path(folder, "release")
-    release.mkdir()
-    (release / "libggml-cpu-x64.so").write_text("code")
-    (release / "secret").write_text("secret")
-    program = corpus.write("release/server", f"""#!/bin/sh
-for file in {release}/lib* {release}/secret; do read -r word 2>&- <"$file"; done
-echo "$word" >&2
-""", 0o755)
-    corpus.run("model", "use", corpus.write("some.gguf", "GGUF"), "--program", program, code=4)
-    check("said: code" in corpus.said, corpus.said)
 
 
 main([another_language_is_found_but_never_likely,
@@ -220,5 +172,4 @@ main([another_language_is_found_but_never_likely,
       secrets_are_not_found_by_meaning, words_answer_while_the_model_does_not,
       a_model_that_stays_unavailable_is_a_condition,
       vectors_are_remade_only_for_another_model,
-      a_wrong_model_is_refused_and_the_old_one_stays, the_server_is_confined,
-      a_server_finds_the_library_for_its_cpu])
+      a_wrong_model_is_refused_and_the_old_one_stays])

@@ -1,85 +1,110 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The standard model from its makers, in llama-server from conda-forge."""
+"""The standard model, from the model hub.
 
+    standard_model.py TABLE_TOOL
+"""
+
+import filecmp
 import os
 import pathlib
-import shutil
 import signal
-import subprocess
 import sys
+import urllib.request
 
-from driver import check, main, same, until
+from driver import check, main, same, terminal, until
+from integration.search.made_up_table import choose_as_earlier, tokens_of
 from integration.search.searching import SearchCorpus, ask, claim, verdict
 
-LLAMA = pathlib.Path(os.environ["ASSAY_SOURCE_DIR"], "build", "llama")
-QUESTIONS = {"war": "Russland hat die Ukraine angegriffen",
-             "vaccine": "اللقاح يسبب التوحد عند الأطفال",
-             "water": "Водопроводная вода содержит свинец"}
+HUB = os.environ.get("HF_ENDPOINT", "https://huggingface.co")
+PARTS = "tokenizer.json", "model.safetensors"
+CLAIMS = {"war": "Russia attacked Ukraine.",
+          "vaccine": "The vaccine causes autism in children.",
+          "water": "Tap water contains lead.",
+          "taxes": "The government doubled the tax on petrol.",
+          "votes": "Dead people voted in the election."}
+QUESTIONS = {"Russland hat die Ukraine angegriffen": "war",
+             "اللقاح يسبب التوحد عند الأطفال": "vaccine",
+             "疫苗导致儿童自闭症": "vaccine",
+             "Водопроводная вода содержит свинец": "water",
+             "政府はガソリン税を倍にした": "taxes",
+             "Personas muertas votaron en las elecciones": "votes"}
+
+# As the Python package tokenizers gives them, without special tokens.
+MAKERS_TOKENS = {
+    "Tap water contains lead, says @user_1 (50%).":
+        [50264, 7399, 251106, 37103, 4, 2, 17376, 1372, 38935, 99, 104, 13, 834, 1743, 1386, 4, 3],
+    "Übermäßige Zölle für Käse": [16087, 86754, 11, 565, 9565, 131, 641, 23732, 182],
+    "اللقاح يسبب التوحد": [9829, 7022, 3245, 297473, 3200, 125372],
+    "Вода содержит свинец": [151164, 132426, 12051, 55051],
+    "疫苗导致儿童自闭症。": [4, 129285, 24752, 32115, 2120, 81604, 15088, 28],
+    "水道水に鉛が含まれる": [252128, 2456, 1551, 325, 232277, 210359, 2073],
+    "टीका सुरक्षित है": [152088, 56797, 458],
+    "\ufb01ve \uff21\u00a0e\u0301\u200b…😂": [43604, 60, 391, 4, 3, 4, 3, 4, 3, 302547]}
 
 
-def find_server():
-    program = LLAMA / "bin" / "llama-server"
-    if not program.exists() and shutil.which("micromamba"):
-        subprocess.run(["micromamba", "create", "-qy", "-p", LLAMA, "--override-channels",
-                        "-c", "conda-forge", "llama.cpp=*=cpu*"], check=True)
-    found = str(program) if program.exists() else shutil.which("llama-server")
-    if not found:
-        print("This needs llama-server, or micromamba to get it.")
+def skip_without_hub():
+    try:
+        urllib.request.urlopen(
+            f"{HUB}/minishlab/potion-multilingual-128M/resolve/main/config.json",
+            timeout=60).close()
+    except OSError as why:
+        print(f"This needs the model hub: {why}")
         sys.exit(1 if os.environ.get("CI") == "true" else 77)
-    return found
 
 
-def servers(corpus):
-    """The processes that have this ledger's model as an argument."""
-    found = []
-    for path in pathlib.Path("/proc").glob("[0-9]*/cmdline"):
-        try:
-            if f"{corpus.path}/model/".encode() in path.read_bytes():
-                found.append(int(path.parent.name))
-        except OSError:
-            pass  # It has ended.
-    return found
+def download_until_ctrl_c(corpus):
+    session = terminal.Session(corpus.command("model", "use"))
+    session.expect(r"[1-9][\d,]* of 512,361,560 bytes")
+    session.process.send_signal(signal.SIGINT)
+    check("goes on from here" in session.end(-signal.SIGINT), session.text())
 
 
-def claims_are_found_across_languages(folder, start):
-    corpus = SearchCorpus(folder)
-    corpus.load_claims(claim("war", "Russia attacked Ukraine.", verdict("true"),
-                             lang="en"),
-                       claim("vaccine", "The vaccine causes autism in children.",
-                             lang="en"),
-                       claim("water", "Tap water contains lead.", lang="en"))
-    corpus.run("model", "use", "--program", SERVER)
-    for key, text in QUESTIONS.items():
-        hit = corpus.json("similar", text)["hits"][0]
-        same((corpus.keys([hit]), hit["is_likely"]), (key, False))
-        check(hit["closeness"] != "weak", text)
+def check_finds(corpus):
+    firsts = {text: corpus.json("similar", text)["hits"][0] for text in QUESTIONS}
+    same({text: corpus.keys([hit]) for text, hit in firsts.items()}, QUESTIONS)
+    same([text for text, hit in firsts.items() if hit["is_likely"]], [])
+    weak = [text for text, hit in firsts.items() if hit["closeness"] == "weak"]
+    same(weak, [])
+    same(corpus.json("similar", "Ukraine attacked Russia.")["hits"][0]["is_likely"], False)
     same(corpus.json("similar", "Tap water " + "\ufdfa" * 4000)["meaning"], "on")
 
-    crashed, = servers(corpus)
-    os.kill(crashed, signal.SIGKILL)
-    resting = pathlib.Path(corpus.path, "model", "resting")
-    until(resting.exists, "the crash is noticed")
-    os.utime(resting, None)
-    check("[contains lead]" in corpus.run("similar", "tap water"), "words don't answer")
-    check("only words" in corpus.said, corpus.said)
-    resting.unlink()
+
+def it_replaces_the_earlier_model_and_finds_across_languages(folder, start):
+    corpus, files = SearchCorpus(folder), pathlib.Path(folder, "files")
+    model, table = corpus.path / "model", corpus.path / "model" / "table"
+    corpus.load_claims(*(claim(key, text, verdict("false"), lang="en")
+                         for key, text in CLAIMS.items()))
+    choose_as_earlier(corpus)
+    (model / "standard.gguf").write_text("GGUF")
+    (model / "tokenizer.json").write_text("Of the earlier model's unfinished download.")
     node = start(corpus, "--http", "127.0.0.1:0")
-    until(lambda: corpus.keys(ask(node, q=QUESTIONS["water"])["hits"][:1]) == "water",
-          "the node starts the server again")
-    for _ in range(2):
-        corpus.run("model", "use", f"{corpus.path}/model/standard.gguf")
-    same(corpus.json("model", "status")["vector_count"], 3)
+    node.wait_for_condition("model")
+
+    download_until_ctrl_c(corpus)
+    check(not table.exists(), "a table of half a download")
+    files.mkdir()
+    for name in PARTS:  # These links get the rest of the download, too.
+        os.link(model / name, files / name)
+    corpus.run("model", "use")
+    check(table.stat().st_size <= 140_000_000, table.stat())
+    same(sorted(os.listdir(model)), ["choice", "standard.gguf", "table"])
+    same(dict(zip(MAKERS_TOKENS, tokens_of(corpus, MAKERS_TOKENS))), MAKERS_TOKENS)
+    check_finds(corpus)
+    node.wait_for_condition("model", False)
+
+    def node_finds():
+        return corpus.keys(ask(node, q="疫苗导致儿童自闭症")["hits"][:1]) == "vaccine"
+
+    until(node_finds, "the node uses the table")
+    whole = table.rename(f"{folder}/whole")
+    table.write_bytes(whole.read_bytes()[:1 << 20])
+    node.wait_for_condition("model")
+    corpus.run("model", "use", files)
+    check(filecmp.cmp(whole, table, shallow=False), "the folder gives another table")
+    until(node_finds, "the node uses the new table")
     node.end()
-
-    cut = pathlib.Path(folder, "cut.gguf")
-    with open(f"{corpus.path}/model/standard.gguf", "rb") as whole:
-        cut.write_bytes(whole.read(1 << 20))
-    corpus.run("model", "use", str(cut), code=4)
-    check("whole GGUF file" in " ".join(corpus.said.split()), corpus.said)
     corpus.run("check")
-    corpus.run("model", "off")
-    until(lambda: not servers(corpus), "the server ends")
 
 
-SERVER = find_server()
-main([claims_are_found_across_languages])
+skip_without_hub()
+main([it_replaces_the_earlier_model_and_finds_across_languages])
