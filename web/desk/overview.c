@@ -10,6 +10,7 @@
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
+#include "search/model/advice.h"
 #include "store/acts/admit.h"
 #include "store/damaged.h"
 #include "store/desk/imports.h"
@@ -306,6 +307,8 @@ static enum assay_err put_team(struct web_desk_call *call)
                          hosting.state == STORE_HOSTING_CLOSED);
     fmt_doc_put_bool(&call->doc, call->out, "can_browse",
                      web_desk_can_browse(call));
+    fmt_doc_put_bool(&call->doc, call->out, "needs_model",
+                     search_model_would_help(call->view));
     fmt_doc_put_bool(&call->doc, call->out, "holds", holding.all);
     fmt_doc_put_bool(&call->doc, call->out, "holds_unfinished",
                      holding.unfinished);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// What the desk app says about its address, and about a key that may be lost.
+// What the desk app says about its address, a key that may be lost, and a model.
 import assert from "node:assert/strict";
 import { request } from "node:http";
 
-import { client, founding, refuses } from "../../integration/desk/support.js";
+import { client, foundAt, founding, refuses } from "../../integration/desk/support.js";
 import { serve, startNode } from "../../driver/index.js";
 import { Person } from "./person.js";
 import { found, saveRecovery, startDesk, step } from "./world.js";
@@ -57,6 +57,22 @@ await step("a browser that keeps the key gets no warning", async () => {
   await ann.page.goto(`${site}desk/?persists#settings`);
   await ann.sees("settings.browser");
   assert.equal(await notice("risk.deletion").count(), 0);
+});
+
+await step("claims in two languages bring up the model, once", async () => {
+  const { ann: other } = await foundAt(harbor, "Inland Desk", 0);
+  const publish = async (text, lang) => other.publish(await other.claim({ text, lang }));
+  await publish("The ferry is free.", "en");
+  await ann.open("settings");
+  assert.equal(await notice("settings.model").count(), 0);
+  await publish("Die Brücke ist gesperrt.", "de");
+  await ann.open("settings");
+  await ann.sees("settings.model");
+  await ann.look("model");
+  await ann.press("inbox.done");
+  assert.equal(await notice("settings.model").count(), 0);
+  await ann.open("settings");
+  assert.equal(await notice("settings.model").count(), 0);
 });
 
 await step("an invitation on the loopback says that it can't work", async () => {

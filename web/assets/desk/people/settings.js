@@ -8,7 +8,7 @@ import {
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
-import { dropUnsent } from "../page/local.js";
+import { dropUnsent, prefer, preferred } from "../page/local.js";
 import { go, refresh, watch } from "../page/stage.js";
 import { say, section, t } from "../page/words.js";
 import { badge, ownWord } from "../show/finding.js";
@@ -32,6 +32,8 @@ import { siteSection } from "./site.js";
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./root.js").Send} Send */
+
+const KNOWS_OF_MODEL = "knows-of-model";
 
 /** @param {Session} session */
 function editProfile(session) {
@@ -133,6 +135,21 @@ export function nodeNotice({ desk, overview }) {
   );
 }
 
+/**
+ * Says how to search across languages, until the member dismisses it.
+ * @param {Json} overview
+ */
+function modelNotice(overview) {
+  if (!overview.needs_model || preferred(KNOWS_OF_MODEL)) return undefined;
+  const tools = acts(quietButton("inbox.done", dismiss));
+  const notice = h("div", "notice", t("settings.model"), tools);
+  function dismiss() {
+    prefer(KNOWS_OF_MODEL, true);
+    notice.remove();
+  }
+  return notice;
+}
+
 /** @param {Session} session */
 function deskSettings(session) {
   const { team } = session.overview;
@@ -207,6 +224,7 @@ export async function settingsScreen(session) {
   );
   return [
     h("h1", "", t("settings")),
+    modelNotice(live.data),
     columns(
       [
         await noticesSection(session),
