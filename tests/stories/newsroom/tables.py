@@ -38,7 +38,7 @@ COMMANDS_WITHOUT_MODEL = {
 CALLS_WITHOUT_MODEL = {
     "It comes before there is a desk or a member, and admits nobody.":
         "hello, grants, found, restore, restore-part, invite, invitation, join, decline",
-    "It stores nothing that lasts.": "effect, last-good, discard, removals",
+    "It stores nothing that lasts.": "effect, judge, last-good, discard, removals",
     "It only goes on with a download, which has a model.": "download-part, download-end",
     "It asks a web site.": "fetch, visit",
     "It moves or draws a recording; in the model, those come by command.":
