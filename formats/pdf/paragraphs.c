@@ -214,7 +214,7 @@ static void add_lines(struct fmt_pdf_part lines, struct assay_buffer *text)
             assay_buffer_add_byte(text, fmt_pdf_line_end(lines, i));
         }
         for (size_t at = lines.list[i].words.begin;
-             at < lines.list[i].words.end; at++) {
+             lines.words != nullptr && at < lines.list[i].words.end; at++) {
             const struct fmt_range piece = lines.words[at].in_line;
 
             lines.words[at].in_text = (struct fmt_range){

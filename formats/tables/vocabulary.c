@@ -124,19 +124,19 @@ static const char *const other_names[FMT_FIELD_COUNT] = {
 static const char *const own_names[FMT_FIELD_COUNT] = {
     [FMT_FIELD_CLAIM] = "Die Behauptung",
     [FMT_FIELD_WORD] = "the rating|Die Bewertung",
-    [FMT_FIELD_URL] = "your article's address|address of your article|"
-                      "Adresse Ihres Artikels",
+    [FMT_FIELD_URL] =
+        "your article's address|address of your article|Adresse Ihres Artikels",
     [FMT_FIELD_PUBLISHED] = "date of the check|Datum der Prüfung",
     [FMT_FIELD_DESK] = "the desk that checked|Die prüfende Redaktion",
     [FMT_FIELD_SPEAKER] = "who made the claim|Wer es behauptet hat",
     [FMT_FIELD_APPEARANCES] =
-        "where it was claimed|where it was said|said at|Wo es behauptet wurde|"
-        "Wo es gesagt wurde|Gesagt auf|où cela a été dit|dit sur|dónde se dijo|"
-        "dicho en|onde foi dito|dito em|أين قيل|قيل في",
+        ("where it was claimed|where it was said|said at|Wo es behauptet wurde|"
+         "Wo es gesagt wurde|Gesagt auf|où cela a été dit|dit sur|"
+         "dónde se dijo|dicho en|onde foi dito|dito em|أين قيل|قيل في"),
     [FMT_FIELD_TITLE] = "your headline|Ihre Überschrift",
-    [FMT_FIELD_RATIONALE] = "reasons|your reasons|our reasons|the reasons|"
-                            "Ihre Begründung|Gründe|motifs|pourquoi|motivos|"
-                            "motivo|الأسباب|السبب",
+    [FMT_FIELD_RATIONALE] = ("reasons|your reasons|our reasons|the reasons|"
+                             "Ihre Begründung|Gründe|motifs|pourquoi|motivos|"
+                             "motivo|الأسباب|السبب"),
     [FMT_FIELD_STATUS] = "draft or published|Entwurf oder veröffentlicht",
 };
 
