@@ -72,7 +72,7 @@ enum assay_err search_table_open(int folder, bool checks,
 void search_table_close(struct search_table *table)
 {
     if (table->head != nullptr) {
-        (void)munmap((void *)(uintptr_t)table->head, table->size);
+        (void)munmap(table->head, table->size);
     }
     *table = (struct search_table){};
 }
@@ -112,7 +112,7 @@ void search_table_add(const struct search_table *table, uint32_t token,
 {
     const struct search_table_row *row =
         &table->rows[token < table->head->token_count ? token : 0];
-    constexpr size_t half = sizeof(row->numbers);
+    const size_t half = sizeof(row->numbers);
 
     for (size_t i = 0; i < half; i++) {
         sum[i] +=

@@ -52,7 +52,7 @@ struct search_table_row {
 
 /* Zeros are a closed table. */
 struct search_table {
-    const struct search_table_head *head;
+    struct search_table_head *head; /* Mapped only for reading. */
     const struct search_table_slot *slots;
     const struct search_table_row *rows;
     size_t size;
