@@ -193,7 +193,7 @@ static void a_long_line_is_whole(void **state)
     assert_int_equal(read_text(text, &config, &fault), ASSAY_OK);
     assert_int_equal(strlen(config.ledger), 401);
     node_config_clear(&config);
-    memcpy(text, "[http]\ntitle  = /", strlen("[http]\ntitle  = /"));
+    (void)snprintf(text, sizeof(text), "[http]\ntitle = %0400d", 0);
     refuses(text, 2, "too long");
 }
 
