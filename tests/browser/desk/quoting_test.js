@@ -139,7 +139,6 @@ await step("a new quote of a PDF has its own page", async () => {
   await ann.field("source.file").setInputFiles(file);
   await ann.press("source.refutes");
   await ann.fill({ "picker.find": "fare is low" });
-  await ann.press("edited.share.text");
   await ann.confirm("edited.source");
   await row("The fare is low.").waitFor();
   assert.deepEqual(positions(), [3]);

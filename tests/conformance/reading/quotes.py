@@ -267,7 +267,7 @@ def printed_pdfs_read_as_they_were_written(folder, _start):
         desk.expect(desk.quote(", ".join(clauses)), page=1, found_in="pdf")
         desk.expect(desk.quote(clauses[29]), page=len(pages))
     # Released versions saw the foot within the sentence.
-    desk.expect(desk.quote(f"page.html 1/{len(pages)}"), page=None, found_in="pdf")
+    desk.expect(desk.quote(f"page.html 1/{len(pages)}", "--in-source"), page=None, found_in="pdf")
 
 
 def drawn_from_the_left(line, further_left=""):
@@ -298,7 +298,8 @@ def ligatures_and_vowel_signs_may_differ(folder, _start):
     line = "قال خالد خﻻل اﻷلم دوﻻرا ﰲ عاﱂ ﷲ"
     desk.save(drawn_from_the_left(line), "application/pdf")
     # Without pdftohtml, Assay reads as it used to, and that text is cached apart.
-    (desk.folder / "pdftotext").symlink_to("/usr/bin/pdftotext")
+    for program in ("pdftotext", "pdftoppm"):
+        (desk.folder / program).symlink_to(f"/usr/bin/{program}")
     earlier = desk.quote("دولارا يف", PATH=folder)
     desk.expect(earlier, quote="دوالرا يف", found_in="pdf")
     line = normalize("NFKC", line)
