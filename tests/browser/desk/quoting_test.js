@@ -138,6 +138,7 @@ await step("a new quote of a PDF has its own page", async () => {
   await startAnother("The boat is slow.");
   await ann.field("source.file").setInputFiles(file);
   await ann.press("source.refutes");
+  await ann.press("edited.share.file");
   await ann.fill({ "picker.find": "fare is low" });
   await ann.confirm("edited.source");
   await row("The fare is low.").waitFor();
