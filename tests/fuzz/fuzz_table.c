@@ -162,7 +162,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
     }
     job->inputs =
         fmt_table_alloc(table, table->file_count + 1, sizeof(*job->inputs));
-    /* There is no ledger, and only a piped sheet is not looked up in one. */
+    /* Piped sheets need no ledger, and the fuzzer has none. */
     for (size_t i = 0; job->inputs != NULL && i <= table->file_count; i++) {
         job->inputs[i].is_piped = true;
     }
