@@ -131,7 +131,6 @@ enum cli_exit cli_client_open(struct cli_context *context,
                               struct cli_client **client_out)
 {
     char *path = find_path(context, args);
-    struct cli_client *client = NULL;
     int fd = -1;
 
     if (path == NULL) {
@@ -146,16 +145,22 @@ enum cli_exit cli_client_open(struct cli_context *context,
         return CLI_ENVIRONMENT;
     }
     free(path);
-    client = calloc(1, sizeof(*client));
+    *client_out = cli_client_of(fd);
+    return *client_out != NULL
+               ? CLI_DONE
+               : cli_report_err("the node", ASSAY_E_NOMEM, NULL);
+}
+
+struct cli_client *cli_client_of(int fd)
+{
+    struct cli_client *client = calloc(1, sizeof(*client));
+
     if (client == NULL) {
         (void)close(fd);
-        return cli_report_err("the node", ASSAY_E_NOMEM, NULL);
+    } else {
+        client->fd = fd;
     }
-    client->fd = fd;
-    client->used = 0;
-    client->in_len = 0;
-    *client_out = client;
-    return CLI_DONE;
+    return client;
 }
 
 void cli_client_close(struct cli_client *client)
@@ -196,8 +201,8 @@ static enum cli_exit receive(struct cli_client *client)
     ssize_t len = -1;
 
     do {
-        len = recv(client->fd, client->in + client->in_len,
-                   sizeof(client->in) - client->in_len, 0);
+        len = read(client->fd, client->in + client->in_len,
+                   sizeof(client->in) - client->in_len);
     } while (len < 0 && errno == EINTR);
     if (len <= 0) {
         cli_report("the node closed the connection. To see why, read its log.");

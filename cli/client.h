@@ -28,6 +28,9 @@ cli_client_http_option(const struct cli_context *context);
 enum cli_exit cli_client_open(struct cli_context *context,
                               const struct cli_args *args, bool is_quiet,
                               struct cli_client **client_out);
+
+/* Takes a descriptor that has a node's answers. NULL without memory. */
+struct cli_client *cli_client_of(int fd);
 void cli_client_close(struct cli_client *client);
 
 /* Sends a request. Not CLI_DONE: the reason was said. */

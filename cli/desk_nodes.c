@@ -1,22 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "desk_nodes.h"
 
-#include "client.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
 #include "report.h"
-#include "run_assayd.h"
 #include "store/acts/admit.h"
 #include "store/keys/node_key.h"
-#include "store/teams/access_entries.h"
 #include "store/teams/desk_peers.h"
 #include "store/teams/grants.h"
 #include "store/teams/known_nodes.h"
+#include "sync.h"
 #include "system/array.h"
 
 #include <stdio.h>
-
-#define ADDRESS_SIZE (ASSAY_ID_TEXT_MAX + 1 + ASSAY_ADDRESS_MAX + 1)
 
 static void set_place(struct cli_desk_node *node, struct assay_bytes place)
 {
@@ -69,7 +65,6 @@ static struct assay_bytes name_of_owner(struct store_view *view,
 static void find_place(struct store_view *view, const struct assay_id *team,
                        struct assay_bytes announced, struct cli_desk_node *node)
 {
-    struct store_access synced = {.sort = STORE_ACCESS_SYNCED};
     struct assay_id cursor = {{0}};
     struct store_desk_peer peer;
 
@@ -80,13 +75,11 @@ static void find_place(struct store_view *view, const struct assay_id *team,
     while (store_desk_peers_next(view, &cursor, &peer) == ASSAY_OK) {
         if (assay_key_equal(&peer.node, &node->key)) {
             set_place(node, assay_bytes_of(peer.place));
-            node->is_remembered = true;
+            node->is_remembered = !peer.is_for_sync;
+            if (peer.is_for_sync) {
+                return;
+            }
         }
-    }
-    memcpy(synced.name.hash, node->key.bytes, ASSAY_KEY_SIZE);
-    if (store_access_find(view, 0, &synced) == ASSAY_OK) {
-        set_place(node, synced.text);
-        node->is_remembered = false;
     }
 }
 
@@ -219,51 +212,26 @@ void cli_desk_nodes_strike(struct assay_buffer *list,
     list->len = kept * sizeof(*nodes);
 }
 
-/* address is NULL for all of the node's peers. */
-static void sync_through(struct cli_client *client, const char *address,
-                         struct assay_buffer *left)
-{
-    struct assay_control message = {.type = ASSAY_CONTROL_SYNC,
-                                    .as.address = assay_bytes_of(address)};
-    enum cli_exit code = cli_client_ask(client, &message);
-
-    while (cli_client_more(client, &message, &code)) {
-        if (message.type == ASSAY_CONTROL_PROGRESS &&
-            message.as.progress.is_synced) {
-            cli_desk_nodes_strike(left, &message.as.progress.node);
-        }
-    }
-}
-
 enum cli_exit cli_desk_nodes_sync(struct cli_context *context,
                                   const struct cli_args *args,
                                   struct assay_buffer *left)
 {
-    struct cli_client *client = NULL;
-    char address[ADDRESS_SIZE];
-    char id[ASSAY_ID_TEXT_MAX];
+    const struct cli_desk_node *nodes = system_array_items(left);
+    struct cli_sync sync = {.asks_peers = true};
 
-    store_ledger_close(context->ledger);
-    context->ledger = NULL;
-    if (cli_client_open(context, args, true, &client) == CLI_DONE) {
-        cli_client_be_quiet(client);
-        sync_through(client, NULL, left);
+    for (size_t i = 0; i < left->len / sizeof(*nodes); i++) {
+        cli_sync_add(&sync, &nodes[i].key, nodes[i].place);
     }
-    for (size_t i = left->len / sizeof(struct cli_desk_node); i-- > 0;) {
-        const struct cli_desk_node *nodes = system_array_items(left);
-        const struct cli_desk_node node = nodes[i];
+    (void)cli_sync_run(context, args, &sync);
+    const struct cli_sync_result *results = system_array_items(&sync.results);
 
-        if (node.place[0] == '\0') {
-            continue;
-        }
-        assay_id_format(ASSAY_ID_NODE, node.key.bytes, id);
-        (void)snprintf(address, sizeof(address), "%s@%s", id, node.place);
-        if (client != NULL) {
-            sync_through(client, address, left);
-        } else if (cli_sync_run(context, address) == CLI_DONE) {
-            cli_desk_nodes_strike(left, &node.key);
+    for (size_t i = 0; i < sync.results.len / sizeof(*results); i++) {
+        if (results[i].has_node && results[i].progress.is_synced) {
+            cli_desk_nodes_strike(left, &results[i].progress.node);
+        } else if (results[i].has_node) {
+            cli_sync_report(&sync, &results[i]);
         }
     }
-    cli_client_close(client);
+    cli_sync_clear(&sync);
     return cli_context_open(context, STORE_WRITE);
 }

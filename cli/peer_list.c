@@ -84,7 +84,6 @@ static enum assay_err add_all(struct reading *reading)
     for (size_t i = 0; err == ASSAY_OK && i < followed.count; i++) {
         err = add_nodes(reading, &(struct store_tie){.team = followed.ids[i]});
     }
-    reading->names->own_count = own.count;
     store_teams_clear(&own);
     store_teams_clear(&followed);
     return err;

@@ -24,7 +24,6 @@ enum cli_exit cli_peers_await(struct cli_client *client, bool *is_taken_out);
 struct cli_node_names {
     struct assay_buffer entries;
     struct assay_buffer texts;
-    size_t own_count; /* Of the ledger's own desks. */
 };
 
 /* Finds the nodes of the partners, the allies and the followed teams, and none

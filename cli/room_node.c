@@ -3,7 +3,7 @@
 
 #include "interrupt.h"
 #include "report.h"
-#include "run_assayd.h"
+#include "sync.h"
 #include "system/process.h"
 
 #include <errno.h>

@@ -304,21 +304,6 @@ static void on_restart(void *context)
     }
 }
 
-/* A node that lives for one sync ends when the sync has failed, or when nothing
- * is left to fetch. */
-static void on_once_synced(void *context, const struct node_sync_result *result)
-{
-    struct node *node = context;
-
-    if (node->exit != NODE_EXIT_DONE) {
-        return; /* Why it ends was said. */
-    }
-    node_sync_once_print(node, result);
-    if (result->why != NULL) {
-        node_stop(node);
-    }
-}
-
 static void on_once_idle(void *context)
 {
     node_stop(context);
@@ -355,7 +340,7 @@ static enum node_exit open_peers(struct node *node)
                   .port_v6 = port_of(node, true)},
         .context = node,
         .news = on_news,
-        .synced = is_once ? on_once_synced : node_requests_synced,
+        .synced = is_once ? node_sync_once_synced : node_requests_synced,
         .idle = is_once ? on_once_idle : NULL,
         .restart = on_restart,
         .failed = on_failed};
@@ -494,22 +479,6 @@ static enum node_exit say_ready(struct node *node)
     return NODE_EXIT_DONE;
 }
 
-/* One sync, and nothing else. */
-static enum node_exit begin_once(struct node *node)
-{
-    struct node_address address;
-    struct assay_fault fault = {0, NULL};
-
-    if (node_address_parse(assay_bytes_of(node->options->sync_peer), &address,
-                           &fault) != ASSAY_OK) {
-        node_say(node->options, node->options->sync_peer, fault.rule);
-        return NODE_EXIT_USAGE;
-    }
-    enum assay_err err = node_peers_sync(node->peers, 0, &address);
-    return err == ASSAY_OK ? NODE_EXIT_DONE
-                           : fail(node, node->options->sync_peer, err);
-}
-
 static enum node_exit open_jobs(struct node *node)
 {
     node->job_shared = (struct node_job_shared){
@@ -535,8 +504,8 @@ static enum node_exit start(struct node *node)
         listen_all,  host_teams,     open_peers, open_control,  open_metrics,
         open_room,   say_ready,      NULL};
     static const step_fn once[] = {
-        open_ledger, prepare_mirror, open_key,   watch_signals,
-        open_jobs,   open_peers,     begin_once, NULL};
+        open_ledger, prepare_mirror,       open_key, watch_signals, open_jobs,
+        open_peers,  node_sync_once_begin, NULL};
     const step_fn *step = node->options->task == NODE_SYNC_ONCE ? once : all;
     enum node_exit code = NODE_EXIT_DONE;
 

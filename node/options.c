@@ -47,10 +47,12 @@ static const struct option options[] = {
     {"no-file-confinement", NULL, "let the node open all files of its user",
      NULL, NULL, NODE_RUN, false},
     {"sync-once", "NODE@HOST:PORT",
-     "exchange records with one node, then exit",
+     "exchange records with this node, then exit (repeatable)",
      NULL, NULL, NODE_SYNC_ONCE, false},
     {"json", NULL, "print the result of --sync-once as JSON",
      NULL, NULL, NODE_RUN, false},
+    {"answers", NULL, "print that result for assay(1) to read",
+     NULL, NULL, NODE_RUN, true},
     {"check-config", NULL, "check the configuration, then exit",
      NULL, NULL, NODE_CHECK_CONFIG, false},
     {"sample-config", NULL, "print the default configuration, then exit",
@@ -98,10 +100,16 @@ static bool take(struct node_options *out, const struct option *option,
             node_config_find(option->section, option->key), value};
         return true;
     }
+    if (option->task == NODE_SYNC_ONCE) {
+        if (out->sync_peer_count == ASSAY_CONTROL_SYNCS_MAX) {
+            return refuse("too many options: ", value, " is one too many");
+        }
+        out->sync_peers[out->sync_peer_count++] = value;
+    }
     if (option->task != NODE_RUN) {
         out->task = option->task;
-        out->sync_peer =
-            option->task == NODE_SYNC_ONCE ? value : out->sync_peer;
+    } else if (strcmp(option->name, "answers") == 0) {
+        out->is_for_assay = true;
     } else if (strcmp(option->name, "json") == 0) {
         out->is_json = true;
     } else if (strcmp(option->name, "no-file-confinement") == 0) {

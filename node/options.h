@@ -7,6 +7,7 @@
 #define ASSAY_NODE_OPTIONS_H
 
 #include "config/config.h"
+#include "protocol/messages/control.h"
 
 #define NODE_OPTIONS_MAX 256
 
@@ -43,8 +44,11 @@ struct node_options {
     const char *config;     /* NULL: the defaults. */
     const char *config_dir; /* NULL: none. */
     const char *ready_file; /* NULL: none. */
-    const char *sync_peer;  /* Of NODE_SYNC_ONCE. */
-    bool is_json;           /* Of NODE_SYNC_ONCE. */
+    /* Of NODE_SYNC_ONCE: */
+    const char *sync_peers[ASSAY_CONTROL_SYNCS_MAX];
+    size_t sync_peer_count;
+    bool is_json;
+    bool is_for_assay; /* It prints the answers of the control socket. */
     bool has_no_file_confinement;
     struct node_setting settings[NODE_OPTIONS_MAX];
     size_t setting_count;

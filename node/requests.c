@@ -257,23 +257,35 @@ void node_requests_left(void *context, uint64_t client)
     node_peers_sync_forget(node->peers, client);
 }
 
+struct assay_control node_requests_end_of(const struct node_sync_result *result,
+                                          char why_out[NODE_SYNC_WHY_MAX])
+{
+    if (result->are_all_synced) {
+        return (struct assay_control){.type = ASSAY_CONTROL_DONE};
+    }
+    node_sync_why(result, why_out);
+    return (struct assay_control){.type = ASSAY_CONTROL_FAILED,
+                                  .as.failure = {result->is_unreached
+                                                     ? NODE_EXIT_ENVIRONMENT
+                                                     : NODE_EXIT_NO,
+                                                 assay_bytes_of(why_out)}};
+}
+
 void node_requests_synced(void *context, const struct node_sync_result *result)
 {
     struct node *node = context;
-    struct assay_control answer = {.type = ASSAY_CONTROL_PROGRESS,
-                                   .as.progress = result->progress};
+    const struct assay_control answer = {.type = ASSAY_CONTROL_PROGRESS,
+                                         .as.progress = result->progress};
+    char why[NODE_SYNC_WHY_MAX];
+    const struct assay_control end = node_requests_end_of(result, why);
 
     if (!result->is_left_out) {
         node_control_answer(node->control, result->client, &answer);
     }
-    if (result->is_last && result->are_all_synced) {
+    if (result->is_last && end.type == ASSAY_CONTROL_DONE) {
         node_control_done(node->control, result->client);
     } else if (result->is_last) {
-        char why[NODE_SYNC_WHY_MAX];
-
         node_control_fail(node->control, result->client,
-                          result->is_unreached ? NODE_EXIT_ENVIRONMENT
-                                               : NODE_EXIT_NO,
-                          node_sync_why(result, why));
+                          end.as.failure.exit_code, why);
     }
 }

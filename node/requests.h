@@ -14,4 +14,9 @@ void node_requests_left(void *context, uint64_t client);
 /* The hook of peers.h for the results of syncs. */
 void node_requests_synced(void *context, const struct node_sync_result *result);
 
+/* The answer that ends a client's sync after its last result. It borrows from
+ * why_out. */
+struct assay_control node_requests_end_of(const struct node_sync_result *result,
+                                          char why_out[NODE_SYNC_WHY_MAX]);
+
 #endif

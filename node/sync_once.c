@@ -2,69 +2,67 @@
 #include "sync_once.h"
 
 #include "node.h"
+#include "present/json/sync.h"
+#include "requests.h"
 
-#include <inttypes.h>
-
-static void print_json(const struct assay_control_progress *progress,
-                       const char *id)
+static void write_answer(const struct assay_control *answer)
 {
-    (void)printf("{\"format\":\"assay-sync/1\",\"node\":\"%s\",\"node_hex\":\"",
-                 id);
-    for (size_t i = 0; i < sizeof(progress->node.bytes); i++) {
-        (void)printf("%02x", progress->node.bytes[i]);
-    }
-    (void)printf("\",\"is_synced\":%s,\"records_in\":%" PRIu64
-                 ",\"records_out\":%" PRIu64 ",\"bytes_in\":%" PRIu64
-                 ",\"bytes_out\":%" PRIu64
-                 ",\"shares_no_team\":%s,\"skips_own_team\":%s}\n",
-                 progress->is_synced ? "true" : "false", progress->records_in,
-                 progress->records_out, progress->bytes_in, progress->bytes_out,
-                 progress->shares_no_team ? "true" : "false",
-                 progress->has_unfollowed ? "true" : "false");
-}
+    uint8_t space[ASSAY_CONTROL_MAX];
+    struct assay_bytes bytes;
 
-/* A node that follows nobody gets no records. */
-static void tell_if_alone(const struct node *node,
-                          const struct assay_control_progress *progress)
-{
-    char team[ASSAY_ID_TEXT_MAX];
-    struct assay_control_status status = {.connections = 0};
-
-    node_peers_status(node->peers, &status);
-    if (!status.follows_all && status.teams == 0) {
-        (void)fprintf(stderr, "%s\n", ASSAY_CONTROL_FOLLOWS_NOBODY);
-    } else if (progress->shares_no_team) {
-        (void)fprintf(stderr, "%s\n", ASSAY_CONTROL_SHARES_NO_TEAM);
-    } else if (progress->has_unfollowed) {
-        assay_id_format(ASSAY_ID_TEAM, progress->unfollowed.hash, team);
-        (void)fprintf(stderr, ASSAY_CONTROL_UNFOLLOWED "\n", team);
+    if (assay_control_write(answer, space, &bytes) == ASSAY_OK) {
+        (void)fwrite(bytes.data, 1, bytes.len, stdout);
     }
 }
 
-void node_sync_once_print(struct node *node,
-                          const struct node_sync_result *result)
+enum node_exit node_sync_once_begin(struct node *node)
 {
-    const struct assay_control_progress *progress = &result->progress;
-    char id[ASSAY_ID_TEXT_MAX];
+    for (size_t i = 0; i < node->options->sync_peer_count; i++) {
+        const char *text = node->options->sync_peers[i];
+        struct assay_fault fault = {0, NULL};
+        struct node_address address;
 
-    assay_id_format(ASSAY_ID_NODE, progress->node.bytes, id);
-    if (node->options->is_json) {
-        print_json(progress, id);
-    } else if (result->why == NULL) {
-        (void)printf("In step with %s: %" PRIu64
-                     " new records received, %" PRIu64 " sent.\n",
-                     id, progress->records_in, progress->records_out);
+        if (node_address_parse(assay_bytes_of(text), &address, &fault) !=
+            ASSAY_OK) {
+            node_say(node->options, text, fault.rule);
+            return NODE_EXIT_USAGE;
+        }
+        const enum assay_err err = node_peers_sync(node->peers, i, &address);
+
+        if (err != ASSAY_OK) {
+            node_say(node->options, text, assay_err_phrase(err));
+            return NODE_EXIT_ENVIRONMENT;
+        }
+    }
+    return NODE_EXIT_DONE;
+}
+
+void node_sync_once_synced(void *context, const struct node_sync_result *result)
+{
+    struct node *node = context;
+    const struct node_options *options = node->options;
+    char why[NODE_SYNC_WHY_MAX];
+    char line[PRESENT_SYNC_LINE_SIZE];
+    const struct assay_control end = node_requests_end_of(result, why);
+
+    if (options->is_for_assay) {
+        write_answer(&(struct assay_control){.type = ASSAY_CONTROL_PROGRESS,
+                                             .as.progress = result->progress});
+        write_answer(&end);
     } else {
-        char why[NODE_SYNC_WHY_MAX];
-
-        node_say(node->options, node->options->sync_peer,
-                 node_sync_why(result, why));
+        present_sync_line(&result->progress, options->is_json, false, line);
+        (void)puts(line);
     }
     (void)fflush(stdout);
-    if (result->why == NULL) {
-        tell_if_alone(node, progress);
-    } else {
-        node->exit =
-            result->is_unreached ? NODE_EXIT_ENVIRONMENT : NODE_EXIT_NO;
+    if (end.type == ASSAY_CONTROL_DONE) {
+        return;
     }
+    if (!options->is_for_assay) {
+        node_say(options, options->sync_peers[result->client], why);
+    }
+    if (!options->is_for_assay && node->exit < end.as.failure.exit_code) {
+        node->exit = (enum node_exit)end.as.failure.exit_code;
+    }
+    /* Its link would keep this node from ending. */
+    (void)!node_peers_remove(node->peers, &result->progress.node);
 }

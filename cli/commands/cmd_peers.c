@@ -5,6 +5,7 @@
 
 #include "../absent.h"
 #include "../client.h"
+#include "../optional_ledger.h"
 #include "../partners/rooms.h"
 #include "../peer_list.h"
 #include "../render/json.h"
@@ -17,6 +18,7 @@
 
 /* Whether the node is asked about its peers for people or for programs. */
 struct listing {
+    const struct cli_context *context;
     struct fmt_doc doc;
     json_t *list; /* NULL: for people. */
     json_t *refused;
@@ -143,7 +145,7 @@ static const char *step_words(const struct assay_control_peer *peer)
     if (is_waiting(peer)) {
         return ", but other teams' records wait";
     }
-    return peer->is_synced ? ", in step" : "";
+    return peer->is_synced && !peer->shares_no_team ? ", in step" : "";
 }
 
 static void print_peer(const struct assay_control_peer *peer)
@@ -176,12 +178,34 @@ static void print_peer(const struct assay_control_peer *peer)
     if (peer->shares_no_team) {
         (void)printf("  no team in common, so no records pass. See: assay "
                      "trust add --help\n");
-    } else if (peer->has_unfollowed) {
+    }
+    if (peer->has_unfollowed) {
         assay_id_format(ASSAY_ID_TEAM, peer->unfollowed.hash, team);
-        (void)printf("  takes none of your checks. Become partners, or ask its "
-                     "operator to run:\n    assay trust add %s\n",
+        (void)printf("  takes none of your checks. Become partners, or run "
+                     "this on its machine:\n    assay trust add %s\n",
                      team);
     }
+}
+
+static bool was_removed(const struct cli_context *context,
+                        const struct assay_key *node)
+{
+    struct store_ledger *ledger = cli_optional_ledger_open(context);
+    struct store_teams desks = {NULL, 0};
+    struct store_view *view = NULL;
+    bool was = false;
+
+    if (ledger != NULL &&
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_own_teams(ledger, view, &desks) == ASSAY_OK) {
+        for (size_t i = 0; i < desks.count; i++) {
+            was |= store_known_nodes_was_removed(view, &desks.ids[i], node);
+        }
+    }
+    store_teams_clear(&desks);
+    store_view_end(view);
+    store_ledger_close(ledger);
+    return was;
 }
 
 static void show_refused(struct listing *listing,
@@ -203,6 +227,11 @@ static void show_refused(struct listing *listing,
     assay_id_format(ASSAY_ID_NODE, peer->node.bytes, node);
     fmt_time_words(peer->heard_s, heard);
     (void)fflush(stdout);
+    if (was_removed(listing->context, &peer->node)) {
+        cli_note("%s was removed from your desk, and was refused on %s.", node,
+                 heard);
+        return;
+    }
     cli_note("A node at %.*s was refused on %s. To let it connect: assay peer "
              "add %s",
              (int)without_port_0(peer->at).len, (const char *)peer->at.data,
@@ -261,7 +290,7 @@ static enum cli_exit list(const struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct listing listing = {.list = NULL};
+    struct listing listing = {.context = context};
     struct cli_client *client = NULL;
     enum cli_exit code = cli_client_open(context, args, false, &client);
 

@@ -1,96 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay sync: bring the ledger in step with a node's. */
 #include <stdio.h>
-#include <stdlib.h>
 
 #include "../absent.h"
-#include "../client.h"
 #include "../inbox/after_sync.h"
 #include "../partners/desk_peers.h"
 #include "../partners/former.h"
 #include "../partners/rooms.h"
 #include "../peer_list.h"
-#include "../render/json.h"
 #include "../report.h"
-#include "../run_assayd.h"
+#include "../sync.h"
 #include "../terminal/term.h"
-#include "formats/text/display.h"
 #include "formats/text/shell.h"
 #include "formats/url/split.h"
+#include "present/json/sync.h"
 #include "system/array.h"
 
-/* What takes longer is explained to a person. */
-#define PATIENCE_MS 2000
-
-/* NODE@URL */
-#define ADDRESS_SIZE (ASSAY_ID_TEXT_MAX + 1 + ASSAY_ADDRESS_MAX + 1)
-
-/* What the node has said of its peers so far. */
+/* One sync with a node, or with all. */
 struct outcome {
+    struct cli_sync sync;
     struct cli_node_names names;
-    struct assay_buffer reached; /* Of struct assay_key. */
-    struct assay_control_progress worst;
-    bool has_waiting_records;
+    bool has_peers;
+    bool lacks_more; /* Something is missing that no comparison shows. */
 };
-
-static enum cli_exit print_json(const struct assay_control_progress *progress)
-{
-    struct fmt_doc doc = {false};
-    json_t *document = fmt_doc_begin(&doc, "assay-sync/1");
-
-    fmt_doc_put_id(&doc, document, "node", ASSAY_ID_NODE, progress->node.bytes);
-    fmt_doc_put_bool(&doc, document, "is_synced", progress->is_synced);
-    fmt_doc_put_number(&doc, document, "records_in", progress->records_in);
-    fmt_doc_put_number(&doc, document, "records_out", progress->records_out);
-    fmt_doc_put_number(&doc, document, "bytes_in", progress->bytes_in);
-    fmt_doc_put_number(&doc, document, "bytes_out", progress->bytes_out);
-    fmt_doc_put_bool(&doc, document, "shares_no_team",
-                     progress->shares_no_team);
-    fmt_doc_put_bool(&doc, document, "skips_own_team",
-                     progress->has_unfollowed);
-    return cli_doc_print_line(&doc, document);
-}
-
-static void print_plain(const struct assay_control_progress *progress)
-{
-    char node[ASSAY_ID_TEXT_MAX];
-    char in[FMT_NUMBER_MAX];
-    char out[FMT_NUMBER_MAX];
-
-    fmt_id_short(ASSAY_ID_NODE, progress->node.bytes, 0, node);
-    fmt_number(progress->records_in, in);
-    fmt_number(progress->records_out, out);
-    (void)printf("%s %s: %s new records received, %s sent.\n",
-                 progress->is_synced ? "In step with" : "Not in step with",
-                 node, in, out);
-}
-
-/* Where nobody is followed, being in step means nothing, and looks as if the
- * other side had nothing. */
-static enum cli_exit tell_if_alone(struct cli_client *client,
-                                   const struct outcome *outcome)
-{
-    const struct assay_control_progress *worst = &outcome->worst;
-    char team[ASSAY_ID_TEXT_MAX];
-    struct assay_control request = {.type = ASSAY_CONTROL_ASK_STATUS};
-    struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
-    enum cli_exit code = cli_client_ask(client, &request);
-
-    while (cli_client_more(client, &answer, &code)) {
-        if (answer.type == ASSAY_CONTROL_STATUS &&
-            !answer.as.status.follows_all && answer.as.status.teams == 0) {
-            cli_note(ASSAY_CONTROL_FOLLOWS_NOBODY);
-        } else if (answer.type == ASSAY_CONTROL_STATUS &&
-                   worst->shares_no_team) {
-            cli_note(ASSAY_CONTROL_SHARES_NO_TEAM);
-        } else if (answer.type == ASSAY_CONTROL_STATUS &&
-                   worst->has_unfollowed) {
-            assay_id_format(ASSAY_ID_TEAM, worst->unfollowed.hash, team);
-            (void)fprintf(stderr, ASSAY_CONTROL_UNFOLLOWED "\n", team);
-        }
-    }
-    return code;
-}
 
 /* Begins a note with a node's desks, and its id. */
 static void begin_note(struct cli_term *term, const struct outcome *outcome,
@@ -117,40 +49,65 @@ static void end_note(struct cli_term *term)
     cli_term_close(term);
 }
 
-static void note_progress(struct outcome *outcome,
-                          const struct assay_control_progress *progress)
+static void note_unfollowed(const struct outcome *outcome,
+                            const struct assay_control_progress *progress)
 {
+    char team[ASSAY_ID_TEXT_MAX];
     struct cli_term term;
 
-    SYSTEM_ARRAY_ADD(&outcome->reached, progress->node);
-    if (progress->has_unfollowed) {
+    if (progress->shares_no_team && progress->is_synced) {
         begin_note(&term, outcome, &progress->node);
-        cli_put(&term, CLI_WARN, " takes none of your checks");
-        if (outcome->names.own_count > 1) {
-            cli_put(&term, CLI_PLAIN, " from the desk ");
-            cli_put_id(&term, CLI_PLAIN, ASSAY_ID_TEAM,
-                       progress->unfollowed.hash, 0);
-        }
+        cli_put(&term, CLI_WARN, " has no team in common with you");
         cli_put(&term, CLI_PLAIN, ".");
         end_note(&term);
+        cli_note("To follow one of its teams: assay trust add TEAM");
     }
-    if (!outcome->worst.shares_no_team &&
-        (progress->shares_no_team || progress->has_unfollowed)) {
-        outcome->worst = *progress;
+    if (!progress->has_unfollowed) {
+        return;
     }
+    assay_id_format(ASSAY_ID_TEAM, progress->unfollowed.hash, team);
+    begin_note(&term, outcome, &progress->node);
+    cli_put(&term, CLI_WARN, " takes none of your checks");
+    cli_put(&term, CLI_PLAIN, ".");
+    end_note(&term);
+    cli_note("%s\n  assay trust add %s",
+             progress->is_synced
+                 ? "To ask its desk to be partners: assay partner add URL\nOr "
+                   "ask its operator to run:"
+                 : "Run this on that node's machine, and then sync again:",
+             team);
 }
 
 static bool was_reached(const struct outcome *outcome,
                         const struct assay_key *node)
 {
-    const struct assay_key *reached = system_array_items(&outcome->reached);
+    const struct assay_buffer *list = &outcome->sync.results;
+    const struct cli_sync_result *results = system_array_items(list);
 
-    for (size_t i = 0; i < outcome->reached.len / sizeof(*reached); i++) {
-        if (assay_key_equal(&reached[i], node)) {
+    for (size_t i = 0; i < list->len / sizeof(*results); i++) {
+        if (results[i].has_node &&
+            assay_key_equal(&results[i].progress.node, node)) {
             return true;
         }
     }
     return false;
+}
+
+/* The node dials these by itself. */
+static void strike_peer(void *context, const struct assay_control_peer *peer)
+{
+    struct outcome *outcome = context;
+
+    if (peer->has_key && peer->state != ASSAY_CONTROL_PEER_REFUSED) {
+        outcome->has_peers = true;
+        cli_sync_strike(&outcome->sync, &peer->node);
+    }
+}
+
+static void note_waiting(void *context, const struct assay_control_peer *peer)
+{
+    *(bool *)context |= assay_bytes_equal(
+        peer->reason, assay_bytes_of(ASSAY_CONTROL_RECORDS_WAIT));
 }
 
 static void note_absent(void *context, const struct assay_control_peer *peer)
@@ -158,8 +115,6 @@ static void note_absent(void *context, const struct assay_control_peer *peer)
     struct outcome *outcome = context;
     struct cli_term term;
 
-    outcome->has_waiting_records |= assay_bytes_equal(
-        peer->reason, assay_bytes_of(ASSAY_CONTROL_RECORDS_WAIT));
     const bool is_absent =
         peer->is_static && (peer->state == ASSAY_CONTROL_PEER_AWAY ||
                             peer->state == ASSAY_CONTROL_PEER_DIALLING);
@@ -177,118 +132,97 @@ static void note_absent(void *context, const struct assay_control_peer *peer)
     end_note(&term);
 }
 
-/* What the node says of each peer; the last word is its DONE or FAILED. */
-static enum cli_exit ask_node(struct cli_context *context,
-                              struct cli_client *client, const char *address,
-                              struct outcome *outcome)
-{
-    struct assay_control request = {.type = ASSAY_CONTROL_SYNC,
-                                    .as.address = assay_bytes_of(address)};
-    struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
-    enum cli_exit code = cli_client_ask(client, &request);
-
-    if (code == CLI_DONE && cli_is_terminal(stderr) &&
-        cli_client_is_silent(client, PATIENCE_MS)) {
-        cli_note("Still waiting for the other node. Ctrl-C ends this command, "
-                 "but the sync goes on.");
-    }
-    while (cli_client_more(client, &answer, &code)) {
-        if (answer.type != ASSAY_CONTROL_PROGRESS) {
-            continue;
-        }
-        if (context->json) {
-            code = print_json(&answer.as.progress);
-        } else {
-            print_plain(&answer.as.progress);
-        }
-        note_progress(outcome, &answer.as.progress);
-    }
-    return code;
-}
-
 /* Peers that are absent change no exit code. */
-static enum cli_exit sync_through_node(struct cli_context *context,
-                                       struct cli_client *client,
-                                       const char *address)
+static void tell(struct cli_context *context, const struct cli_args *args,
+                 struct outcome *outcome, bool is_for_all)
 {
-    struct outcome outcome = {.worst.shares_no_team = false};
+    const struct assay_buffer *list = &outcome->sync.results;
+    const struct cli_sync_result *results = system_array_items(list);
+    char line[PRESENT_SYNC_LINE_SIZE];
+    struct cli_client *client = NULL;
+    bool do_records_wait = false;
 
-    cli_node_names_read(context, &outcome.names);
-    enum cli_exit code = ask_node(context, client, address, &outcome);
-
-    if (address == NULL && (code == CLI_DONE || code == CLI_NO)) {
-        (void)cli_peers_each(client, note_absent, &outcome);
+    if (cli_client_open(context, args, true, &client) == CLI_DONE) {
+        (void)cli_peers_each(client, note_waiting, &do_records_wait);
     }
-    if (outcome.has_waiting_records) {
-        (void)fflush(stdout);
+    cli_node_names_read(context, &outcome->names);
+    for (size_t i = 0; i < list->len / sizeof(*results); i++) {
+        if (results[i].has_node) {
+            present_sync_line(&results[i].progress, context->json,
+                              outcome->lacks_more || do_records_wait, line);
+            (void)puts(line);
+            note_unfollowed(outcome, &results[i].progress);
+        }
+        cli_sync_report(&outcome->sync, &results[i]);
+    }
+    if (do_records_wait) {
         cli_note("Other teams' records still wait. See: assay peers");
     }
-    if (code == CLI_DONE || code == CLI_NO) {
-        (void)cli_absent_tell(context, client, address != NULL);
+    if (client != NULL && is_for_all) {
+        (void)cli_peers_each(client, note_absent, outcome);
     }
-    if (code == CLI_DONE) {
-        code = tell_if_alone(client, &outcome);
+    if (client != NULL) {
+        (void)cli_absent_tell(context, client, !is_for_all);
     }
-    cli_node_names_clear(&outcome.names);
-    assay_buffer_clear(&outcome.reached);
-    return code;
+    cli_node_names_clear(&outcome->names);
+    cli_client_close(client);
 }
 
-static void write_address(const struct store_known_node *node,
-                          char address_out[ADDRESS_SIZE])
-{
-    char id[ASSAY_ID_TEXT_MAX];
-
-    assay_id_format(ASSAY_ID_NODE, node->key.bytes, id);
-    (void)snprintf(address_out, ADDRESS_SIZE, "%s@%s", id, node->address);
-}
-
-/* One room that is away doesn't keep the others' records out. */
-static enum cli_exit sync_rooms(const struct cli_context *context,
-                                size_t *count_out)
-{
-    const struct store_known_nodes kept = cli_rooms_to_sync(context);
-    char address[ADDRESS_SIZE];
-    enum cli_exit worst = CLI_DONE;
-
-    *count_out = 0;
-    for (size_t i = 0; i < kept.count; i++) {
-        if (kept.list[i].address[0] == '\0') {
-            continue;
-        }
-        write_address(&kept.list[i], address);
-        const enum cli_exit code = cli_sync_run_and_print(context, address);
-
-        worst = code > worst ? code : worst;
-        ++*count_out;
-    }
-    free(kept.list);
-    return worst;
-}
-
-/* address is NULL for all peers, or for all rooms if no node runs. */
+/* address is NULL for the node's peers, and for all that the ledger remembers.
+ */
 static enum cli_exit sync_with(struct cli_context *context,
-                               const struct cli_args *args, const char *address)
+                               const struct cli_args *args, const char *address,
+                               struct outcome *outcome)
 {
+    struct cli_sync *sync = &outcome->sync;
     struct cli_client *client = NULL;
-    size_t room_count = 0;
-    enum cli_exit code = cli_client_open(context, args, true, &client);
 
-    if (code != CLI_DONE && address != NULL) {
-        return cli_sync_run_and_print(context, address);
+    if (address != NULL) {
+        cli_sync_add_text(sync, address);
+    } else {
+        cli_desk_peers_add_all(context, sync);
     }
-    if (code != CLI_DONE) {
-        code = sync_rooms(context, &room_count);
-        if (room_count > 0) {
-            return code;
-        }
-        /* This time it says why no node answers. */
-        code = cli_client_open(context, args, false, &client);
+    const bool needs_node = sync->addresses.len == 0;
+    const enum cli_exit code =
+        cli_client_open(context, args, !needs_node, &client);
+
+    if (code != CLI_DONE && needs_node) {
+        return code;
     }
-    if (code == CLI_DONE) {
-        code = sync_through_node(context, client, address);
+    if (client != NULL && address == NULL) {
+        (void)cli_peers_each(client, strike_peer, outcome);
     }
     cli_client_close(client);
+    sync->asks_peers = outcome->has_peers || needs_node;
+    return cli_sync_run(context, args, sync);
+}
+
+/* A server that lacks only its "trust add" is worth remembering, too. */
+static bool has_compared(const struct cli_sync *sync)
+{
+    const struct cli_sync_result *result = system_array_items(&sync->results);
+
+    return sync->results.len > 0 && result->has_node &&
+           (result->progress.is_synced || result->progress.has_unfollowed);
+}
+
+static enum cli_exit sync_and_tell(struct cli_context *context,
+                                   const struct cli_args *args,
+                                   const char *address, bool is_first)
+{
+    struct outcome outcome = {.sync.is_patient = true};
+    const enum cli_exit code = sync_with(context, args, address, &outcome);
+
+    if (address != NULL && has_compared(&outcome.sync)) {
+        cli_desk_peers_note_synced(context, address);
+    }
+    if (is_first && code != CLI_USAGE && code != CLI_INTERRUPTED) {
+        cli_former_ask(context);
+    }
+    if (is_first || !context->json) {
+        tell(context, args, &outcome, address == NULL);
+    }
+    cli_sync_clear(&outcome.sync);
     return code;
 }
 
@@ -298,21 +232,11 @@ static enum cli_exit sync_and_renew(struct cli_context *context,
                                     const struct cli_args *args,
                                     const char *address)
 {
-    enum cli_exit code = sync_with(context, args, address);
+    const enum cli_exit code = sync_and_tell(context, args, address, true);
 
-    if (code == CLI_DONE && address != NULL) {
-        cli_desk_peers_note_synced(context, address);
-    }
-    if (code != CLI_USAGE && code != CLI_INTERRUPTED) {
-        cli_former_ask(context);
-    }
-    if (code != CLI_USAGE && cli_after_sync(context)) {
-        if (context->json && fflush(stdout) == 0) {
-            (void)!freopen("/dev/null", "w", stdout);
-        }
-        code = sync_with(context, args, address);
-    }
-    return code;
+    return code != CLI_USAGE && cli_after_sync(context)
+               ? sync_and_tell(context, args, address, false)
+               : code;
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -320,7 +244,8 @@ static enum cli_exit run(struct cli_context *context,
 {
     const char *text = cli_args_positional(args, 0);
     struct store_known_node node;
-    char address[ADDRESS_SIZE];
+    struct cli_sync_address address;
+    char id[ASSAY_ID_TEXT_MAX];
 
     if (text == NULL || !fmt_url_begins(assay_bytes_of(text), 0)) {
         return sync_and_renew(context, args, text);
@@ -338,8 +263,10 @@ static enum cli_exit run(struct cli_context *context,
         store_ledger_close(context->ledger);
         context->ledger = NULL;
     }
-    write_address(&node, address);
-    return sync_and_renew(context, args, address);
+    assay_id_format(ASSAY_ID_NODE, node.key.bytes, id);
+    (void)snprintf(address.text, sizeof(address.text), "%s@%s", id,
+                   node.address);
+    return sync_and_renew(context, args, address.text);
 }
 
 static const struct cli_option options[] = {
@@ -356,13 +283,13 @@ const struct cli_command cli_cmd_sync = {
         "To sync from a reading room, give its address. The first time, this "
         "offers to trust the room's teams, remembers the room, and creates a "
         "ledger if there is none. Any other node is named as NODE@HOST:PORT or "
-        "NODE@https://HOST/.\n\nIf a node is running for this ledger, the node "
-        "does the work; without an address, it syncs with all its peers, dials "
-        "the absent ones again, waits three seconds for them, and names the "
-        "colleagues and partners that are not connected. If no "
-        "node is running, leaving out the address syncs with the remembered "
-        "rooms and desk nodes. The exit code is 1 if the ledgers still differ, "
-        "and 4 if the node that you name cannot be reached.\n\nIf stricter "
+        "NODE@https://HOST/, and is remembered if it is part of your desk.\n\n"
+        "Without an address, the command syncs with all remembered rooms and "
+        "desk nodes side by side. A running node also syncs with its peers, "
+        "waits three seconds for the absent ones, and names the colleagues and "
+        "partners that are not connected. "
+        "The exit code is 1 if the ledgers still differ, and 4 if a node that "
+        "you have named cannot be reached.\n\nIf stricter "
         "terms have made work of a key in this ledger invalid, the command "
         "signs that work again, as drafts, and sends it. It also asks the "
         "sites of former partners for corrections of the checks that are still "

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "desk_peers.h"
 
+#include "../desk_nodes.h"
 #include "../optional_ledger.h"
 #include "protocol/rules/holding.h"
-#include "store/teams/access_entries.h"
 #include "store/teams/desk_peers.h"
 #include "store/teams/known_nodes.h"
 #include "store/write/batch_end.h"
+#include "system/array.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 static bool read_address(const char *address, struct store_desk_peer *peer)
 {
@@ -55,26 +57,63 @@ enum cli_peer_memory cli_desk_peers_remember(const struct cli_context *context,
 void cli_desk_peers_note_synced(const struct cli_context *context,
                                 const char *address)
 {
-    struct store_access entry = {.sort = STORE_ACCESS_SYNCED,
-                                 .until_s = UINT64_MAX};
     struct store_ledger *ledger = cli_optional_ledger_write(context);
+    struct store_desk_peer peer = {.is_for_sync = true};
     struct store_batch *batch = NULL;
-    struct store_desk_peer peer;
 
-    if (ledger != NULL && read_address(address, &peer) &&
-        store_known_nodes_is_own(ledger, &peer.node) &&
-        store_batch_begin(ledger, context->now_s, &batch) == ASSAY_OK) {
-        const struct assay_bytes place = assay_bytes_of(peer.place);
-
-        memcpy(entry.name.hash, peer.node.bytes, ASSAY_KEY_SIZE);
-        const bool is_noted =
-            store_access_find(store_batch_view(batch), 0, &entry) == ASSAY_OK &&
-            assay_bytes_equal(entry.text, place);
-
-        entry.text = place;
-        (void)!store_batch_end(
-            batch, is_noted ? ASSAY_E_EXISTS : store_access_put(batch, &entry));
+    if (ledger == NULL || !read_address(address, &peer)) {
+        store_ledger_close(ledger);
+        return;
     }
+    const bool is_own = store_known_nodes_is_own(ledger, &peer.node);
+    struct store_known_node room = {.key = peer.node};
+    enum assay_err err = store_batch_begin(ledger, context->now_s, &batch);
+
+    memcpy(room.address, peer.place, sizeof(room.address));
+    if (err == ASSAY_OK) {
+        err = store_known_nodes_move(batch, peer.place, nullptr, room);
+    }
+    if (err == ASSAY_OK && is_own) {
+        err = store_desk_peers_move(batch, peer.place, nullptr, &peer);
+    }
+    if (err == ASSAY_OK && is_own) {
+        err = store_desk_peers_put(batch, &peer);
+    }
+    (void)!store_batch_end(batch, err);
+    store_ledger_close(ledger);
+}
+
+void cli_desk_peers_add_all(const struct cli_context *context,
+                            struct cli_sync *sync)
+{
+    struct store_ledger *ledger = cli_optional_ledger_open(context);
+    struct store_known_nodes others = {NULL, 0};
+    struct store_teams desks = {NULL, 0};
+    struct assay_buffer list = {};
+    struct store_view *view = NULL;
+
+    if (ledger != NULL &&
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_own_teams(ledger, view, &desks) == ASSAY_OK &&
+        store_known_nodes_add_kept(view, &others) == ASSAY_OK) {
+        (void)!store_known_nodes_add_remembered(ledger, view, &others);
+    }
+    for (size_t i = 0; i < desks.count; i++) {
+        cli_desk_nodes_list(ledger, view, &desks.ids[i], &list);
+    }
+    cli_desk_nodes_strike(&list, &(struct assay_key){{0}});
+    const struct cli_desk_node *nodes = system_array_items(&list);
+
+    for (size_t i = 0; i < list.len / sizeof(*nodes); i++) {
+        cli_sync_add(sync, &nodes[i].key, nodes[i].place);
+    }
+    for (size_t i = 0; i < others.count; i++) {
+        cli_sync_add(sync, &others.list[i].key, others.list[i].address);
+    }
+    assay_buffer_clear(&list);
+    free(others.list);
+    store_teams_clear(&desks);
+    store_view_end(view);
     store_ledger_close(ledger);
 }
 

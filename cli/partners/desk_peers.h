@@ -7,7 +7,7 @@
 #ifndef ASSAY_CLI_PARTNERS_DESK_PEERS_H
 #define ASSAY_CLI_PARTNERS_DESK_PEERS_H
 
-#include "../context.h"
+#include "../sync.h"
 
 enum cli_peer_memory {
     CLI_PEER_NOT_NOTED, /* There is no ledger to write in, or it has no room. */
@@ -19,10 +19,16 @@ enum cli_peer_memory {
 enum cli_peer_memory cli_desk_peers_remember(const struct cli_context *context,
                                              const char *address);
 
-/* Notes where a sync has reached a node of one of the ledger's desks, for
- * desk_sync.h alone. A running node doesn't dial it. */
+/* Notes where a sync has reached a node of one of the ledger's desks. A node
+ * with a new key takes the place of the one that was remembered there, and so
+ * does a room's. */
 void cli_desk_peers_note_synced(const struct cli_context *context,
                                 const char *address);
+
+/* Adds the desks' nodes that have a place, and the rooms that the ledger reads.
+ */
+void cli_desk_peers_add_all(const struct cli_context *context,
+                            struct cli_sync *sync);
 
 /* Whether the ledger has an entry for a node. */
 bool cli_desk_peers_have(const struct cli_context *context,

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "first_sync.h"
 
-#include "../client.h"
 #include "../report.h"
-#include "../run_assayd.h"
+#include "../sync.h"
 #include "own_node.h"
 #include "store/teams/grants.h"
 #include "store/teams/trust.h"
@@ -26,38 +25,15 @@ static enum cli_exit trust(struct cli_context *context,
     return cli_context_batch_end(context, batch, code);
 }
 
-static enum cli_exit ask_node(struct cli_client *client, const char *address)
-{
-    const struct assay_control request = {
-        .type = ASSAY_CONTROL_SYNC, .as.address = assay_bytes_of(address)};
-    struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
-    enum cli_exit code = cli_client_ask(client, &request);
-
-    while (cli_client_more(client, &answer, &code)) {
-    }
-    return code;
-}
-
 /* Leaves the ledger closed. */
 static enum cli_exit sync_with(struct cli_context *context,
                                const struct cli_args *args,
                                const struct store_desk_peer *peer)
 {
-    struct cli_client *client = NULL;
-    char id[ASSAY_ID_TEXT_MAX];
-    char address[sizeof(id) + sizeof(peer->place)];
+    struct cli_sync sync = {};
 
-    assay_id_format(ASSAY_ID_NODE, peer->node.bytes, id);
-    (void)snprintf(address, sizeof(address), "%s@%s", id, peer->place);
-    store_ledger_close(context->ledger);
-    context->ledger = NULL;
-    if (cli_client_open(context, args, true, &client) != CLI_DONE) {
-        return cli_sync_run(context, address);
-    }
-    const enum cli_exit code = ask_node(client, address);
-
-    cli_client_close(client);
-    return code;
+    cli_sync_add(&sync, &peer->node, peer->place);
+    return cli_sync_finish(context, args, &sync);
 }
 
 static enum cli_exit find_grant(struct cli_context *context,

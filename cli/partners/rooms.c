@@ -53,16 +53,9 @@ static enum cli_exit offer(const struct cli_args *args, const json_t *teams)
 static enum assay_err replace_node(struct store_batch *batch,
                                    const struct store_known_node *node)
 {
-    struct store_known_nodes kept = {NULL, 0};
-    enum assay_err err =
-        store_known_nodes_add_kept(store_batch_view(batch), &kept);
+    const enum assay_err err =
+        store_known_nodes_move(batch, node->address, nullptr, *node);
 
-    for (size_t i = 0; err == ASSAY_OK && i < kept.count; i++) {
-        if (strcmp(kept.list[i].address, node->address) == 0) {
-            err = store_known_nodes_forget(batch, &kept.list[i].key);
-        }
-    }
-    free(kept.list);
     return err == ASSAY_OK ? store_known_nodes_keep(batch, node) : err;
 }
 
@@ -128,6 +121,10 @@ enum cli_exit cli_rooms_add(struct cli_context *context,
     if (code != CLI_DONE) {
         return code;
     }
+    if (node_out != NULL && cli_rooms_find(context, link.link.room, node_out)) {
+        json_decref(room.teams); /* The old address of a room that has moved. */
+        return CLI_DONE;
+    }
     if (room.has_node && assay_address_is_right(address)) {
         node.key = room.node;
         memcpy(node.address, address.data, address.len);
@@ -154,8 +151,7 @@ enum cli_exit cli_rooms_add(struct cli_context *context,
     return code;
 }
 
-static struct store_known_nodes read_nodes(const struct cli_context *context,
-                                           bool with_desk_peers)
+struct store_known_nodes cli_rooms_kept(const struct cli_context *context)
 {
     struct store_known_nodes kept = {NULL, 0};
     struct store_ledger *ledger = cli_optional_ledger_open(context);
@@ -163,24 +159,12 @@ static struct store_known_nodes read_nodes(const struct cli_context *context,
 
     if (ledger == NULL ||
         store_view_begin(ledger, STORE_NOW, &view) != ASSAY_OK ||
-        store_known_nodes_add_kept(view, &kept) != ASSAY_OK ||
-        (with_desk_peers &&
-         store_known_nodes_add_remembered(ledger, view, &kept) != ASSAY_OK)) {
+        store_known_nodes_add_kept(view, &kept) != ASSAY_OK) {
         kept.count = 0;
     }
     store_view_end(view);
     store_ledger_close(ledger);
     return kept;
-}
-
-struct store_known_nodes cli_rooms_kept(const struct cli_context *context)
-{
-    return read_nodes(context, false);
-}
-
-struct store_known_nodes cli_rooms_to_sync(const struct cli_context *context)
-{
-    return read_nodes(context, true);
 }
 
 static bool find_address(const struct store_known_nodes *kept,

@@ -27,9 +27,6 @@ enum cli_exit cli_rooms_add(struct cli_context *context,
  * be read. The context's ledger must not be open; the caller frees the list. */
 struct store_known_nodes cli_rooms_kept(const struct cli_context *context);
 
-/* The same with the remembered nodes of the desk. */
-struct store_known_nodes cli_rooms_to_sync(const struct cli_context *context);
-
 /* Finds the kept node of the room at an address, in the same way. */
 bool cli_rooms_find(const struct cli_context *context, const char *url,
                     struct store_known_node *node_out);

@@ -9,7 +9,7 @@
 
 #include "../peer_list.h"
 #include "../report.h"
-#include "../run_assayd.h"
+#include "../sync.h"
 #include "store/contents.h"
 #include "system/lock.h"
 
@@ -131,14 +131,12 @@ enum cli_exit cli_local_node_resume(struct cli_local_node *node)
 enum cli_exit cli_local_node_sync(struct cli_local_node *node,
                                   const char *address)
 {
-    const struct assay_control request = {
-        .type = ASSAY_CONTROL_SYNC, .as.address = assay_bytes_of(address)};
+    struct cli_sync sync = {.asks_peers = address == NULL};
 
-    if (!node->is_running) {
-        return cli_sync_run(node->context, address);
-    }
     if (address == NULL) {
         (void)wait_until(has_peers, node); /* Else the node says it has none. */
+    } else {
+        cli_sync_add_text(&sync, address);
     }
-    return order(node, &request);
+    return cli_sync_finish(node->context, node->args, &sync);
 }

@@ -251,6 +251,16 @@ enum store_peer_reason node_peer_reason(const struct node_peer *peer)
     return peer->reason;
 }
 
+const struct assay_key *node_peer_wrong_key(const struct node_peer *peer)
+{
+    const char *rule = NULL;
+
+    return peer->channel != NULL &&
+                   assay_channel_error(peer->channel, &rule) == ASSAY_E_PEER
+               ? assay_channel_peer(peer->channel)
+               : NULL;
+}
+
 const struct assay_key *node_peer_key(const struct node_peer *peer)
 {
     return peer->has_key ? &peer->key : NULL;

@@ -139,4 +139,7 @@ enum store_peer_reason node_peer_reason(const struct node_peer *peer);
 /* The key that it has proven; NULL before. */
 const struct assay_key *node_peer_key(const struct node_peer *peer);
 
+/* The key that has answered in place of the dialled one; or NULL. */
+const struct assay_key *node_peer_wrong_key(const struct node_peer *peer);
+
 #endif

@@ -18,6 +18,7 @@ struct node_reach {
     struct node_reacher *reacher;
     struct node_address address; /* Where the redirects have led so far. */
     size_t redirect_count;
+    bool is_for_now;   /* One of them was not permanent. */
     uint64_t limit_ms; /* By node_clock_ms. */
     node_reach_fn done;
     void *context;
@@ -121,6 +122,7 @@ static void follow_or_fail(struct node_reach *reach)
     } else if (node_redirect_follow(&reach->address, location,
                                     reach->redirect_count, &reach->failure)) {
         reach->redirect_count++;
+        reach->is_for_now |= !node_upgrade_has_moved(&reach->upgrade);
         (void)uv_timer_stop(&reach->timer);
         uv_close((uv_handle_t *)&reach->poll, on_left);
     } else {
@@ -147,6 +149,9 @@ static void on_poll(uv_poll_t *poll, int status, int events)
         if (wire != NULL) {
             wire->at = reach->at;
             wire->origin = reach->origin;
+        }
+        if (wire != NULL && reach->redirect_count > 0 && !reach->is_for_now) {
+            node_address_format_place(&reach->address, wire->moved_to);
         }
         deliver(reach, wire);
     }

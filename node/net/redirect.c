@@ -4,8 +4,7 @@
  * its final slash, and never from https to http.
  *
  * Nodes follow up to five redirects to the same node. The new address may be
- * private only if the first may. assay sync with an address alone meets the
- * room anew, and remembers where the redirect leads.
+ * private only if the first may.
  */
 #include "redirect.h"
 

@@ -176,3 +176,10 @@ struct assay_bytes node_upgrade_location(const struct node_upgrade *upgrade)
                ? node_redirect_location(response_of(upgrade))
                : (struct assay_bytes){NULL, 0};
 }
+
+bool node_upgrade_has_moved(const struct node_upgrade *upgrade)
+{
+    const unsigned status = node_websocket_status(response_of(upgrade));
+
+    return status == 301 || status == 308;
+}

@@ -45,4 +45,7 @@ int node_upgrade_run(struct node_upgrade *upgrade,
  * Borrows from upgrade. */
 struct assay_bytes node_upgrade_location(const struct node_upgrade *upgrade);
 
+/* Whether that redirect is permanent. */
+bool node_upgrade_has_moved(const struct node_upgrade *upgrade);
+
 #endif

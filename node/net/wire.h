@@ -34,6 +34,8 @@ struct node_wire {
     struct node_endpoint at;
     struct node_net_origin origin;
     bool is_web;
+    /* Where permanent redirects alone have led the dial; or empty. */
+    char moved_to[NODE_PLACE_TEXT_MAX];
     const struct node_wire_hooks *hooks; /* The owner sets these two. */
     void *context;
 };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "in_step.h"
 
+#include "store/teams/grants.h"
 #include "store/teams/own_teams_cache.h"
 
 uint64_t node_links_compare_stale(const struct node_given *given,
@@ -43,9 +44,15 @@ struct node_unfollowed node_link_unfollowed(const struct node_given *given,
     }
     if (store_own_teams_cached(given->ledger, view, &own) == ASSAY_OK) {
         for (size_t i = 0; i < own.count; i++) {
-            if (!assay_session_shares_team(session, &own.ids[i]) &&
-                found.count++ == 0) {
+            if (assay_session_shares_team(session, &own.ids[i])) {
+                continue;
+            }
+            const bool is_its_desk =
+                store_team_has_node(view, &own.ids[i], link->node);
+
+            if (found.count++ == 0 || is_its_desk) {
                 found.first = own.ids[i];
+                found.is_its_desk = is_its_desk;
             }
         }
         found.is_all = found.count > 0 && found.count == own.count;

@@ -28,7 +28,8 @@ uint64_t node_links_compare_stale(const struct node_given *given,
 struct node_unfollowed {
     size_t count;
     struct assay_id first;
-    bool is_all; /* It takes no checks from here at all. */
+    bool is_all;      /* It takes no checks from here at all. */
+    bool is_its_desk; /* It is a desk node of the first, and so should. */
 };
 
 /* No view may be open. */

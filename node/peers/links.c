@@ -3,6 +3,7 @@
 
 #include "../net/reach.h"
 #include "../process/clock.h"
+#include "formats/text/shell.h"
 #include "protocol/check.h"
 #include "protocol/session/session_bucket.h"
 #include "store/peers/blob_view.h"
@@ -209,9 +210,22 @@ static void add_stats(struct assay_session_stats *sums,
 static void on_over(void *context, const char *why, bool is_fault)
 {
     struct own_link *link = context;
+    const struct assay_key *other = node_peer_wrong_key(link->shown.peer);
+    struct node_address address = link->shown.address;
+    char text[NODE_ADDRESS_TEXT_MAX];
+    char advice[NODE_PEER_WHY_MAX];
 
     node_link_log(&link->shown, is_fault ? NODE_LOG_WARN : NODE_LOG_INFO,
                   "peer-closed", why);
+    if (other != NULL) {
+        address.node = *other;
+        node_address_format(&address, text);
+        (void)snprintf(advice, sizeof(advice),
+                       "another node answered. If its operator confirms this "
+                       "new key, run \"assay sync %.230s\"",
+                       fmt_shell_word(text).text);
+        why = advice;
+    }
     add_stats(&link->links->ended, link);
     end(link, node_peer_reason(link->shown.peer), why);
 }
@@ -276,6 +290,7 @@ static bool begin(struct own_link *link, struct node_wire *wire)
         node_wire_close(wire);
         return false;
     }
+    memcpy(link->shown.moved_to, wire->moved_to, sizeof(wire->moved_to));
     link->told = NODE_LINK_HANDSHAKE;
     set_state(link, NODE_LINK_HANDSHAKE);
     charge(link, 0);

@@ -71,7 +71,8 @@ struct node_link {
     enum node_purpose purpose;
     struct node_address address;  /* As it was dialled, or as it is seen. */
     const struct assay_key *node; /* In address; NULL: not known yet. */
-    bool is_compared;             /* Its first exchange has ended. */
+    char moved_to[NODE_PLACE_TEXT_MAX]; /* As its wire says. */
+    bool is_compared;                   /* Its first exchange has ended. */
     bool is_in_step; /* Nothing differed when frontiers were last compared. */
     uint64_t compared_lsn;   /* That comparison saw the records up to this. */
     bool shares_no_team;     /* Then no team was followed by both. */

@@ -8,10 +8,40 @@
 #include "../net/web_wire.h"
 #include "../process/clock.h"
 #include "protocol/check.h"
+#include "store/teams/desk_peers.h"
+#include "store/write/batch_end.h"
 
 #include <stdlib.h>
 
 /* --- Events */
+
+/* The dialled node has proven its key behind a permanent redirect. After a
+ * failure, the next dial gives another chance. */
+static void remember_move(const struct node_given *given,
+                          const struct node_link *link)
+{
+    const size_t size = strlen(link->moved_to) + 1;
+    struct store_known_node room = {.key = *link->node};
+    struct store_desk_peer peer = {.node = *link->node};
+    struct store_batch *batch = NULL;
+    char from[NODE_PLACE_TEXT_MAX];
+
+    if (size == 1 || size > sizeof(room.address) ||
+        store_batch_begin(given->ledger, node_clock_wall_s(), &batch) !=
+            ASSAY_OK) {
+        return;
+    }
+    node_address_format_place(&link->address, from);
+    memcpy(room.address, link->moved_to, size);
+    memcpy(peer.place, link->moved_to, size);
+    const enum assay_err err =
+        store_known_nodes_move(batch, from, link->node, room);
+
+    (void)!store_batch_end(
+        batch, err == ASSAY_OK
+                   ? store_desk_peers_move(batch, from, link->node, &peer)
+                   : err);
+}
 
 /* A link has another state than before. */
 static void on_changed(struct node_peers *peers, struct node_link *link,
@@ -23,6 +53,7 @@ static void on_changed(struct node_peers *peers, struct node_link *link,
     case NODE_LINK_HANDSHAKE:
         break;
     case NODE_LINK_GREETING:
+        remember_move(&peers->with.given, link);
         node_neighbours_meet(peers->neighbours, link);
         node_records_meet(peers->records, link);
         node_waits_meet(peers->waits, link);
@@ -51,10 +82,6 @@ static void on_changed(struct node_peers *peers, struct node_link *link,
         }
         if (link->node != NULL && before == NODE_LINK_GREETING) {
             node_catch_up_unopened(&peers->catch_up, link);
-        }
-        if (peers->with.given.is_alone && !peers->is_stopping) {
-            /* A failed sync stops the node before the next call of work. */
-            (void)node_schedules_work(&peers->schedules);
         }
         break;
     }

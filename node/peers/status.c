@@ -119,7 +119,8 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
         const struct node_unfollowed unfollowed =
             node_link_unfollowed(&peers->with.given, link);
 
-        peer->has_unfollowed = unfollowed.is_all;
+        peer->has_unfollowed = unfollowed.is_all || unfollowed.is_its_desk;
+        peer->is_synced &= !unfollowed.is_its_desk;
         peer->unfollowed = unfollowed.first;
     }
     if (key != NULL) {

@@ -15,8 +15,8 @@ struct wait {
     bool has_failed;  /* Another sync for this client has. */
     bool has_reached; /* Another node of this client's was not absent. */
     uint64_t limit_ms;
-    uint64_t
-        hello_ms;  /* Until when an optional node may answer; or UINT64_MAX. */
+    uint64_t answer_ms; /* Until when the node may answer; or UINT64_MAX. */
+    uint64_t sent;      /* What had gone out when that time was set. */
     uint32_t link; /* The link's number at the beginning, and its sums then. */
     struct assay_session_stats before;
     struct node_sync_result result;
@@ -115,7 +115,6 @@ static void end(struct node_waits *waits, struct wait *wait,
     progress->records_out = stats.records_out;
     progress->bytes_in = stats.bytes_in;
     progress->bytes_out = stats.bytes_out;
-    progress->is_synced = why == NULL;
     progress->shares_no_team = link != NULL && link->shares_no_team;
     if (link != NULL && why == NULL) {
         const struct node_unfollowed unfollowed =
@@ -123,7 +122,11 @@ static void end(struct node_waits *waits, struct wait *wait,
 
         progress->has_unfollowed = unfollowed.count > 0;
         progress->unfollowed = unfollowed.first;
+        why = unfollowed.is_its_desk
+                  ? "a node of your desk doesn't take the desk's records"
+                  : NULL;
     }
+    progress->is_synced = why == NULL;
     wait->state = ENDED;
     result->why = why;
     result->refused =
@@ -194,6 +197,12 @@ void node_waits_forget(struct node_waits *waits, uint64_t client)
 
 /* --- How a wait begins */
 
+/* A peer that is taking in much may be silent, and is not frozen. */
+static uint64_t sent_by(const struct assay_session_stats *stats)
+{
+    return stats->records_out + stats->blob_bytes_out;
+}
+
 /* Somebody waits for a sync over a link: it is compared, and does not rest. */
 static void want(struct node_link *link)
 {
@@ -250,12 +259,14 @@ static enum assay_err wait_for(struct node_waits *waits, uint64_t client,
     *wait = (struct wait){
         .state = WAITING,
         .is_optional = is_optional,
-        .hello_ms = is_optional ? node_clock_ms() + NODE_ABSENT_MS : UINT64_MAX,
+        .answer_ms =
+            node_clock_ms() + (is_optional ? NODE_ABSENT_MS : NODE_SILENT_MS),
         .limit_ms = node_clock_ms() + waits->wait_ms,
         .result = {.client = client, .progress = {.node = *node}}};
     if (link != NULL) { /* Else the dial has failed, and an event comes. */
         wait->link = link->number;
         node_peer_stats(link->peer, &wait->before);
+        wait->sent = sent_by(&wait->before);
         want(link);
     }
     return ASSAY_OK;
@@ -358,14 +369,24 @@ static uint64_t serving_until_ms(const struct node_link *link, uint64_t now_ms)
                : 0;
 }
 
-/* The attempt to connect goes on. */
-static void end_if_absent(struct node_waits *waits, struct wait *wait)
+/* The attempt to connect goes on, and has limits of its own. So does a
+ * connection whose peer is frozen. */
+static void end_if_silent(struct node_waits *waits, struct wait *wait)
 {
     const struct assay_key *node = &wait->result.progress.node;
     const struct node_link *link = node_links_to(waits->links, node);
+    const bool is_open = link != NULL && link->state >= NODE_LINK_OPEN;
+    struct assay_session_stats stats;
 
-    wait->hello_ms = UINT64_MAX;
-    if (link == NULL || link->state < NODE_LINK_OPEN) {
+    node_peer_stats(is_open ? link->peer : NULL, &stats);
+    const bool is_silent = is_open && link->number == wait->link &&
+                           stats.bytes_in == wait->before.bytes_in;
+
+    wait->answer_ms = UINT64_MAX;
+    if (is_silent && sent_by(&stats) > wait->sent) {
+        wait->sent = sent_by(&stats);
+        wait->answer_ms = node_clock_ms() + NODE_SILENT_MS;
+    } else if (is_silent || (!is_open && wait->is_optional)) {
         wait->result.is_absent = true;
         end(waits, wait, NULL, "the node has not answered");
         leave(waits, node);
@@ -376,8 +397,8 @@ static void end_if_absent(struct node_waits *waits, struct wait *wait)
 static uint64_t end_if_late(struct node_waits *waits, struct wait *wait,
                             uint64_t now_ms)
 {
-    if (wait->state == WAITING && now_ms >= wait->hello_ms) {
-        end_if_absent(waits, wait);
+    if (wait->state == WAITING && now_ms >= wait->answer_ms) {
+        end_if_silent(waits, wait);
     }
     if (wait->state == WAITING && now_ms >= wait->limit_ms) {
         /* The sync goes on, and its connection stays. */
@@ -388,7 +409,7 @@ static uint64_t end_if_late(struct node_waits *waits, struct wait *wait,
     if (wait->state != WAITING) {
         return wait->state == ENDED ? now_ms : UINT64_MAX;
     }
-    return wait->hello_ms < wait->limit_ms ? wait->hello_ms : wait->limit_ms;
+    return wait->answer_ms < wait->limit_ms ? wait->answer_ms : wait->limit_ms;
 }
 
 uint64_t node_waits_work(struct node_waits *waits, bool is_idle,
@@ -449,29 +470,26 @@ void node_waits_free(struct node_waits *waits)
     free(waits);
 }
 
-const char *node_sync_why(const struct node_sync_result *result,
-                          char out[NODE_SYNC_WHY_MAX])
+void node_sync_why(const struct node_sync_result *result,
+                   char out[NODE_SYNC_WHY_MAX])
 {
-    if (result->why == NULL) {
-        return "not all peers are in step";
-    }
-    if (result->refused != NULL) {
-        char own[ASSAY_ID_TEXT_MAX];
+    const char *why =
+        result->why != NULL ? result->why : "not all peers are in step";
+    char id[ASSAY_ID_TEXT_MAX];
 
-        assay_id_format(ASSAY_ID_NODE, result->refused->bytes, own);
+    if (result->refused != NULL) {
+        assay_id_format(ASSAY_ID_NODE, result->refused->bytes, id);
         (void)snprintf(out, NODE_SYNC_WHY_MAX,
                        "%s. Then sync again. Send them this command: \"assay "
                        "peer add %s\"",
-                       result->why, own);
-        return out;
+                       why, id);
+    } else if (result->is_unreached &&
+               (result->reason == STORE_PEER_UNREACHABLE ||
+                result->reason == STORE_PEER_NAME_NOT_FOUND)) {
+        (void)snprintf(
+            out, NODE_SYNC_WHY_MAX,
+            "%s. Check the host and port, and that assayd runs there", why);
+    } else {
+        (void)snprintf(out, NODE_SYNC_WHY_MAX, "%s", why);
     }
-    if (!result->is_unreached ||
-        (result->reason != STORE_PEER_UNREACHABLE &&
-         result->reason != STORE_PEER_NAME_NOT_FOUND)) {
-        return result->why;
-    }
-    (void)snprintf(out, NODE_SYNC_WHY_MAX,
-                   "%s. Check the host and port, and that assayd runs there",
-                   result->why);
-    return out;
 }

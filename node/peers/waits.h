@@ -20,6 +20,10 @@
 /* How long a sync with all peers waits for the hello of one that was absent. */
 #define NODE_ABSENT_MS 3000
 
+/* How long it waits for any word of a connected one. That is twice as long as a
+ * peer may have to put off an exchange (PROTOCOL 4.10). */
+#define NODE_SILENT_MS 8000
+
 /* How long a connection stays to fetch what records name, counted from the end
  * of its sync. */
 #define NODE_LEAVE_MS 30000
@@ -45,11 +49,10 @@ struct node_sync_result {
     const struct assay_key *refused; /* Our key, if the peer refused it. */
 };
 
-/* What went wrong, and what to do, for the person who waits. The result is out
- * or borrows from result. */
+/* What went wrong, and what to do, for the person who waits. */
 #define NODE_SYNC_WHY_MAX 512
-const char *node_sync_why(const struct node_sync_result *result,
-                          char out[NODE_SYNC_WHY_MAX]);
+void node_sync_why(const struct node_sync_result *result,
+                   char out[NODE_SYNC_WHY_MAX]);
 
 /* All that is given outlives it. ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK

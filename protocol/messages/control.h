@@ -42,23 +42,8 @@
 /* Texts: NODE@HOST:PORT, a path, a sentence. */
 #define ASSAY_CONTROL_TEXT_MAX 4096
 
-/* What a person reads after a sync, of a running node or of one for once,
- * where no team is followed. */
-#define ASSAY_CONTROL_FOLLOWS_NOBODY                                           \
-    "You follow no team yet, so no records come in. To follow one: assay "     \
-    "trust add TEAM"
-
-/* The same where the two nodes follow different teams. */
-#define ASSAY_CONTROL_SHARES_NO_TEAM                                           \
-    "A peer has no team in common with you, so no records are exchanged. To "  \
-    "follow one of its teams: assay trust add TEAM"
-
-/* The same if a peer takes nothing of an own team; for printf, with its id. */
-#define ASSAY_CONTROL_UNFOLLOWED                                               \
-    "A peer doesn't follow your desk, so it doesn't take your verdicts. To "   \
-    "ask\n"                                                                    \
-    "its desk to be partners, give its address: assay partner add URL\n"       \
-    "Or ask its operator to run:\n  assay trust add %s"
+/* Syncs that a command asks for at a time: the dials that a node keeps free. */
+#define ASSAY_CONTROL_SYNCS_MAX 8
 
 /* Sockets that a status lists. */
 #define ASSAY_CONTROL_LISTEN_MAX 64

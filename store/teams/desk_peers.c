@@ -8,28 +8,25 @@
 #include "protocol/rules/holding.h"
 
 /* The text of an entry is the node, the member, whether the place may be
- * private, and the place. Its name is the hash of the first two. */
+ * private, and the place. Its name is the hash of the first two. An entry for
+ * syncs is named by its node, and has only the place. */
 #define MEMBER_AT ASSAY_KEY_SIZE
 #define PRIVATE_AT (MEMBER_AT + ASSAY_KEY_SIZE)
 #define PLACE_AT (PRIVATE_AT + 1)
 
 static struct store_access entry_of(const struct store_desk_peer *peer)
 {
+    struct store_access synced = {.sort = STORE_ACCESS_SYNCED};
     uint8_t both[PRIVATE_AT];
 
+    if (peer->is_for_sync) {
+        memcpy(synced.name.hash, peer->node.bytes, ASSAY_KEY_SIZE);
+        return synced;
+    }
     memcpy(both, peer->node.bytes, ASSAY_KEY_SIZE);
     memcpy(both + MEMBER_AT, peer->member.bytes, ASSAY_KEY_SIZE);
     return store_access_named(STORE_ACCESS_DESK_PEER,
                               (struct assay_bytes){both, sizeof(both)});
-}
-
-static enum assay_err remove_entry(struct store_batch *batch,
-                                   const struct assay_id *name)
-{
-    const struct store_access access = {.sort = STORE_ACCESS_DESK_PEER,
-                                        .name = *name};
-
-    return store_access_remove(batch, &access);
 }
 
 static bool shares_desk(struct store_ledger *ledger, struct store_view *view,
@@ -72,7 +69,9 @@ enum assay_err store_desk_peers_put(struct store_batch *batch,
 
     access.team = peer->team;
     access.until_s = UINT64_MAX;
-    access.text = (struct assay_bytes){text, PLACE_AT + place_len};
+    access.text = peer->is_for_sync
+                      ? assay_bytes_of(peer->place)
+                      : (struct assay_bytes){text, PLACE_AT + place_len};
     return store_access_put(batch, &access);
 }
 
@@ -84,7 +83,18 @@ enum assay_err store_desk_peers_next(struct store_view *view,
                                   .name = *cursor};
     const enum assay_err err = store_access_next(view, 0, &access);
     const struct assay_bytes text = access.text;
+    struct store_access synced = {.sort = STORE_ACCESS_SYNCED, .name = *cursor};
 
+    if (store_access_next(view, 0, &synced) == ASSAY_OK &&
+        synced.text.len <= ASSAY_ADDRESS_MAX &&
+        (err == ASSAY_E_NOT_FOUND ||
+         memcmp(synced.name.hash, access.name.hash, ASSAY_ID_SIZE) < 0)) {
+        *cursor = synced.name;
+        *peer_out = (struct store_desk_peer){.is_for_sync = true};
+        memcpy(peer_out->node.bytes, synced.name.hash, ASSAY_KEY_SIZE);
+        memcpy(peer_out->place, synced.text.data, synced.text.len);
+        return ASSAY_OK;
+    }
     if (err != ASSAY_OK) {
         return err;
     }
@@ -108,6 +118,29 @@ enum assay_err store_desk_peers_remove(struct store_batch *batch,
     return assay_allow_not_found(store_access_remove(batch, &access));
 }
 
+enum assay_err store_desk_peers_move(struct store_batch *batch,
+                                     const char *place,
+                                     const struct assay_key *only_node,
+                                     const struct store_desk_peer *to)
+{
+    struct assay_id cursor = {{0}};
+    struct store_desk_peer peer;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_desk_peers_next(store_batch_view(batch), &cursor, &peer);
+        if (err != ASSAY_OK || strcmp(peer.place, place) != 0 ||
+            (only_node != nullptr && !assay_key_equal(&peer.node, only_node))) {
+            continue;
+        }
+        err = store_desk_peers_remove(batch, &peer);
+        peer.node = to->node;
+        memcpy(peer.place, to->place, sizeof(peer.place));
+        err = err == ASSAY_OK ? store_desk_peers_put(batch, &peer) : err;
+    }
+    return assay_allow_not_found(err);
+}
+
 enum assay_err store_desk_peers_forget(struct store_batch *batch,
                                        const struct assay_key *node)
 {
@@ -118,7 +151,7 @@ enum assay_err store_desk_peers_forget(struct store_batch *batch,
     while (err == ASSAY_OK) {
         err = store_desk_peers_next(store_batch_view(batch), &cursor, &peer);
         if (err == ASSAY_OK && assay_key_equal(&peer.node, node)) {
-            err = remove_entry(batch, &cursor);
+            err = store_desk_peers_remove(batch, &peer);
         }
     }
     return assay_allow_not_found(err);
@@ -139,7 +172,7 @@ enum assay_err store_desk_peers_forget_request(struct store_batch *batch,
         err = store_desk_peers_next(store_batch_view(batch), &cursor, &peer);
         if (err == ASSAY_OK && assay_id_equal(&peer.team, team) &&
             assay_key_equal(&peer.member, key)) {
-            err = remove_entry(batch, &cursor);
+            err = store_desk_peers_remove(batch, &peer);
         }
     }
     return assay_allow_not_found(err);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * desk_peers.h - how this ledger's node has reached the other nodes of its
- * desk, so that it finds them again after a restart. Errors are those of the
+ * desk, so that it and assay sync find them again. Errors are those of the
  * view or the batch. Not installed.
  */
 #ifndef ASSAY_STORE_TEAMS_DESK_PEERS_H
@@ -15,6 +15,7 @@ struct store_desk_peer {
     /* HOST:PORT, or the address of its room; empty: it calls us. */
     char place[ASSAY_ADDRESS_MAX + 1];
     bool allows_private;
+    bool is_for_sync; /* Only commands dial it, and a running node doesn't. */
     /* If an invitation has brought the nodes together: who has asked to join
      * which team. Otherwise zeros. */
     struct assay_key member;
@@ -38,6 +39,14 @@ enum assay_err store_desk_peers_next(struct store_view *view,
 ASSAY_MUST_CHECK
 enum assay_err store_desk_peers_remove(struct store_batch *batch,
                                        const struct store_desk_peer *peer);
+
+/* Gives the entries at a place another place and node. With only_node, entries
+ * of other nodes stay. */
+ASSAY_MUST_CHECK
+enum assay_err store_desk_peers_move(struct store_batch *batch,
+                                     const char *place,
+                                     const struct assay_key *only_node,
+                                     const struct store_desk_peer *to);
 
 /* Removes all entries of a node, if it has any. */
 ASSAY_MUST_CHECK

@@ -325,6 +325,21 @@ static enum assay_err add_desk_peer(struct store_known_nodes *nodes,
                     : SYSTEM_ARRAY_PUSH(nodes->list, nodes->count, &made);
 }
 
+/* Whether one of a desk's nodes can be dialled. If none can, even a removed one
+ * is worth it, since it may have been added again. */
+static bool has_way_to(struct store_view *view, const struct assay_id *team)
+{
+    bool has = store_team_last_address(view, team, nullptr).len > 0;
+    struct assay_id cursor = {{0}};
+    struct store_desk_peer peer;
+
+    while (!has && store_desk_peers_next(view, &cursor, &peer) == ASSAY_OK) {
+        has = peer.place[0] != '\0' &&
+              store_team_has_node(view, team, &peer.node);
+    }
+    return has;
+}
+
 static struct store_access entry_of(enum store_access_kind sort,
                                     const struct assay_key *key)
 {
@@ -371,6 +386,29 @@ enum assay_err store_known_nodes_forget(struct store_batch *batch,
     return err == ASSAY_OK ? store_access_remove(batch, &private) : err;
 }
 
+enum assay_err store_known_nodes_move(struct store_batch *batch,
+                                      const char *address,
+                                      const struct assay_key *only_node,
+                                      struct store_known_node to)
+{
+    struct store_known_nodes kept = {NULL, 0};
+    enum assay_err err =
+        store_known_nodes_add_kept(store_batch_view(batch), &kept);
+
+    for (size_t i = 0; err == ASSAY_OK && i < kept.count; i++) {
+        const struct store_known_node *node = &kept.list[i];
+
+        if (strcmp(node->address, address) == 0 &&
+            (only_node == nullptr || assay_key_equal(&node->key, only_node))) {
+            to.allows_private = node->allows_private;
+            err = store_known_nodes_forget(batch, &node->key);
+            err = err == ASSAY_OK ? store_known_nodes_keep(batch, &to) : err;
+        }
+    }
+    free(kept.list);
+    return err;
+}
+
 enum assay_err store_known_nodes_add_kept(struct store_view *view,
                                           struct store_known_nodes *nodes)
 {
@@ -400,10 +438,15 @@ enum assay_err store_known_nodes_add_remembered(struct store_ledger *ledger,
 
     while (err == ASSAY_OK) {
         err = store_desk_peers_next(view, &cursor, &peer);
-        if (err == ASSAY_OK &&
-            store_desk_peer_is_in_force(ledger, view, &peer)) {
-            err = add_desk_peer(nodes, &peer);
+        if (err != ASSAY_OK || peer.is_for_sync ||
+            !store_desk_peer_is_in_force(ledger, view, &peer)) {
+            continue;
         }
+        if (store_known_nodes_was_removed(view, &peer.team, &peer.node) &&
+            has_way_to(view, &peer.team)) {
+            peer.place[0] = '\0';
+        }
+        err = add_desk_peer(nodes, &peer);
     }
     return assay_allow_not_found(err);
 }

@@ -59,12 +59,20 @@ ASSAY_MUST_CHECK
 enum assay_err store_known_nodes_forget(struct store_batch *batch,
                                         const struct assay_key *key);
 
+/* Gives the room that is kept at an address another address and node, if there
+ * is one. With only_node, the room of another node stays. */
+ASSAY_MUST_CHECK
+enum assay_err store_known_nodes_move(struct store_batch *batch,
+                                      const char *address,
+                                      const struct assay_key *only_node,
+                                      struct store_known_node to);
+
 /* Adds the nodes that are kept. */
 ASSAY_MUST_CHECK
 enum assay_err store_known_nodes_add_kept(struct store_view *view,
                                           struct store_known_nodes *nodes);
 
-/* Adds the desk peers that are in force (desk_peers.h). */
+/* Adds the desk peers (desk_peers.h) that a running node works with. */
 ASSAY_MUST_CHECK
 enum assay_err
 store_known_nodes_add_remembered(struct store_ledger *ledger,

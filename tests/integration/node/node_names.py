@@ -114,8 +114,7 @@ def names_that_hang_are_bounded(folder, start):
         check(len(os.listdir(f"/proc/{node.process.pid}/task")) <= threads,
               "one more thread")
         # What is no name is dialled all the same.
-        said = node.ledger.run("sync", address)
-        check("In step with node1" in said, said)
+        check(node.ledger.json("sync", address)["is_synced"], "no comparison")
         node.end()
     other.end()
 
@@ -140,8 +139,7 @@ def names_that_hang_free_their_places(folder, start):
             check(client.wait(timeout=TIMEOUT_S) == 4, "another exit")
             check(node.wait("dial-failed")["reason"] == "connection timed out",
                   "another reason")
-        said = node.ledger.run("sync", address)
-        check("In step with node1" in said, said)
+        check(node.ledger.json("sync", address)["is_synced"], "no comparison")
         node.end()
     other.end()
 
