@@ -210,15 +210,19 @@ static void write_omission(const struct assay_omission *omission,
                            struct cli_term *term)
 {
     const struct assay_proof_item *item = &omission->item;
+    const enum cli_style style = omission->is_remark ? CLI_WARN : CLI_BAD;
 
-    cli_verify_mark(term, CLI_STEP_BAD);
-    if (omission->sort == ASSAY_OMITS_TAKEDOWN) {
-        cli_put(term, CLI_BAD, "The file ignores a takedown by ");
+    if (omission->is_remark) {
+        cli_put(term, style, "! The file lacks a harmless revocation by ");
+    } else if (omission->sort == ASSAY_OMITS_TAKEDOWN) {
+        cli_verify_mark(term, CLI_STEP_BAD);
+        cli_put(term, style, "The file ignores a takedown by ");
     } else {
-        cli_putf(term, CLI_BAD, "The file lacks a %s by ",
+        cli_verify_mark(term, CLI_STEP_BAD);
+        cli_putf(term, style, "The file lacks a %s by ",
                  assay_omission_name(omission->sort));
     }
-    cli_put_text(term, CLI_BAD, item->team_name, CLI_LINE);
+    cli_put_text(term, style, item->team_name, CLI_LINE);
     cli_put(term, CLI_PLAIN, ", dated ");
     cli_put_time(term, CLI_PLAIN, item->record->payload.time_s);
     cli_put(term, CLI_PLAIN, ".");
@@ -287,7 +291,14 @@ enum cli_exit cli_opinion_exit(const struct cli_opinion *opinion)
     if (opinion->answer_count == 0) {
         return CLI_ENVIRONMENT;
     }
-    return opinion->omissions.len > 0 ? CLI_NO : CLI_DONE;
+    const struct assay_omission *all = system_array_items(&opinion->omissions);
+
+    for (size_t i = 0; i < opinion->omissions.len / sizeof(*all); i++) {
+        if (!all[i].is_remark) {
+            return CLI_NO;
+        }
+    }
+    return CLI_DONE;
 }
 
 void cli_opinion_write(const struct cli_opinion *opinion,
@@ -317,11 +328,13 @@ void cli_opinion_write(const struct cli_opinion *opinion,
                  opinion->rooms[0].is_given
                      ? ""
                      : " To ask a room that you know, add: --room URL");
-    } else if (count == 0) {
+    } else if (cli_opinion_exit(opinion) == CLI_DONE) {
         cli_verify_mark(term, CLI_STEP_GOOD);
         cli_put(term, CLI_PLAIN,
-                "The answers have no correction, retraction or revocation that "
-                "the file lacks.");
+                count > 0 ? "Every record of the file still stands."
+                          : "The answers have no correction, retraction or "
+                            "revocation that "
+                            "the file lacks.");
     } else {
         cli_put(term, CLI_PLAIN,
                 "Either the room that made the file left that out, or it was "
@@ -383,6 +396,7 @@ json_t *cli_opinion_json(const struct cli_opinion *opinion,
     json_t *object = fmt_doc_object(doc);
     json_t *rooms = fmt_doc_list(doc);
     json_t *left_out = fmt_doc_list(doc);
+    json_t *remarks = fmt_doc_list(doc);
 
     for (size_t i = 0; i < opinion->room_count; i++) {
         fmt_doc_add(doc, rooms, room_json(&opinion->rooms[i], receipts, doc));
@@ -397,10 +411,11 @@ json_t *cli_opinion_json(const struct cli_opinion *opinion,
                        record->id.hash);
         fmt_doc_put_id(doc, one, "team", ASSAY_ID_TEAM,
                        all[i].item.validity.authority->team.hash);
-        fmt_doc_add(doc, left_out, one);
+        fmt_doc_add(doc, all[i].is_remark ? remarks : left_out, one);
     }
     fmt_doc_put(doc, object, "rooms", rooms);
     fmt_doc_put(doc, object, "left_out", left_out);
+    fmt_doc_put(doc, object, "remarks", remarks);
     fmt_doc_put(doc, object, "taken_down",
                 withheld_json(&opinion->withheld, doc));
     return object;

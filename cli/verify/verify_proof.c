@@ -173,7 +173,7 @@ static void write_full(struct cli_term *term, struct checking *checking,
 
     cli_passages_write_changed(term, proof, &checking->passages);
     write_counts(term, proof, bodiless);
-    if (checking->opinion.omissions.len > 0) {
+    if (cli_opinion_exit(&checking->opinion) == CLI_NO) {
         cli_verify_mark(term, CLI_STEP_BAD);
         cli_put(term, CLI_BAD,
                 "Other rooms have records that it lacks. What follows is "

@@ -337,6 +337,23 @@ static bool ends_grant(const struct pair *pair,
            assay_id_equal(&of->team, &item->validity.authority->team);
 }
 
+/* Whether a record that stands in the first proof doesn't in the merged one. */
+static bool has_fallen_record(const struct pair *pair)
+{
+    for (size_t i = 0; i < assay_proof_record_count(pair->first); i++) {
+        const struct assay_id *id = &assay_proof_record(pair->first, i)->id;
+        struct assay_proof_item item;
+
+        if (find_item(pair->first, id, &item) &&
+            item.validity.state == ASSAY_STANDS &&
+            (!find_item(pair->merged, id, &item) ||
+             item.validity.state != ASSAY_STANDS)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether a verdict has its effect in a proof: it counts, or at least takes
  * another one back. */
 static bool has_effect(const struct assay_proof *proof,
@@ -520,6 +537,7 @@ static bool is_left_out(const struct pair *pair,
     case ASSAY_KIND_REVOKE:
     case ASSAY_KIND_ROTATE:
         omission->sort = ASSAY_OMITS_REVOCATION;
+        omission->is_remark = !has_fallen_record(pair);
         return ends_grant(pair, item);
     case ASSAY_KIND_VERDICT:
         omission->sort = corrects(pair->first, item) ? ASSAY_OMITS_CORRECTION

@@ -26,6 +26,7 @@ enum assay_omission_sort {
 struct assay_omission {
     enum assay_omission_sort sort;
     struct assay_proof_item item; /* The record that was left out. */
+    bool is_remark; /* A revocation by which no record of the proof falls. */
 };
 
 /* A verdict whose words a proof openly lacks. That is no omission. */

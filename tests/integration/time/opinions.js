@@ -218,6 +218,23 @@ await check("a withheld revocation is exposed", async () => {
   assert.equal((await fetch(`${inland.url}api/v1/claims/${claim}/revocation`)).status, 404);
 });
 
+await check("a revocation by which nothing falls is only a remark", async () => {
+  harbor.run("key", "new", "--name", "eva", "--no-passphrase");
+  harbor.run("team", "member", "eva", "--name", "Eva", "--role", "editor", "--signoffs", "0", "--as", "root");
+  const { proof } = await snapshot("The author has left.", "--as", "eva");
+  const [, last] = harbor.ledger.attempt("team", "revoke", "eva", "--as", "root").stderr.match(/--last (\w{20,})/);
+  harbor.run("team", "revoke", "eva", "--last", last, "--as", "root");
+  fs.writeFileSync(join(scratch, "old.proof"), proof);
+  await until("the revocation", () => /revocation by Harbor/.test(attempt(["verify", "old.proof", ...ASK]).text));
+  const { status, report, text } = await verified(proof, ...ASK);
+  const { left_out: leftOut, remarks } = report.second_opinion;
+  assert.deepEqual([status, leftOut, remarks.map(({ what }) => what)], [0, [], ["revocation"]], text);
+  assert.doesNotMatch(text, /✗/);
+  const inBrowser = await askInBrowser();
+  assert.equal(inBrowser.outcome, "passed");
+  assert.match(inBrowser.text, /Harbor has revoked or replaced a key. That changes nothing/);
+});
+
 await check("a partner does not confirm a witness that the desk made up", async () => {
   const puppet = await newDesk("Reuters");
   harbor.run("partner", "add", puppet.url, "--allow-private", "--as", "root");

@@ -54,6 +54,12 @@ function endsGrant({ first, all }, ending) {
     all.isSameTeam(grant, ending);
 }
 
+/** @type {(pair: Pair) => boolean} */
+const hasFallenRecord = ({ first, all }) =>
+  [...first.proof.records.values()].some((record) =>
+    first.stateOf(record) === "stands" &&
+    all.stateOf(find(all, record.id) ?? record) !== "stands");
+
 /** @type {(pair: Pair, link: SignedRecord) => boolean} */
 function rewords({ first, all, claims }, link) {
   const old = find(first, named(link, RELATION.replaces)[0]);
@@ -210,11 +216,16 @@ export function compareHistories(first, all) {
     const team = all.authorOf(record)?.team;
     return { id: idOf(record), name: team && profileOf(all, team).name };
   };
+  const lacking = records.flatMap((record) => {
+    const what = sortOf(pair, record);
+    return what ? { what, ...describe(record) } : [];
+  });
+  const remarks = hasFallenRecord(pair)
+    ? []
+    : lacking.filter(({ what }) => what === "revocation");
   return {
-    leftOut: records.flatMap((record) => {
-      const what = sortOf(pair, record);
-      return what ? { what, ...describe(record) } : [];
-    }),
+    leftOut: lacking.filter((each) => !remarks.includes(each)),
+    remarks,
     takenDown: records.filter((record) => isWithheld(pair, record))
       .map((each) => ({ ...describe(each), isSigned: isSigned(pair, each) })),
   };

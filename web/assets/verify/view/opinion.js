@@ -70,7 +70,8 @@ function tellRooms(say, rooms, answers, opinion) {
 
 /** @type {(say: Say, opinion: ReturnType<typeof secondOpinion>) =>
  *   Element[]} */
-function tellResult(say, { answers, leftOut, takenDown, histories, headline }) {
+function tellResult(say, opinion) {
+  const { answers, leftOut, remarks, takenDown, histories, headline } = opinion;
   if (!answers.some(Boolean)) {
     return [line(say("opinion.none"), "gap")];
   }
@@ -82,7 +83,12 @@ function tellResult(say, { answers, leftOut, takenDown, histories, headline }) {
     line(about(isSigned ? "opinion.taken-down" : "opinion.withheld", name)));
   const faults =
     new Set(leftOut.map(({ what, name }) => about(`opinion.${what}`, name)));
-  return leftOut.length === 0 ? [...down, line(say("opinion.same"))] : [
+  if (leftOut.length === 0) {
+    const told = remarks.map(({ name }) => about("opinion.remark", name));
+    return [...down, ...[...new Set(told.length ? told : [say("opinion.same")])]
+      .map((text) => line(text))];
+  }
+  return [
     ...down,
     ...[...faults].map((text) => line(text, "failure")),
     ...(histories.length > 0 ? [line(say("did.histories"), "gap")] : []),
