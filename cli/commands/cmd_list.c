@@ -11,6 +11,7 @@
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
 #include "store/damaged.h"
+#include "store/desk/parted.h"
 #include "store/fact_check/date.h"
 #include "store/lists.h"
 #include "store/reads.h"
@@ -21,6 +22,7 @@ struct filter {
     uint64_t kind;
     struct assay_bytes topic; /* None: any. */
     struct cli_team_filter of;
+    struct store_parted parted;
     enum assay_rating rating; /* 0: any. */
     enum assay_stance stance; /* 0: any. */
     uint64_t since_s;
@@ -111,6 +113,9 @@ static enum cli_exit take_filter(const struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_team_filter_read(context, view, &filter->of);
     }
+    if (code == CLI_DONE && !filter->of.is_set) {
+        store_parted_init(&filter->parted, view);
+    }
     return code;
 }
 
@@ -185,7 +190,7 @@ static enum assay_err matches(struct store_view *view,
     return ASSAY_OK;
 }
 
-static enum assay_err walk(struct cli_page *page, const struct filter *filter)
+static enum assay_err walk(struct cli_page *page, struct filter *filter)
 {
     const struct store_list_query query = query_of(page->view, filter);
     uint64_t cursor = page->after;
@@ -197,7 +202,8 @@ static enum assay_err walk(struct cli_page *page, const struct filter *filter)
 
     while (err == ASSAY_OK) {
         err = matches(page->view, filter, &row.record, &is_match);
-        if (err == ASSAY_OK && is_match) {
+        if (err == ASSAY_OK && is_match &&
+            store_parted_lists(&filter->parted, &row)) {
             if (page->count == page->limit) {
                 page->next = last;
                 return ASSAY_OK;
@@ -307,6 +313,7 @@ static enum cli_exit list_records(struct cli_context *context,
             code = cli_page_end(&page, walk(&page, &filter), "assay-list/1");
         }
     }
+    store_parted_clear(&filter.parted);
     store_view_end(view);
     return code;
 }
@@ -358,7 +365,9 @@ const struct cli_command cli_cmd_list = {
     .options = options,
     .details =
         "The newest arrivals come first. --team TEAM shows only that team's "
-        "records. --since and --until compare the day on which a verdict was "
+        "records. A former partner's checks that nobody else has touched are "
+        "listed only with it. --since and --until compare the day on which a "
+        "verdict was "
         "published, or else when a record was signed. TIME is a date such as "
         "2025-10-09 (midnight UTC), a time such as 2025-10-09T08:00:00Z, "
         "seconds since 1970, yesterday, 2h or 7d. For the checks and "

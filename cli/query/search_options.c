@@ -267,6 +267,7 @@ enum cli_exit cli_search_begin(struct cli_search *search,
 void cli_search_end(struct cli_search *search)
 {
     search_hits_free(search->hits);
+    store_parted_clear(&search->parted);
     store_view_end(search->view);
     free(search->own_teams);
     assay_buffer_clear(&search->words);
@@ -290,6 +291,14 @@ enum cli_exit cli_search_words(struct cli_search *search,
                : code;
 }
 
+/* Whether somebody asks what there is to do, and looks for nothing certain. */
+static bool is_list_of_work(const struct search_query *query)
+{
+    return query->team == NULL &&
+           (query->words.len + query->url.len == 0 ||
+            query->standings == SEARCH_STANDING_BIT(ASSAY_STANDING_NONE));
+}
+
 enum cli_exit cli_search_run(struct cli_search *search, enum cli_find find)
 {
     struct cli_watch watch;
@@ -298,6 +307,11 @@ enum cli_exit cli_search_run(struct cli_search *search, enum cli_find find)
     if (!search->context->json && !search->waits_for_index &&
         cli_index_in_background(search->context->ledger, search->view)) {
         search->asker.has_budget = true;
+    }
+    if (find == CLI_FIND_MATCHES && is_list_of_work(&search->query)) {
+        store_parted_init(&search->parted, search->view);
+        search->asker.context = &search->parted;
+        search->asker.shows = store_parted_lists;
     }
     cli_watch_begin(&watch, "records indexed");
     store_ledger_watch(search->context->ledger, &watch.store);

@@ -8,6 +8,7 @@
 
 #include "../context.h"
 #include "search/similar/similar.h"
+#include "store/desk/parted.h"
 
 /* clang-format off */
 #define CLI_SEARCH_OPTIONS \
@@ -27,6 +28,7 @@ struct cli_search {
     struct store_view *view;
     struct search_asker asker;
     struct search_query query;
+    struct store_parted parted;
     const struct assay_id *except; /* As in search_similar. */
     struct search_hits *hits;
     struct assay_id *own_teams;
