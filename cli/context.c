@@ -19,6 +19,7 @@
 #include "store/chain/item.h"
 #include "store/contents.h"
 #include "store/desk/ended_schedule.h"
+#include "store/desk/gate.h"
 #include "store/lists.h"
 #include "store/mirror/start.h"
 #include "store/service.h"
@@ -176,7 +177,7 @@ enum cli_exit cli_context_view(struct cli_context *context, uint64_t as_of_s,
     if (code != CLI_DONE) {
         return code;
     }
-    err = store_view_begin(context->ledger, as_of_s, view_out);
+    err = store_gate_view_begin(context->ledger, as_of_s, view_out);
     return cli_context_err(context, err);
 }
 

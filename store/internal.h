@@ -151,6 +151,7 @@ struct store_view {
     bool checks_bodies;       /* These two are for a mask; see damaged.h. */
     void (*recover)(void *context);
     struct store_view *base; /* Which lends it; else NULL. */
+    bool stands_for_base; /* It gives the reasons of erasures, and ends base. */
     uint64_t as_of_s;
     uint64_t last_lsn;
     struct assay_log_view logs;

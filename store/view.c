@@ -367,6 +367,14 @@ enum assay_err store_view_mask(struct store_view *base, uint64_t as_of_s,
     return ASSAY_OK;
 }
 
+static void close_cursors(struct store_view *view)
+{
+    for (size_t i = 0; i < STORE_TABLE_COUNT; i++) {
+        mdb_cursor_close(view->cursors[i]);
+        view->cursors[i] = NULL;
+    }
+}
+
 void store_view_end(struct store_view *view)
 {
     struct store_ledger *ledger;
@@ -376,14 +384,17 @@ void store_view_end(struct store_view *view)
     }
     ledger = view->ledger;
     ASSAY_CHECK(!view->is_batch);
-    for (size_t i = 0; i < STORE_TABLE_COUNT; i++) {
-        mdb_cursor_close(view->cursors[i]);
-        view->cursors[i] = NULL;
-    }
+    close_cursors(view);
     if (view->mask.picks != NULL) {
+        struct store_view *base = view->stands_for_base ? view->base : NULL;
+
         store_view_leave_names(view);
         free_view(view);
-        return;
+        if (base == NULL) {
+            return;
+        }
+        view = base;
+        close_cursors(view);
     }
     mdb_txn_abort(view->txn);
     view->txn = NULL;

@@ -149,9 +149,9 @@ static enum assay_err read_claim(struct store_view *view,
                                !lives_on(view, &row, held->claim.text);
     held->is_withdrawn = held->is_claim_withdrawn || held->item.is_retracted ||
                          held->item.validity.state != ASSAY_STANDS;
-    err = store_gate_shows(view, STORE_ANYBODY, &row.record, &held->is_public);
+    err = store_gate_shows(view, STORE_AT_HOME, &row.record, &held->is_public);
     return err == ASSAY_OK && held->is_public
-               ? store_gate_shows(view, STORE_ANYBODY, &held->row.record,
+               ? store_gate_shows(view, STORE_AT_HOME, &held->row.record,
                                   &held->is_public)
                : err;
 }
@@ -211,7 +211,7 @@ static enum assay_err add_source(struct store_view *view, struct store_row *row,
         assay_record_names(&held->row.record, ASSAY_REL_CITES, &row->record.id);
     struct assay_source source;
     struct store_stage stage;
-    enum assay_err err = store_gate_row(view, STORE_ANYBODY, row);
+    enum assay_err err = store_gate_row(view, STORE_AT_HOME, row);
 
     if (err != ASSAY_OK || row->record.body.data == NULL ||
         assay_source_read(row->record.body, &source, NULL) != ASSAY_OK ||
@@ -569,7 +569,7 @@ struct assay_bytes workflow_check_address(struct store_view *view,
     if (place->url.data == NULL && place->has_capture &&
         store_view_by_id(view, &place->capture, &row) == ASSAY_OK &&
         row.record.payload.kind == ASSAY_KIND_CAPTURE &&
-        store_gate_row(view, STORE_ANYBODY, &row) == ASSAY_OK &&
+        store_gate_row(view, STORE_AT_HOME, &row) == ASSAY_OK &&
         row.record.body.data != NULL &&
         assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
         return capture.url;

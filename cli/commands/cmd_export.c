@@ -178,8 +178,8 @@ static const struct cli_option options[] = {
     {"all", NULL, "the whole ledger", false, false},
     {"captures", NULL, "with --all: include saved pages", false, false},
     {"unpublished", NULL,
-     "with --all: include drafts and members' names; with --team, only that "
-     "desk's",
+     "with --all: include drafts, members' names and what is taken down; with "
+     "--team, only that desk's",
      false, false},
     {"no-captures", NULL, "with a RECORD: leave out saved pages", false, false},
     {"claimreview", "VERDICT", "the markup of a verdict, as JSON-LD", false,

@@ -179,7 +179,8 @@ const struct cli_command cli_cmd_takedown = {
         "records leave every reading room that receives the takedown; another "
         "desk's leave only yours. Former partners learn of it from your site. "
         "Anybody can see that there is a takedown, but the reason stays in "
-        "your desk. Ledgers keep the text. To remove it, use assay retract "
+        "your desk. Ledgers that have the text keep it, and pass it to no "
+        "other desk. To remove it, use assay retract "
         "--erase." CLI_HELP_REMOVING,
     .example = "assay takedown claim1qqqqqqqq --reason \"It names a minor.\"",
     .run = run};

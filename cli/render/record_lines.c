@@ -240,10 +240,7 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
         cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, current.hash, 0);
         cli_end(term);
     }
-    if (record->payload.kind == ASSAY_KIND_VERDICT &&
-        item->validity.authority != NULL &&
-        store_takedown_of_verdict(
-            view, record, &item->validity.authority->team) == ASSAY_OK) {
+    if (store_takedown_of_own(view, record) == ASSAY_OK) {
         cli_put(term, CLI_WARN, "! ");
         cli_put(term, CLI_PLAIN, "taken down by its team");
         cli_end(term);

@@ -158,8 +158,7 @@ void cli_cover_tell_unseen(struct cli_context *context)
         (publishing->released_count > 0 || publishing->has_public) &&
         is_newest_covered(context)) {
         cli_note("Published, but readers won't see it: the check is taken down "
-                 "or hidden, or has a late edit. Peers get it. See: assay room "
-                 "list");
+                 "or hidden, or has a late edit. See: assay room list");
         *publishing = (struct cli_publishing){0};
     }
 }

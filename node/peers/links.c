@@ -379,6 +379,7 @@ bool node_links_dial(struct node_links *links,
 
 static void on_hello(struct own_link *link, const struct assay_hello *hello)
 {
+    const struct node_config *config = link->links->given->config;
     int len = hello->agent.len < sizeof(link->shown.agent)
                   ? (int)hello->agent.len
                   : ASSAY_HELLO_AGENT_MAX;
@@ -391,11 +392,13 @@ static void on_hello(struct own_link *link, const struct assay_hello *hello)
      * the peer's hello declares that it keeps drafts inside their desk (feature
      * 3)." */
     link->shown.pages.audience = (struct store_audience){
-        .has_node = hello->holds_back, .node = link->shown.address.node};
+        .is_at_home = node_config_has_mirror(config, link->shown.node) ||
+                      node_list_has_key(&config->mirror_of, link->shown.node),
+        .has_node = hello->holds_back,
+        .node = link->shown.address.node};
     link->shown.knows_desks = hello->holds_back && hello->knows_desks;
     link->shown.offers_corrections =
-        hello->offers_corrections &&
-        !node_config_is_mirror(link->links->given->config);
+        hello->offers_corrections && !node_config_is_mirror(config);
     link->shown.is_clock_behind =
         hello->time_s + HELLO_AGE_S < node_clock_wall_s();
     node_link_log(&link->shown, NODE_LOG_INFO, "peer-open", NULL);

@@ -118,7 +118,7 @@ static bool fetch_bodies(struct store_view *view,
         }
         if (store_gate_shows(view, &own, &row.record, &may_have) != ASSAY_OK ||
             !may_have) {
-            continue; /* It waits in another desk. */
+            continue; /* It stays in another desk. */
         }
         place->has_asked = true;
         if (assay_session_fetch(session, &row.record.id) != ASSAY_OK) {
@@ -247,6 +247,11 @@ void node_missing_part(struct node_link *link)
     link->missing = NULL;
 }
 
+void node_missing_doubt(struct node_missing *missing)
+{
+    missing->doubt_ms = UINT64_MAX;
+}
+
 void node_missing_fetch_named(struct node_missing *missing,
                               struct node_link *link,
                               const struct assay_record *record)
@@ -267,7 +272,7 @@ void node_missing_fetch_named(struct node_missing *missing,
      * What other records name is asked for after the next comparison. */
     if (!has_room && record->payload.kind == ASSAY_KIND_PUBLISH &&
         link->missing != NULL) {
-        missing->doubt_ms = UINT64_MAX;
+        node_missing_doubt(missing);
         begin_pass(missing, link->missing);
     }
 }

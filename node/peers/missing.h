@@ -37,6 +37,9 @@ bool node_missing_meet(struct node_link *link);
 void node_missing_synced(struct node_missing *missing, struct node_link *link);
 void node_missing_part(struct node_link *link);
 
+/* Has the next comparison followed by a whole pass over the missing bodies. */
+void node_missing_doubt(struct node_missing *missing);
+
 /* Asks the peer that brought a record for the records that it names. */
 void node_missing_fetch_named(struct node_missing *missing,
                               struct node_link *link,

@@ -144,7 +144,9 @@ static void note_new(struct node_records *records,
     records->news.has_schedules |=
         record->payload.kind == ASSAY_KIND_SCHEDULE ||
         record->payload.kind == ASSAY_KIND_RETRACT;
-    node_publishing_note(&records->publishing, record);
+    if (node_publishing_note(&records->publishing, record)) {
+        node_missing_doubt(&records->missing);
+    }
 }
 
 /* Tells neighbours of a record that came by a comparison or on request. */

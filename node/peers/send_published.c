@@ -88,26 +88,23 @@ bool node_publishing_is_released(struct store_view *view,
     return find_release(view, record, &publish);
 }
 
-void node_publishing_note(const struct node_publishing *publishing,
+bool node_publishing_note(const struct node_publishing *publishing,
                           const struct assay_record *record)
 {
     switch (record->payload.kind) {
     case ASSAY_KIND_DESK:
     case ASSAY_KIND_REVOKE:
     case ASSAY_KIND_ROTATE:
-        /* After a comparison, a desk's new node asks for the bodies it lacks.
-         * A last good record may be a draft, which gossip doesn't carry, and a
-         * peer that lacks it lets none of the key's work stand. */
-        node_links_compare(publishing->links, 0);
-        break;
     case ASSAY_KIND_RETRACT:
-        /* A cancellation is a draft too, and partners need it by the hour. */
-        if (assay_record_about(record, ASSAY_REL_CANCELS) != NULL) {
-            node_links_compare(publishing->links, 0);
-        }
-        break;
+        /* After a comparison, nodes ask for the bodies that they may have now:
+         * a desk's new node, and all when a takedown has ended. Gossip doesn't
+         * carry what stays in a desk. But peers need the envelope of a last
+         * good record, of a cancellation, and of an erasure that follows a
+         * takedown. */
+        node_links_compare(publishing->links, 0);
+        return true;
     default:
-        break;
+        return false;
     }
 }
 

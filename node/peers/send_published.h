@@ -13,8 +13,9 @@ struct node_publishing {
     struct node_links *links;
 };
 
-/* Notes a record or body that is new in the ledger. */
-void node_publishing_note(const struct node_publishing *publishing,
+/* Notes a record or body that is new in the ledger. True if peers may now give
+ * bodies that they have kept back. */
+bool node_publishing_note(const struct node_publishing *publishing,
                           const struct assay_record *record);
 
 /* If a record is a publish record, sends what it releases to the neighbours,

@@ -58,12 +58,14 @@ bool present_desk_may_read(struct store_view *unmasked,
                            const struct store_row *row)
 {
     const struct store_audience audience = {
-        .is_inside = is_by(unmasked, team, &row->record)};
+        .is_inside = is_by(unmasked, team, &row->record), .is_at_home = true};
     bool shows = false;
 
     return store_gate_shows(unmasked, &audience, &row->record, &shows) ==
                ASSAY_OK &&
-           shows;
+           shows &&
+           (audience.is_inside ||
+            !store_gate_is_removed(unmasked, &row->record.id));
 }
 
 bool present_desk_has_signed(const struct present_desk *desk,

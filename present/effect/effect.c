@@ -20,7 +20,8 @@ static enum assay_err hash_parts(const struct present_comparison *comparison,
                                  const struct store_lsn_set *parts,
                                  bool is_inside, struct assay_hasher *hasher)
 {
-    const struct store_audience audience = {.is_inside = is_inside};
+    const struct store_audience audience = {.is_inside = is_inside,
+                                            .is_at_home = true};
     struct store_view *view = comparison->before.view;
     struct store_row row;
     enum assay_err err = ASSAY_OK;

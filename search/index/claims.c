@@ -177,7 +177,7 @@ static bool is_sure(struct work *work, const struct store_row *row)
                assay_validity_of(validity, &row->record, &result)) &&
            result.state == ASSAY_STANDS &&
            search_index_found(work->index,
-                              store_gate_shows(work->view, STORE_ANYBODY,
+                              store_gate_shows(work->view, STORE_AT_HOME,
                                                &row->record, &is_public)) &&
            is_public && !has_retraction(work, row) &&
            !next_about(work, &row->record.id, ASSAY_KIND_VERDICT, &cursor,
@@ -379,7 +379,7 @@ static uint32_t speaker_key(struct work *work)
         }
     }
     (void)search_index_found(work->index,
-                             store_gate_shows(work->view, STORE_ANYBODY,
+                             store_gate_shows(work->view, STORE_AT_HOME,
                                               &work->row.record, &is_public));
     return is_public && speaker.len > 0 &&
                    !search_words_equal(speaker, assay_bytes_of("social media"))

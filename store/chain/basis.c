@@ -213,7 +213,7 @@ enum assay_err store_basis_find(struct store_view *view,
         basis_out->is_stale |= err == ASSAY_OK && whole.is_stale;
     }
     if (err == ASSAY_OK && whole.is_repeat) {
-        err = find_among(unmasked, whole, store_takedown_of_verdict);
+        err = find_among(unmasked, whole, store_takedown_covers);
         if (err == ASSAY_E_NOT_FOUND) {
             err = find_among(unmasked, whole, is_left_behind);
         }
@@ -241,7 +241,7 @@ enum assay_err store_basis_check(struct store_view *view,
     err = find_among(view, found, is_left_behind);
     found.is_stale |= err == ASSAY_OK;
     if (assay_allow_not_found(err) == ASSAY_OK) {
-        err = find_among(view, found, store_takedown_of_verdict);
+        err = find_among(view, found, store_takedown_covers);
     }
     if (err == ASSAY_OK) {
         *obstacle_out = STORE_BASIS_IS_TAKEN_DOWN;

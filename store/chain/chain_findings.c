@@ -190,7 +190,8 @@ static struct assay_voice voice_of(struct store_chain_walk *walk,
     if (!finding->is_accepted) {
         voice.part = ASSAY_PART_NONE;
     } else if (withheld.picks != NULL && item->publication.was_public &&
-               !finding->is_erased && store_filter_picks(withheld, item->row)) {
+               item->body != STORE_BODY_ERASED &&
+               store_filter_picks(withheld, item->row)) {
         voice.part = ASSAY_PART_WITHHELD;
     }
     return voice;
@@ -241,8 +242,8 @@ static bool is_awaited(struct store_view *view, const struct store_item *item)
 {
     return store_awaited_reaches(view, &item->id, ASSAY_PROVED_AMENDED) ==
                ASSAY_OK &&
-           store_takedown_of_verdict(view, &item->row->record,
-                                     &item->validity.authority->team) ==
+           store_takedown_covers(view, &item->row->record,
+                                 &item->validity.authority->team) ==
                ASSAY_E_NOT_FOUND;
 }
 

@@ -4,10 +4,14 @@
 #include "../lists.h"
 #include "../refs.h"
 #include "../teams/awaited.h"
+#include "../view_rules.h"
 #include "protocol/record/grant.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/retraction.h"
 #include "system/array.h"
+
+/* An answer to an objection to a verdict on a claim is three steps deep. */
+#define DEPTH_MAX 16
 
 static const struct store_list_query all = {.list = STORE_LIST_KIND,
                                             .kind = ASSAY_KIND_TAKEDOWN};
@@ -255,23 +259,15 @@ static enum assay_err find_earlier_by_team(struct store_view *view,
     return err;
 }
 
-enum assay_err store_takedown_of_verdict(struct store_view *view,
-                                         const struct assay_record *verdict,
-                                         const struct assay_id *team)
+static enum assay_err find_on_wordings(struct store_view *view,
+                                       const struct assay_id *claim,
+                                       const struct assay_id *team)
 {
-    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
     struct store_lineage wordings = {NULL, 0};
     struct store_takedown takedown;
     enum assay_err err =
-        store_takedown_by_team(view, &verdict->id, team, &takedown);
+        store_wordings_list(view, claim, STORE_EVER_PUBLIC, &wordings);
 
-    if (err == ASSAY_E_NOT_FOUND) {
-        err = find_earlier_by_team(view, verdict, team);
-    }
-    if (err != ASSAY_E_NOT_FOUND || claim == NULL) {
-        return err;
-    }
-    err = store_wordings_list(view, claim, STORE_EVER_PUBLIC, &wordings);
     err = err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
     for (size_t i = 0; err == ASSAY_E_NOT_FOUND && i < wordings.count; i++) {
         err = store_takedown_by_team(view, &wordings.entries[i].id, team,
@@ -279,6 +275,87 @@ enum assay_err store_takedown_of_verdict(struct store_view *view,
     }
     store_lineage_clear(&wordings);
     return err;
+}
+
+/* Looks at a record that is no claim, at its earlier versions, and at the
+ * claims to which it links. */
+static enum assay_err find_on_versions(struct store_view *view,
+                                       const struct assay_record *record,
+                                       const struct assay_id *team)
+{
+    struct store_takedown takedown;
+    enum assay_err err =
+        store_takedown_by_team(view, &record->id, team, &takedown);
+
+    if (err == ASSAY_E_NOT_FOUND && assay_edits_fit(record->payload.kind)) {
+        return find_earlier_by_team(view, record, team);
+    }
+    for (size_t i = 0;
+         err == ASSAY_E_NOT_FOUND && i < record->payload.about_count; i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        if (assay_relation_is_link(about->relation)) {
+            err = find_on_wordings(view, &about->id, team);
+        } else if (about->relation == ASSAY_REL_EDITED_FROM ||
+                   about->relation == ASSAY_REL_POST_OF) {
+            err = store_takedown_by_team(view, &about->id, team, &takedown);
+        }
+    }
+    return err;
+}
+
+enum assay_err store_takedown_covers(struct store_view *view,
+                                     const struct assay_record *record,
+                                     const struct assay_id *team)
+{
+    struct store_row row;
+
+    for (int depth = 0;
+         depth < DEPTH_MAX && store_takedown_fits(record->payload.kind);
+         depth++) {
+        const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+
+        if (record->payload.kind == ASSAY_KIND_CLAIM) {
+            return find_on_wordings(view, &record->id, team);
+        }
+        enum assay_err err = find_on_versions(view, record, team);
+
+        if (err != ASSAY_E_NOT_FOUND || on == NULL) {
+            return err;
+        }
+        const struct assay_id subject = *on;
+
+        err = store_view_by_id(view, &subject, &row);
+        if (err != ASSAY_OK) {
+            return err == ASSAY_E_NOT_FOUND
+                       ? find_on_wordings(view, &subject, team)
+                       : err;
+        }
+        record = &row.record;
+    }
+    return ASSAY_E_NOT_FOUND;
+}
+
+enum assay_err store_takedown_of_own(struct store_view *view,
+                                     const struct assay_record *record)
+{
+    const struct assay_authority *author = NULL;
+    const enum assay_err err =
+        store_view_authority(view, assay_record_log(record), &author);
+
+    if (err != ASSAY_OK || author == NULL) {
+        return err == ASSAY_OK || err == ASSAY_E_AUTH ? ASSAY_E_NOT_FOUND : err;
+    }
+    return store_takedown_covers(view, record, &author->team);
+}
+
+enum assay_err store_takedown_may_exist(struct store_view *view)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+    const enum assay_err err = store_list_next(view, &all, &lsn, &row);
+
+    return err == ASSAY_E_NOT_FOUND ? store_awaited_exist(view) : err;
 }
 
 bool store_takedown_fits(uint64_t kind)

@@ -67,12 +67,21 @@ enum assay_err store_takedown_list_edits(struct store_view *view,
                                          const struct assay_id *takedown,
                                          struct store_lineage *edits_out);
 
-/* ASSAY_OK if a team has taken down its verdict, a version of which that is an
- * edit, or a wording of its claim; else ASSAY_E_NOT_FOUND. */
+/* ASSAY_OK if a team's takedown covers a record (RECORDS 15.2), whichever room
+ * shows it; else ASSAY_E_NOT_FOUND. It reads no body. */
 ASSAY_MUST_CHECK
-enum assay_err store_takedown_of_verdict(struct store_view *view,
-                                         const struct assay_record *verdict,
-                                         const struct assay_id *team);
+enum assay_err store_takedown_covers(struct store_view *view,
+                                     const struct assay_record *record,
+                                     const struct assay_id *team);
+
+/* The same for the record's own team. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedown_of_own(struct store_view *view,
+                                     const struct assay_record *record);
+
+/* ASSAY_E_NOT_FOUND only if the ledger has no takedown and awaits nothing. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedown_may_exist(struct store_view *view);
 
 /* Whether a record of that kind can be taken down. */
 bool store_takedown_fits(uint64_t kind);

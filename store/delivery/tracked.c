@@ -35,7 +35,7 @@ static bool is_public(struct look *look, const struct assay_record *record)
 {
     bool is_shown = false;
 
-    return is_ok(look, store_gate_shows(look->view, STORE_ANYBODY, record,
+    return is_ok(look, store_gate_shows(look->view, STORE_AT_HOME, record,
                                         &is_shown)) &&
            is_shown;
 }

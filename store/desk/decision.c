@@ -242,7 +242,7 @@ static bool concerns(struct store_view *view, const struct assay_id *desk,
     bool goes_on = false;
     bool is_shown = false;
 
-    if (store_gate_shows(view, STORE_ANYBODY, &row->record, &goes_on) !=
+    if (store_gate_shows(view, STORE_AT_HOME, &row->record, &goes_on) !=
             ASSAY_OK ||
         store_counted_by_desk(view, desk, &counted) != ASSAY_OK) {
         return false;

@@ -56,7 +56,7 @@ static enum assay_err add_item(const struct listing *listing,
     bool shows = true;
     const enum assay_err err =
         is_own ? ASSAY_OK
-               : store_gate_shows(listing->view, STORE_ANYBODY, record, &shows);
+               : store_gate_shows(listing->view, STORE_AT_HOME, record, &shows);
 
     if (err != ASSAY_OK || !shows) {
         return err;

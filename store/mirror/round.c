@@ -66,7 +66,7 @@ static enum assay_err want_bodies(struct store_mirror *mirror,
          (err = store_list_next(view, &query, &lsn, &row)) == ASSAY_OK;) {
         bool is_public = false;
 
-        err = store_gate_shows(view, STORE_ANYBODY, &row.record, &is_public);
+        err = store_gate_shows(view, STORE_AT_HOME, &row.record, &is_public);
         if (is_public) {
             assay_cbor_write_uint(want, row.lsn);
             mirror->asked_lsn = row.lsn;

@@ -166,7 +166,7 @@ static enum assay_err write_entries(struct store_view *view,
 static enum assay_err write_row(struct store_view *view, struct store_row *row,
                                 struct assay_cbor_writer *piece)
 {
-    const enum assay_err err = store_gate_row(view, STORE_ANYBODY, row);
+    const enum assay_err err = store_gate_row(view, STORE_AT_HOME, row);
 
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;

@@ -173,8 +173,8 @@ static bool is_removed(struct store_visibility *visibility,
                visibility, store_awaited_reaches(visibility->view, &basis->id,
                                                  ASSAY_PROVED_REMOVED)) ||
            store_visibility_is_ok(
-               visibility, store_takedown_of_verdict(
-                               visibility->view, &basis->row->record, team)) ||
+               visibility, store_takedown_covers(visibility->view,
+                                                 &basis->row->record, team)) ||
            ((is_erased || store_visibility_has(visibility, STORE_CHOICE_HIDDEN,
                                                &basis->id)) &&
             store_visibility_is_room_of(visibility, team));

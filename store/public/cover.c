@@ -20,6 +20,7 @@
 #include "../lists.h"
 #include "../order_terms.h"
 #include "../teams/awaited.h"
+#include "../view_memo.h"
 #include "borrowed_words.h"
 #include "late.h"
 #include "originals.h"
@@ -465,7 +466,8 @@ struct store_cover store_cover_of(struct store_view *view,
                                   const struct assay_id *team,
                                   const struct assay_id *id)
 {
-    struct store_visibility visibility = store_cover_visibility(view, team);
+    struct store_visibility visibility =
+        store_cover_visibility(store_view_lowest(view), team);
     struct store_cover cover;
 
     (void)store_cover_find_id(&visibility, id, &cover);

@@ -2,6 +2,7 @@
 #include "export_view.h"
 
 #include "../damaged.h"
+#include "../view_memo.h"
 #include "cover.h"
 
 static bool is_uncovered(struct store_visibility *room,
@@ -32,7 +33,7 @@ enum assay_err store_export_view_begin(struct store_export_view *masked,
                                        const struct assay_id *team)
 {
     *masked = (struct store_export_view){
-        .view = base, .room = store_cover_visibility(base, team)};
+        .room = store_cover_visibility(store_view_lowest(base), team)};
     masked->may_be_covered = store_cover_is_possible(&masked->room);
     if (masked->room.err != ASSAY_OK) {
         return masked->room.err;
@@ -50,9 +51,7 @@ enum assay_err store_export_view_begin(struct store_export_view *masked,
 enum assay_err store_export_view_end(struct store_export_view *masked,
                                      enum assay_err err)
 {
-    if (masked->view != masked->room.view) {
-        store_view_end(masked->view);
-    }
+    store_view_end(masked->view);
     store_visibility_clear(&masked->room);
     return masked->room.err != ASSAY_OK ? masked->room.err : err;
 }

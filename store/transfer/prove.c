@@ -487,7 +487,7 @@ static enum assay_err write_records(struct maker *maker)
     for (size_t at = 0; err == ASSAY_OK && at < maker->records.count; at++) {
         err = store_view_by_lsn(maker->view, maker->records.list[at], &row);
         if (err == ASSAY_OK) {
-            err = store_gate_row(maker->view, STORE_ANYBODY, &row);
+            err = store_gate_row(maker->view, STORE_AT_HOME, &row);
         }
         if (maker->is_wordless) {
             row.record.body = ASSAY_BYTES_NONE;

@@ -67,7 +67,8 @@ enum assay_err store_prove(struct store_view *view,
     struct store_teams teams = {NULL, 0};
     enum assay_err err = store_followed_teams(
         view->ledger, view, &(struct store_teams){0}, 0, &teams);
-    struct store_visibility room = store_cover_visibility(view, NULL);
+    struct store_visibility room =
+        store_cover_visibility(store_view_lowest(view), NULL);
     struct assay_id desk;
     const struct store_prove_options options = {
         .desk = find_desk(view, &desk) ? &desk : NULL,

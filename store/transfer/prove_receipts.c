@@ -92,7 +92,7 @@ enum assay_err store_prove_gather_receipts(struct store_witness_search *search,
     for (size_t at = 0; err == ASSAY_OK && at < records->count; at++) {
         err = store_view_by_lsn(search->view, records->list[at], &row);
         if (err == ASSAY_OK) {
-            err = store_gate_row(search->view, STORE_ANYBODY, &row);
+            err = store_gate_row(search->view, STORE_AT_HOME, &row);
         }
         if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_DESK) {
             err = gather_retractions(search->view, &row.record.id, records);

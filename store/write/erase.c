@@ -32,7 +32,7 @@ enum assay_err store_view_erasure(struct store_view *view, uint64_t lsn,
     if (err == ASSAY_OK) {
         err = store_erase_note_read(value, erasure_out);
     }
-    if (err == ASSAY_OK && view->mask.picks != NULL) {
+    if (err == ASSAY_OK && view->mask.picks != NULL && !view->stands_for_base) {
         erasure_out->reason = ASSAY_BYTES_NONE;
     }
     return err;

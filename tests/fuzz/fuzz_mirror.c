@@ -42,7 +42,7 @@ static void check_rows(struct store_ledger *ledger,
         ASSAY_CHECK(row.received_s == received_s);
         ASSAY_CHECK(assay_bytes_equal(row.record.envelope, envelope));
         if (body.len > 0) {
-            ASSAY_CHECK(store_gate_shows(view, STORE_ANYBODY, &row.record,
+            ASSAY_CHECK(store_gate_shows(view, STORE_AT_HOME, &row.record,
                                          &is_public) == ASSAY_OK);
             ASSAY_CHECK(is_public && assay_bytes_equal(row.record.body, body));
         }

@@ -8,7 +8,7 @@ import statistics
 import threading
 import time
 
-from driver import RELEASED, TIMEOUT_S, TODAY, check, main, new_ledger, same
+from driver import RELEASED, TIMEOUT_S, TODAY, check, main, new_ledger, same, until
 
 # Timed in each direction.
 RECORDS = 20
@@ -63,14 +63,14 @@ class Line:
         teams = [self.ledgers[end].new_team("Desk") for end in (0, -1)]
         for ledger in self.ledgers:
             ledger.trust(*teams)
-        self._start_nodes(start)
+        self.start_nodes(start)
         self.followers = [Follower(self.ledgers[end]) for end in (0, -1)]
         # They were there before the nodes met, so a comparison brings them.
         for follower in self.followers:
             for team in teams:
                 follower.time_of(team)
 
-    def _start_nodes(self, start):
+    def start_nodes(self, start):
         """The first time for its name alone, since each must allow the next."""
         names = []
         for ledger in self.ledgers:
@@ -133,6 +133,29 @@ def todays_node_dials_a_released_one(folder, start):
     check_pair(folder, start, [RELEASED, TODAY])
 
 
+def a_takedown_and_its_undoing_pass(folder, start):
+    """A released node asks for the words that today's withholds, and sends all."""
+    pair = Line(folder, start, [TODAY, RELEASED])
+    todays, released = pair.ledgers
+    for node in pair.nodes:
+        node.end()
+    claims = [ledger.add_claim("Kim Osk did it.") for ledger in pair.ledgers]
+    for ledger, claim in zip(pair.ledgers, claims):
+        ledger.add_verdict(claim, "false", "No.")
+        ledger.run("takedown", claim)
+    pair.start_nodes(start)
+    for ledger, claim in zip(pair.ledgers, claims[::-1]):
+        until(lambda: ledger.has_record(claim) and ledger.json("peers")["peers"][0]["is_synced"],
+              "in step")
+    same([released.state(claims[0])["body"], todays.state(claims[1])["body"]], ["missing", "held"])
+    for ledger, claim in zip(pair.ledgers, claims):
+        ledger.run("check")
+        ledger.run("takedown", claim, "--undo")
+    until(lambda: released.json("chain", claims[0])["standing"]["standing"] == "single", "the words")
+    until(lambda: not todays.json("room", "list")["taken_down"], "the undoing")
+    pair.end()
+
+
 def a_mixed_line_is_as_fast(folder, start):
     released = Line(folder, start, [RELEASED, RELEASED, RELEASED, RELEASED])
     mixed = Line(folder, start, [RELEASED, TODAY, RELEASED, TODAY])
@@ -155,5 +178,6 @@ if __name__ == "__main__":
     main([
         a_released_node_dials_todays,
         todays_node_dials_a_released_one,
+        a_takedown_and_its_undoing_pass,
         a_mixed_line_is_as_fast,
     ])

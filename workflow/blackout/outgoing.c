@@ -36,7 +36,7 @@ static void offer(struct visiting *visiting, const struct store_row *row)
     outgoing->row = *row;
     if (!visiting->has_stopped && is_for_readers(row->record.payload.kind) &&
         (visiting->is_planned ||
-         (store_gate_shows(outgoing->view, STORE_ANYBODY, &row->record,
+         (store_gate_shows(outgoing->view, STORE_AT_HOME, &row->record,
                            &is_public) == ASSAY_OK &&
           is_public)) &&
         blackout_body_read(&row->record, &outgoing->body)) {

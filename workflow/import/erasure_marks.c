@@ -128,7 +128,7 @@ static bool find_publisher(struct keys *keys, struct store_row *row,
 {
     struct store_log log;
 
-    if (!is_ok(keys, store_gate_row(keys->view, STORE_ANYBODY, row)) ||
+    if (!is_ok(keys, store_gate_row(keys->view, STORE_AT_HOME, row)) ||
         row->record.body.data == NULL ||
         !is_ok(keys, store_log_find(keys->view, assay_record_log(&row->record),
                                     &log))) {

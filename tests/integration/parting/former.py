@@ -25,6 +25,22 @@ def lend(harbor, inland, reasons="We looked it up."):
     return claim, verdict
 
 
+def outlets_with(room, claim, verdict, words):
+    """The commands that print or export the words."""
+    commands = [("list", "claims"), ("show", claim), ("show", verdict), ("log",), ("chain", claim),
+                ("chain", claim, "--full"), ("search", "bell"), ("similar", "stole bell"), ("inbox",)]
+    commands += [("--json", *each) for each in commands]
+    commands += [("export", "--csv", "--team", room.team), ("export", "--claimreview", verdict)]
+    found = [each for each in commands if words in room.ledger.attempt(*each).stdout]
+    file = room.ledger.folder / "outlet"
+    for each in [("export", "--all"), ("export", "--all", "--unpublished"), ("export", claim),
+                 ("prove", claim)]:
+        file.unlink(missing_ok=True)
+        room.ledger.attempt(*each, "-o", file)
+        found += [each] if file.exists() and words.encode() in file.read_bytes() else []
+    return found
+
+
 def every_way_of_taking_back_arrives_and_nothing_else(folder, start):
     harbor, inland = scene(folder, start)
     coast = Newsroom(folder, start, "coast", "ask-former-partners = no")
@@ -47,6 +63,45 @@ def every_way_of_taking_back_arrives_and_nothing_else(folder, start):
     check(not inland.ledger.has_record(new) and not harbor.ledger.has_record(ours),
           "Records have passed.")
     inland.run("check")
+    for way in ("erase", "black out"):
+        claim, verdict, words = checks[way]
+        same((way, outlets_with(inland, claim, verdict, words)), (way, []))
+    claim, verdict, words = checks["correct"]
+    check(len(outlets_with(inland, claim, verdict, words)) >= 6, "The outlets are not read.")
+    late = Newsroom(folder, start, "late")
+    late.partner(inland)
+    until(lambda: files_with(late.ledger, words), "the corrected check")
+    for way in ("erase", "black out", "take down"):
+        until(lambda: late.ledger.has_record(checks[way][0]), way)
+        same((way, files_with(late.ledger, checks[way][2])), (way, []))
+
+
+def untouched_checks_leave_the_lists_of_work(folder, start):
+    harbor, inland = scene(folder, start)
+    rated, verdict = harbor.check("The mill has burnt.")
+    untouched, begun = (harbor.ledger.add_claim(f"The {it} is closed.") for it in ("pier", "road"))
+    lent, their_verdict = lend(harbor, inland)
+    inland.run("source", "add", begun, "--stance=context", "--url=https://b.example/")
+    ours = inland.ledger.add_claim("The tide is high.")
+
+    def listed(*words):
+        text = inland.ledger.attempt(*words).stdout
+        return {each for each in (rated, untouched, begun, lent, ours) if each[:14] in text}
+
+    check(untouched in listed("search", "--standing=none"), "A partner's claim is not listed.")
+    inland.part_from(harbor)
+    same(listed("search", "--standing=none"), {begun, ours})
+    for words in ["list", "claims"], ["list", "claims", "--sort=spread"], ["search"]:
+        same((words, listed(*words)), (words, {begun, lent, ours}))
+    verdicts = inland.ledger.ids("verdicts")
+    check(their_verdict in verdicts and verdict not in verdicts, verdicts)
+    check(not listed("inbox", "--since=1d") & {rated, untouched}, "The inbox has them.")
+    page = inland.node.get("/open/")[1].decode()
+    same([it for it in ("mill", "pier", "tide") if f"The {it} " in page], ["tide"])
+    same(listed("search", "pier"), {untouched})
+    same(listed("list", "claims", "--team", harbor.team), {rated, untouched, begun, lent})
+    inland.ledger.trust(harbor.team)
+    check(untouched in listed("list", "claims"), "A trusted team's claim is not listed.")
 
 
 def a_node_asks_by_itself_and_at_its_start(folder, start):
@@ -430,7 +485,7 @@ def a_thiefs_changes_end_with_the_revocation(folder, start):
     checks = lend_one_for_each_way(harbor, inland)
     until(lambda: all(coast.is_rated(each[0]) for each in checks.values()), "the checks")
     inland.part_from(harbor)
-    ways = ("correct", "withdraw", "take down")
+    ways = ("correct", "withdraw", "take down", "erase")
     for way in ways:
         harbor.ledger.by("eve", *WAYS[way][0](*checks[way][:2]))
     inland.sync()
@@ -440,6 +495,7 @@ def a_thiefs_changes_end_with_the_revocation(folder, start):
     for room in (inland, coast):
         for way in ways:
             until(lambda: room.is_rated(checks[way][0]), f"the revocation: {way}")
+    check(checks["erase"][2] in inland.run("list", "claims"), "A thief has erased the words.")
 
 
 def a_page_says_when_no_path_is_left(folder, start):
@@ -519,4 +575,4 @@ main([every_way_of_taking_back_arrives_and_nothing_else, a_node_asks_by_itself_a
       a_restored_ledger_asks_about_everything_again, a_desks_file_has_the_proofs,
       a_repaired_ledger_goes_on_asking, one_setting_turns_it_off, a_desk_without_checks_is_not_asked,
       the_author_sees_a_former_partner_as_unknown, partners_again_get_the_correction_itself,
-      the_proof_of_changes_has_no_words_and_no_draft])
+      the_proof_of_changes_has_no_words_and_no_draft, untouched_checks_leave_the_lists_of_work])
