@@ -163,9 +163,9 @@ static void begin_sync(struct node *node, uint64_t client,
     }
     err = node_peers_sync(node->peers, client, text.len > 0 ? &address : NULL);
     if (err != ASSAY_OK) {
-        settle(
-            node, client, err, "",
-            "no peer is connected. To add one: assay peer add NODE@HOST:PORT");
+        settle(node, client, err, "",
+               "no peer is connected. To work with another desk: assay partner "
+               "add LINK");
     }
 }
 

@@ -2,7 +2,7 @@
 #include "../write/statement.h"
 
 static const struct cli_option options[] = {
-    {"note", "TEXT", "a note for readers", false, false},
+    {"note", "TEXT", "your answer, or another note for readers", false, false},
     {NULL, NULL, NULL, false, false}};
 
 static void plan(struct cli_statement *statement, struct store_act *act,
@@ -25,12 +25,17 @@ const struct cli_command cli_cmd_carry = {
     .name = "carry",
     .sub = NULL,
     .team = CLI_TEAM_HEEDED,
-    .summary = "Share another team's record with your followers.",
+    .summary = "Answer an objection, or pass another desk's record on.",
     .arguments = "RECORD",
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "Nodes that follow your team will then keep the record, too, "
-               "even if they do not follow the team that wrote it.",
-    .example = "assay carry record1qqqqqqqq",
+    .details =
+        "To answer an objection, give its id from \"assay inbox\", and your "
+        "answer in --note. Your readers then see both under your check, and "
+        "the desk that objected finds the answer in its inbox. If the "
+        "objection is right, correct the check with \"assay edit\".\n\nWith "
+        "any other record, the nodes that follow your desk keep that record "
+        "too, even if they don't follow its author.",
+    .example = "assay carry record1qqqqqqqq --note \"The study was repeated.\"",
     .run = run};

@@ -85,8 +85,10 @@ const struct cli_command cli_cmd_challenge = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "Anyone with a team can object. The objection is shown next to "
-               "the record.",
+    .details =
+        "Anyone with a team can object. The objection is shown next to "
+        "the record.\n\nAn objection to a check of yours appears in \"assay "
+        "inbox\". To answer it in public: assay carry RECORD --note TEXT",
     .example = "assay challenge verdict1qqqqqqqq --reason \"The study is of "
                "2023.\" --cite source1qqqqqqqq",
     .run = run};

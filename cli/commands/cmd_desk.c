@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../client.h"
+#include "../partners/host_link.h"
+#include "../partners/link.h"
 #include "../partners/own_node.h"
 #include "../render/paging.h"
 #include "../render/state.h"
 #include "../report.h"
 #include "../subfolder.h"
 #include "../terminal/lines.h"
+#include "../write/confirm.h"
 #include "../write/retractions.h"
 #include "../write/statement.h"
 #include "formats/text/display.h"
+#include "formats/url/split.h"
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
 #include "store/acts/admit.h"
@@ -73,9 +78,12 @@ static enum cli_exit run_add(struct cli_context *context,
 {
     static const struct cli_statement_form form = {.read = read_node,
                                                    .plan = plan};
+    const char *text = cli_args_positional(args, 0);
     struct assay_key key;
 
-    return cli_statement_make(context, args, &form, &key);
+    return text != NULL && fmt_url_begins(assay_bytes_of(text), 0)
+               ? cli_host_link_use(context, args)
+               : cli_statement_make(context, args, &form, &key);
 }
 
 /* Finds the records that put a node into the desk. */
@@ -283,20 +291,25 @@ static enum cli_exit run_code(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {{0}};
+static const struct cli_option add_options[] = {
+    CLI_LINK_OPTION, CLI_YES_OPTION, CLI_CLIENT_OPTION, {0}};
 
 const struct cli_command cli_cmd_desk_add = {
     .name = "desk",
     .sub = "add",
     .team = CLI_TEAM_HEEDED,
-    .summary = "Give a node access to your team's drafts.",
-    .arguments = "[NODE]",
+    .summary = "Add a server or another machine to your desk.",
+    .arguments = "[LINK|NODE]",
     .positional_max = 1,
-    .options = options,
+    .options = add_options,
     .details =
-        "Without NODE, the command adds this ledger. Each member runs "
-        "it once, and somebody adds the team's server by its node1... "
-        "id. Drafts and members' names travel only between desk nodes, "
-        "so these have to connect to each other directly.\n\nA node stops "
+        "LINK comes from \"assay host invite\" on a server, and needs the "
+        "desk's root key. The server then hosts your desk: it gets the drafts, "
+        "publishes what is scheduled, and serves the room. This ledger syncs "
+        "with it. After a failure, run the command again with the same link. A "
+        "colleague's computer joins with \"assay team invite\".\n\nA node1... "
+        "id only lets that node have drafts, and connects nothing. Without an "
+        "argument, the command adds this ledger.\n\nA node stops "
         "being a desk node when the member who added it is revoked, unless the "
         "revocation keeps it. A server that is added again keeps its address.",
     .example = "assay desk add",

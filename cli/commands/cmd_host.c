@@ -254,12 +254,15 @@ static const struct cli_option invite_options[] = {CLI_INVITE_OPTION, {0}};
 const struct cli_command cli_cmd_host_invite = {
     .name = "host",
     .sub = "invite",
-    .summary = "Print a link that creates a desk on this server.",
+    .summary = "Print a link that puts a desk on this server.",
     .arguments = "",
     .options = invite_options,
-    .details = "The first desk gets the room at the server's address. Each "
-               "later one gets a room of its own below it. No desk counts "
-               "another just because they share a server.",
+    .details =
+        "In a browser, the link creates a desk, or restores one from its file. "
+        "On a laptop that has a desk, \"assay desk add LINK\" brings that desk "
+        "here.\n\nThe first desk gets the room at the server's address. Each "
+        "later one gets a room of its own below it. No desk counts "
+        "another just because they share a server.",
     .example = "assay host invite --desks 3",
     .run = run_invite,
 };

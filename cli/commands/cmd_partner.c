@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay partner: the desks whose verdicts one desk counts, by their links. */
+#include "../partners/desk_server.h"
 #include "../partners/entries.h"
 #include "../partners/former.h"
 #include "../partners/link.h"
@@ -28,7 +29,7 @@ static enum cli_exit find_desk(struct cli_context *context,
 static enum cli_exit run_show(struct cli_context *context,
                               const struct cli_args *args)
 {
-    struct cli_link link = {.context = NULL};
+    struct cli_link link = {.link.takes_unsigned = true};
     enum cli_exit code = cli_context_open(context, STORE_READ);
 
     if (code == CLI_DONE) {
@@ -100,7 +101,11 @@ static enum cli_exit add(struct cli_link *link, const struct assay_id *desk)
 static enum cli_exit run_add(struct cli_context *context,
                              const struct cli_args *args)
 {
-    struct cli_link link = {.context = NULL};
+    /* With --once, the expected id is only that of the last look at the link.
+     */
+    struct cli_link link = {.link.takes_unsigned =
+                                !cli_args_has(args, "expect") ||
+                                cli_args_has(args, "once")};
     struct assay_id desk;
     enum cli_exit code = find_desk(context, &desk);
 
@@ -165,14 +170,22 @@ typedef enum cli_exit (*find_fn)(struct cli_context *context,
                                  struct store_view *view, const char *text,
                                  struct store_partner *entry);
 
-/* Fills in the desk, the sort and the team. */
+/* Fills in the desk, the sort and the team, and logs in at the desk's server.
+ */
 static enum cli_exit find_entry(struct cli_context *context,
                                 const struct cli_args *args, find_fn find,
-                                struct store_partner *entry)
+                                struct store_partner *entry,
+                                struct cli_desk_server *server)
 {
     struct store_view *view = NULL;
     enum cli_exit code = find_desk(context, &entry->desk);
 
+    if (code == CLI_DONE) {
+        code = cli_desk_server_enter(context, &entry->desk, server);
+    }
+    if (code == CLI_DONE && server->is_there) {
+        code = cli_desk_server_fetch(context, &entry->desk, server);
+    }
     if (code == CLI_DONE) {
         code = cli_context_view(context, STORE_NOW, &view);
     }
@@ -188,11 +201,19 @@ static enum cli_exit run_accept(struct cli_context *context,
 {
     struct store_partner entry = {.time_s = 0};
     struct store_batch *batch = NULL;
-    enum cli_exit code = find_entry(context, args, find_request, &entry);
+    struct cli_desk_server server = {};
+    enum cli_exit code =
+        find_entry(context, args, find_request, &entry, &server);
 
     if (code == CLI_DONE) {
         entry.sort = STORE_PARTNER;
         code = cli_separation_retract(context, &entry, true);
+    }
+    if (code == CLI_DONE) {
+        code = cli_desk_server_sync(context, args, &server);
+    }
+    if (code == CLI_DONE) {
+        code = cli_desk_server_answer(&server, &entry.team, true);
     }
     if (code == CLI_DONE) {
         code = cli_context_batch(context, &batch);
@@ -230,8 +251,9 @@ static enum cli_exit run_remove(struct cli_context *context,
                                 const struct cli_args *args)
 {
     struct store_partner entry = {.time_s = 0};
+    struct cli_desk_server server = {};
     enum cli_exit code =
-        find_entry(context, args, find_partner_or_request, &entry);
+        find_entry(context, args, find_partner_or_request, &entry, &server);
 
     if (code == CLI_DONE && cli_confirm_asks(args)) {
         cli_note(
@@ -242,8 +264,14 @@ static enum cli_exit run_remove(struct cli_context *context,
             cli_args_positional(args, 0));
         code = cli_confirm_ask();
     }
+    if (code == CLI_DONE && entry.sort != STORE_PARTNER) {
+        code = cli_desk_server_answer(&server, &entry.team, false);
+    }
     if (code == CLI_DONE) {
         code = end_entry(context, &entry);
+    }
+    if (code == CLI_DONE) {
+        code = cli_desk_server_sync(context, args, &server);
     }
     if (code == CLI_DONE) {
         cli_note(
@@ -295,8 +323,9 @@ const struct cli_command cli_cmd_partner_add = {
                "shows who it is, and sends your request. Your desk counts the "
                "other's verdicts from then on; other desks in this ledger "
                "don't. When the other side has accepted, the nodes connect by "
-               "themselves.\n\nIf this ledger's node is not a desk node yet, "
-               "the command adds it, as assay desk add does.",
+               "themselves.\n\nIf your desk is on a server, the command logs "
+               "in there with an editor's key, and the server asks. Otherwise "
+               "it makes this ledger a desk node.",
     .example = "assay partner add https://inland.example/",
     .run = run_add,
 };

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay partner list: each desk's partners, alliances and requests. */
+#include "../partners/desk_server.h"
 #include "../render/json.h"
 #include "../report.h"
 #include "../team_option.h"
@@ -267,6 +268,29 @@ static enum assay_err add_desk(struct fmt_doc *doc, json_t *list,
     return err;
 }
 
+/* A server that can't be asked leaves this ledger's own entries in the list. */
+static void ask_server(struct cli_context *context, json_t *desk)
+{
+    struct cli_desk_server server = {};
+    struct assay_id team;
+    json_t *network = NULL;
+    enum cli_exit code = fmt_doc_id(desk, "id", ASSAY_ID_TEAM, team.hash)
+                             ? cli_desk_server_enter(context, &team, &server)
+                             : CLI_DONE;
+
+    if (code == CLI_DONE && server.is_there) {
+        code =
+            cli_desk_server_call(&server, "network", json_object(), &network);
+    }
+    if (code == CLI_DONE) {
+        (void)json_object_update_existing(desk, network);
+    } else {
+        cli_note("The list may lack partners and requests that only the desk's "
+                 "server has.");
+    }
+    json_decref(network);
+}
+
 static enum cli_exit print(const struct cli_context *context,
                            struct fmt_doc *doc, json_t *desks)
 {
@@ -320,6 +344,9 @@ static enum cli_exit run(struct cli_context *context,
         code = cli_context_err(context, add_desk(&doc, desks, &question));
     }
     store_view_end(question.view);
+    for (size_t i = 0; code == CLI_DONE && i < json_array_size(desks); i++) {
+        ask_server(context, json_array_get(desks, i));
+    }
     if (code == CLI_DONE) {
         code = print(context, &doc, desks);
     }

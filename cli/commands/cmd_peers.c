@@ -152,7 +152,6 @@ static void print_peer(const struct assay_control_peer *peer)
 {
     const bool is_away = peer->state == ASSAY_CONTROL_PEER_AWAY;
     char node[ASSAY_ID_TEXT_MAX] = "an unknown node";
-    char team[ASSAY_ID_TEXT_MAX];
     char version[VERSION_SIZE];
     char in[FMT_NUMBER_MAX];
     char out[FMT_NUMBER_MAX];
@@ -177,13 +176,12 @@ static void print_peer(const struct assay_control_peer *peer)
     }
     if (peer->shares_no_team) {
         (void)printf("  no team in common, so no records pass. See: assay "
-                     "trust add --help\n");
+                     "help partner add\n");
     }
     if (peer->has_unfollowed) {
-        assay_id_format(ASSAY_ID_TEAM, peer->unfollowed.hash, team);
-        (void)printf("  takes none of your checks. Become partners, or run "
-                     "this on its machine:\n    assay trust add %s\n",
-                     team);
+        (void)printf("  takes none of your checks. For another desk's node: "
+                     "assay partner add LINK\n  For your own server, with its "
+                     "link from \"host invite\": assay desk add LINK\n");
     }
 }
 

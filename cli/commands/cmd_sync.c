@@ -60,7 +60,8 @@ static void note_unfollowed(const struct outcome *outcome,
         cli_put(&term, CLI_WARN, " has no team in common with you");
         cli_put(&term, CLI_PLAIN, ".");
         end_note(&term);
-        cli_note("To follow one of its teams: assay trust add TEAM");
+        cli_note("To work with its desk, give that desk's link: assay partner "
+                 "add LINK");
     }
     if (!progress->has_unfollowed) {
         return;
@@ -70,12 +71,15 @@ static void note_unfollowed(const struct outcome *outcome,
     cli_put(&term, CLI_WARN, " takes none of your checks");
     cli_put(&term, CLI_PLAIN, ".");
     end_note(&term);
-    cli_note("%s\n  assay trust add %s",
-             progress->is_synced
-                 ? "To ask its desk to be partners: assay partner add URL\nOr "
-                   "ask its operator to run:"
-                 : "Run this on that node's machine, and then sync again:",
-             team);
+    if (progress->is_synced) {
+        cli_note("If it is another desk's, give that desk's link: assay "
+                 "partner add LINK\nIf it is to be your server, run \"assay "
+                 "host invite\" there, and here: assay desk add LINK");
+    } else {
+        cli_note("Run this on that node's machine, and then sync again:\n  "
+                 "assay trust add %s",
+                 team);
+    }
 }
 
 static bool was_reached(const struct outcome *outcome,

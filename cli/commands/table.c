@@ -12,6 +12,7 @@
 #define ROOM "Show checks to readers"
 #define HOST "Host desks on a server"
 #define UPKEEP "Look after a ledger and its node"
+#define BY_HAND "Trust and connect by hand"
 #define HELP "Get help"
 
 /* In the order of the help: name and group. Each is defined in
@@ -41,7 +42,6 @@
     X(team_profile, TEAM) \
     X(team_revoke, TEAM) \
     X(team_rotate, TEAM) \
-    X(team_vouch, TEAM) \
     X(name_set, TEAM) \
     X(name_remove, TEAM) \
     X(inbox, FIND) \
@@ -81,9 +81,6 @@
     X(partner_remove, OTHERS) \
     X(alliance_join, OTHERS) \
     X(alliance_leave, OTHERS) \
-    X(trust_add, OTHERS) \
-    X(trust_list, OTHERS) \
-    X(trust_remove, OTHERS) \
     X(sync, OTHERS) \
     X(matches, OTHERS) \
     X(link, OTHERS) \
@@ -107,8 +104,6 @@
     X(host_remove, HOST) \
     X(status, UPKEEP) \
     X(peers, UPKEEP) \
-    X(peer_add, UPKEEP) \
-    X(peer_remove, UPKEEP) \
     X(follow, UPKEEP) \
     X(model_use, UPKEEP) \
     X(model_status, UPKEEP) \
@@ -123,6 +118,12 @@
     X(erasures_list, UPKEEP) \
     X(erasures_export, UPKEEP) \
     X(erasures_import, UPKEEP) \
+    X(trust_add, BY_HAND) \
+    X(trust_list, BY_HAND) \
+    X(trust_remove, BY_HAND) \
+    X(team_vouch, BY_HAND) \
+    X(peer_add, BY_HAND) \
+    X(peer_remove, BY_HAND) \
     X(help, HELP) \
     X(completion, HELP)
 /* clang-format on */

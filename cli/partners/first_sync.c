@@ -25,34 +25,6 @@ static enum cli_exit trust(struct cli_context *context,
     return cli_context_batch_end(context, batch, code);
 }
 
-/* Leaves the ledger closed. */
-static enum cli_exit sync_with(struct cli_context *context,
-                               const struct cli_args *args,
-                               const struct store_desk_peer *peer)
-{
-    struct cli_sync sync = {};
-
-    cli_sync_add(&sync, &peer->node, peer->place);
-    return cli_sync_finish(context, args, &sync);
-}
-
-static enum cli_exit find_grant(struct cli_context *context,
-                                const struct store_desk_peer *peer,
-                                bool *has_grant_out)
-{
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_open(context, STORE_WRITE);
-
-    if (code == CLI_DONE) {
-        code = cli_context_view(context, STORE_NOW, &view);
-    }
-    *has_grant_out =
-        code == CLI_DONE &&
-        store_team_newest_grant(view, &peer->team, &peer->member) != NULL;
-    store_view_end(view);
-    return code;
-}
-
 static enum cli_exit fetch_grant(struct cli_context *context,
                                  const struct cli_args *args,
                                  const struct store_desk_peer *peer)
@@ -61,9 +33,15 @@ static enum cli_exit fetch_grant(struct cli_context *context,
     enum cli_exit code = CLI_DONE;
 
     for (int i = 1; code == CLI_DONE && !has_grant && i <= TRIES; i++) {
+        struct store_view *view = NULL;
+
         (void)poll(NULL, 0, i * PAUSE_MS);
-        (void)sync_with(context, args, peer);
-        code = find_grant(context, peer, &has_grant);
+        (void)cli_first_sync_with(context, args, &peer->node, peer->place);
+        code = cli_context_view(context, STORE_NOW, &view);
+        has_grant =
+            code == CLI_DONE &&
+            store_team_newest_grant(view, &peer->team, &peer->member) != NULL;
+        store_view_end(view);
     }
     if (code == CLI_DONE && !has_grant) {
         cli_report("you are admitted, but the desk's records have not arrived. "
@@ -79,17 +57,28 @@ static enum cli_exit choose_grant(struct cli_context *context,
                                   struct cli_signer *signer)
 {
     struct cli_signer chosen = {.secret = NULL};
-    char id[ASSAY_ID_TEXT_MAX];
-
-    assay_id_format(ASSAY_ID_TEAM, team->hash, id);
     const enum cli_exit code =
-        cli_signer_choose_for(context, id, signer->key.name, &chosen);
+        cli_own_node_signer(context, team, signer->key.name, &chosen);
 
     if (code == CLI_DONE) {
         chosen.secret = signer->secret;
         *signer = chosen;
     }
     return code;
+}
+
+enum cli_exit cli_first_sync_with(struct cli_context *context,
+                                  const struct cli_args *args,
+                                  const struct assay_key *node,
+                                  const char *place)
+{
+    struct cli_sync sync = {};
+
+    cli_sync_add(&sync, node, place);
+    const enum cli_exit code = cli_sync_finish(context, args, &sync);
+    const enum cli_exit opened = cli_context_open(context, STORE_WRITE);
+
+    return opened == CLI_DONE ? code : opened;
 }
 
 enum cli_exit cli_first_sync(struct cli_context *context,
@@ -110,7 +99,7 @@ enum cli_exit cli_first_sync(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         /* Any later sync does the same. */
-        (void)sync_with(context, args, peer);
+        (void)cli_first_sync_with(context, args, &peer->node, peer->place);
         code = cli_context_open(context, STORE_WRITE);
     }
     return code;

@@ -48,14 +48,15 @@ enum cli_exit cli_invite_print(struct cli_context *context, uint64_t count)
     }
     code = cli_context_batch_end(context, batch, code);
     for (uint64_t i = 0; code == CLI_DONE && i < count; i++) {
-        (void)printf("%sdesk/#code=%s\n", url, codes[i]);
+        (void)printf("%s" CLI_INVITE_PATH "%s\n", url, codes[i]);
     }
     if (code != CLI_DONE) {
         return code;
     }
     (void)fflush(stdout);
-    cli_note(
-        "%s creates one desk, within a week. Send it to the desk's editor.",
-        count == 1 ? "This link" : "Each link");
+    cli_note("%s creates one desk, within a week. Send it to the desk's "
+             "editor, who opens it in a browser. To bring a desk from a "
+             "laptop, they run: assay desk add LINK",
+             count == 1 ? "This link" : "Each link");
     return cli_report_output();
 }

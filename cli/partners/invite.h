@@ -9,6 +9,9 @@
 
 #define CLI_INVITE_MAX 100
 
+/* Between the address of a room and the code. */
+#define CLI_INVITE_PATH "desk/#code="
+
 /* clang-format off */
 #define CLI_INVITE_OPTION \
     {"desks", "N", "how many links to print (default: 1)", false, false}

@@ -12,33 +12,6 @@
 #define TIMEOUT_S 20
 #define BASE64 sodium_base64_VARIANT_ORIGINAL
 
-/* Cuts a link into the room and the secret. */
-static enum cli_exit read_link(struct cli_join_link *join, const char *text)
-{
-    const char *path = strstr(text, PARTNERS_JOIN_PATH);
-    char room[ASSAY_ADDRESS_MAX + 1];
-
-    if (path == NULL ||
-        snprintf(room, sizeof(room), "%.*s", (int)(path - text), text) >=
-            (int)sizeof(room) ||
-        partners_link_cut(&join->link.link, room) != PARTNERS_OK) {
-        cli_report("%s is not an invitation, which ends in " PARTNERS_JOIN_PATH
-                   " and 32 characters. A colleague makes one with: assay team "
-                   "invite",
-                   text);
-        return CLI_USAGE;
-    }
-    const char *secret = path + strlen(PARTNERS_JOIN_PATH);
-
-    if (strlen(secret) != STORE_SECRET_SIZE - 1 ||
-        strspn(secret, "0123456789abcdef") != STORE_SECRET_SIZE - 1) {
-        cli_report("the end of the link is cut or mistyped. Copy it again.");
-        return CLI_USAGE;
-    }
-    memcpy(join->secret, secret, STORE_SECRET_SIZE);
-    return CLI_DONE;
-}
-
 static enum cli_exit report(struct cli_join_link *join,
                             enum partners_reason reason)
 {
@@ -72,8 +45,7 @@ static enum partners_reason fetch_node(struct cli_join_link *join)
         partners_link_call(link, "hello", json_object(), &answer);
 
     if (reason == PARTNERS_OK &&
-        (!fmt_doc_id(answer, "node", ASSAY_ID_NODE, peer->node.bytes) ||
-         !assay_address_is_right(assay_bytes_of(link->room)))) {
+        !fmt_doc_id(answer, "node", ASSAY_ID_NODE, peer->node.bytes)) {
         reason = PARTNERS_NO_DESK;
     }
     if (reason == PARTNERS_OK) {
@@ -99,27 +71,6 @@ static enum partners_reason fetch_invitation(struct cli_join_link *join)
                    cli_join_is_name(name) ? name : "a desk");
     json_decref(answer);
     return is_bad ? PARTNERS_OK : reason;
-}
-
-/* NULL if memory is short. */
-static json_t *sign_request(const struct cli_join_link *join,
-                            const struct cli_signer *signer, const char *text)
-{
-    uint8_t room[PARTNERS_STATEMENT_MAX];
-    uint8_t signature[ASSAY_SIGNATURE_SIZE];
-    char base64[sodium_base64_ENCODED_LEN(sizeof(signature), BASE64)];
-    char key[ASSAY_ID_TEXT_MAX];
-
-    assay_key_sign(signer->secret->bytes,
-                   partners_statement_bytes(&signer->key.key,
-                                            PARTNERS_JOIN_PURPOSE,
-                                            assay_bytes_of(text), room),
-                   signature);
-    sodium_bin2base64(base64, sizeof(base64), signature, sizeof(signature),
-                      BASE64);
-    assay_id_format(ASSAY_ID_KEY, signer->key.key.bytes, key);
-    return json_pack("{ssssssss}", "key", key, "text", text, "signature",
-                     base64, "secret", join->secret);
 }
 
 static enum cli_join_answer read_answer(const json_t *answer,
@@ -149,6 +100,70 @@ bool cli_join_is_name(const char *text)
            fmt_typed_fits(text, FMT_TEXT_NAME, &remark);
 }
 
+json_t *cli_join_base64(struct assay_bytes bytes)
+{
+    const size_t size = sodium_base64_ENCODED_LEN(bytes.len, BASE64);
+    char *text = malloc(size);
+    json_t *string = text == NULL
+                         ? NULL
+                         : json_string(sodium_bin2base64(text, size, bytes.data,
+                                                         bytes.len, BASE64));
+
+    free(text);
+    return string;
+}
+
+json_t *cli_join_statement(const struct cli_signer *signer, const char *purpose,
+                           json_t *said)
+{
+    uint8_t room[PARTNERS_STATEMENT_MAX];
+    uint8_t signature[ASSAY_SIGNATURE_SIZE];
+    char key[ASSAY_ID_TEXT_MAX];
+    char *text = json_dumps(said, JSON_COMPACT);
+    const struct assay_bytes message = partners_statement_bytes(
+        &signer->key.key, purpose, assay_bytes_of(text), room);
+    json_t *statement = NULL;
+
+    if (text != NULL && message.data != NULL) {
+        assay_key_sign(signer->secret->bytes, message, signature);
+        assay_id_format(ASSAY_ID_KEY, signer->key.key.bytes, key);
+        statement = json_pack("{ssssso}", "key", key, "text", text, "signature",
+                              cli_join_base64((struct assay_bytes){
+                                  signature, sizeof(signature)}));
+    }
+    json_decref(said);
+    free(text);
+    return statement;
+}
+
+enum cli_exit cli_join_link_read(const char *text, const char *path,
+                                 const char *advice, struct partners_link *link,
+                                 char secret_out[STORE_SECRET_SIZE])
+{
+    const char *end = strstr(text, path);
+    char room[ASSAY_ADDRESS_MAX + 1];
+
+    if (end == NULL ||
+        snprintf(room, sizeof(room), "%.*s", (int)(end - text), text) >=
+            (int)sizeof(room) ||
+        partners_link_cut(link, room) != PARTNERS_OK ||
+        !assay_address_is_right(assay_bytes_of(link->room))) {
+        cli_report(
+            "%s is not an invitation, which ends in %s and 32 characters. %s",
+            text, path, advice);
+        return CLI_USAGE;
+    }
+    const char *secret = end + strlen(path);
+
+    if (strlen(secret) != STORE_SECRET_SIZE - 1 ||
+        strspn(secret, "0123456789abcdef") != STORE_SECRET_SIZE - 1) {
+        cli_report("the end of the link is cut or mistyped. Copy it again.");
+        return CLI_USAGE;
+    }
+    memcpy(secret_out, secret, STORE_SECRET_SIZE);
+    return CLI_DONE;
+}
+
 enum cli_exit cli_join_link_follow(struct cli_join_link *join,
                                    const struct cli_args *args)
 {
@@ -156,7 +171,10 @@ enum cli_exit cli_join_link_follow(struct cli_join_link *join,
     join->link.args = args;
     join->link.link.job = (struct capture_job){
         .allows_private = join->peer.allows_private, .timeout_s = TIMEOUT_S};
-    enum cli_exit code = read_link(join, cli_args_positional(args, 0));
+    enum cli_exit code =
+        cli_join_link_read(cli_args_positional(args, 0), PARTNERS_JOIN_PATH,
+                           "A colleague makes one with: assay team invite",
+                           &join->link.link, join->secret);
 
     /* The first call has no secret, and fails if the way is not safe. */
     if (code == CLI_DONE) {
@@ -183,17 +201,16 @@ enum cli_exit cli_join_link_ask(struct cli_join_link *join,
 
     assay_id_format(ASSAY_ID_TEAM, join->peer.team.hash, team);
     assay_id_format(ASSAY_ID_NODE, own_node->bytes, node);
-    json_t *said =
-        json_pack("{ssssss}", "team", team, "name", name, "node", node);
-    char *text = json_dumps(said, JSON_COMPACT);
-    json_t *request = text != NULL ? sign_request(join, signer, text) : NULL;
+    json_t *request = cli_join_statement(
+        signer, PARTNERS_JOIN_PURPOSE,
+        json_pack("{ssssss}", "team", team, "name", name, "node", node));
+
+    (void)json_object_set_new(request, "secret", json_string(join->secret));
     const enum partners_reason reason =
         partners_link_call(&join->link.link, "join", request, &answer);
     const bool is_bad = is_bad_invitation(answer);
 
     json_decref(answer);
-    json_decref(said);
-    free(text);
     return is_bad ? cli_join_link_refuse() : report(join, reason);
 }
 

@@ -28,6 +28,20 @@ enum cli_join_answer { CLI_JOIN_WAITING, CLI_JOIN_ADMITTED, CLI_JOIN_DECLINED };
 /* Whether a stranger's text, which may be NULL, is a name of one line. */
 bool cli_join_is_name(const char *text);
 
+/* NULL if memory is short. */
+json_t *cli_join_base64(struct assay_bytes bytes);
+
+/* Takes what an unlocked signer says, and signs it for a purpose. NULL if it is
+ * too long, or memory is short. */
+json_t *cli_join_statement(const struct cli_signer *signer, const char *purpose,
+                           json_t *said);
+
+/* Cuts a text at a path, into the link's room and a secret. The advice is for a
+ * text without that path. */
+enum cli_exit cli_join_link_read(const char *text, const char *path,
+                                 const char *advice, struct partners_link *link,
+                                 char secret_out[STORE_SECRET_SIZE]);
+
 /* Follows the link that is the command's argument. It needs no ledger. */
 enum cli_exit cli_join_link_follow(struct cli_join_link *join,
                                    const struct cli_args *args);

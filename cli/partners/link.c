@@ -4,11 +4,13 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/term.h"
+#include "desk_server.h"
 #include "formats/text/display.h"
 #include "own_node.h"
 #include "separation.h"
 #include "site.h"
 #include "store/teams/choices.h"
+#include "store/teams/grants.h"
 #include "store/teams/known_nodes.h"
 #include "web/room/domain.h"
 #include "workflow/partners/request.h"
@@ -58,16 +60,12 @@ static const struct {
                           "its link again."},
 };
 
-enum cli_exit cli_link_report(struct cli_link *link,
-                              enum partners_reason reason)
+enum cli_exit cli_link_explain(const char *text, const struct capture_job *job,
+                               enum partners_reason reason)
 {
-    const char *text = cli_args_positional(link->args, 0);
-    const struct capture_job *job = &link->link.job;
-
     if (reason == PARTNERS_OK) {
         return CLI_DONE;
     }
-    link->problem = problems[reason].word;
     if (reason == PARTNERS_FAILED) {
         return cli_report_err(text, job->err, NULL);
     }
@@ -78,6 +76,16 @@ enum cli_exit cli_link_report(struct cli_link *link,
         cli_report("%s %s", text, problems[reason].text);
     }
     return problems[reason].code;
+}
+
+enum cli_exit cli_link_report(struct cli_link *link,
+                              enum partners_reason reason)
+{
+    if (reason != PARTNERS_OK) {
+        link->problem = problems[reason].word;
+    }
+    return cli_link_explain(cli_args_positional(link->args, 0), &link->link.job,
+                            reason);
 }
 
 static void put_label(struct cli_term *term, const char *label,
@@ -107,7 +115,10 @@ static void show(const struct cli_link *link, FILE *out)
                                    : " does not confirm this desk.");
     } else {
         cli_put(&term, CLI_WARN,
-                "It names no site that could confirm its name.");
+                link->link.is_unsigned
+                    ? "The desk has not signed for this server, so nothing "
+                      "confirms its name or id."
+                    : "It names no site that could confirm its name.");
     }
     cli_end(&term);
     if (proved->alliance.data != NULL) {
@@ -133,15 +144,25 @@ static enum cli_exit check_expected(struct cli_link *link)
     return cli_link_refuse(link, "other-team");
 }
 
-static enum cli_exit check_revoked(struct cli_link *link)
+/* A desk that has named its nodes can sign for its server, too. */
+static enum cli_exit check_records(struct cli_link *link)
 {
+    const struct partners_contact *contact = &link->link.contact;
     struct store_view *view = NULL;
-    const bool is_revoked =
+    const bool has_view =
         link->context->ledger != NULL &&
-        store_view_begin(link->context->ledger, STORE_NOW, &view) == ASSAY_OK &&
-        partners_contact_is_revoked(view, &link->link.contact);
+        store_view_begin(link->context->ledger, STORE_NOW, &view) == ASSAY_OK;
+    const bool is_revoked =
+        has_view && partners_contact_is_revoked(view, contact);
+    const bool lacks_signature =
+        has_view && link->link.is_unsigned &&
+        store_team_next_node(view, &contact->proved.team,
+                             &(struct assay_desk_node){}) == ASSAY_OK;
 
     store_view_end(view);
+    if (lacks_signature) {
+        return cli_link_report(link, PARTNERS_NO_NODE);
+    }
     if (is_revoked) {
         cli_report("the desk has revoked the key that named this server. Ask "
                    "the desk for its link.");
@@ -165,7 +186,7 @@ enum cli_exit cli_link_follow(struct cli_link *link,
     enum cli_exit code = cli_link_report(
         link, partners_link_follow(&link->link, cli_args_positional(args, 0)));
 
-    code = code == CLI_DONE ? check_revoked(link) : code;
+    code = code == CLI_DONE ? check_records(link) : code;
     if (code != CLI_DONE) {
         return code;
     }
@@ -213,12 +234,26 @@ enum cli_exit cli_link_ask(struct cli_link *link, const struct assay_id *desk,
         .desk = *desk,
         .sort = sort == STORE_ASKS_MEMBER ? STORE_ALLIANCE : STORE_PARTNER,
         .team = link->link.contact.proved.team};
+    struct cli_desk_server server = {};
     /* The node runs the command with --once, for a member with another key. */
-    enum cli_exit code = cli_separation_retract(
-        link->context, &tie, !cli_args_has(link->args, "once"));
+    const bool may_sign = !cli_args_has(link->args, "once");
+    enum cli_exit code =
+        may_sign ? cli_desk_server_enter(link->context, desk, &server)
+                 : CLI_DONE;
 
+    if (code == CLI_DONE) {
+        code = cli_separation_retract(link->context, &tie, may_sign);
+    }
+    if (code == CLI_DONE) {
+        code = cli_desk_server_sync(link->context, link->args, &server);
+    }
     if (code != CLI_DONE) {
         return code;
+    }
+    if (server.is_there) {
+        return cli_desk_server_ask(&server, &tie,
+                                   cli_args_positional(link->args, 0),
+                                   &link->is_granted);
     }
     code = cli_own_node_contact(link->context, desk, &contact);
 

@@ -47,7 +47,11 @@ enum cli_exit cli_link_read_room(struct cli_link *link,
                                  const struct cli_args *args,
                                  struct partners_room *room_out);
 
-/* Reports what went wrong with the link, and returns the exit code. */
+/* Reports what went wrong with an address, and returns the exit code. */
+enum cli_exit cli_link_explain(const char *text, const struct capture_job *job,
+                               enum partners_reason reason);
+
+/* The same for the link, which keeps the problem. */
 enum cli_exit cli_link_report(struct cli_link *link,
                               enum partners_reason reason);
 

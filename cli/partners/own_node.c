@@ -27,27 +27,17 @@ static enum assay_err write_contact(struct cli_context *context,
     return err;
 }
 
-static bool has_keys(struct cli_context *context)
-{
-    struct store_key_info *keys = NULL;
-    size_t count = 0;
-    const enum assay_err err =
-        store_keyring_list(context->ledger, &keys, &count);
-
-    free(keys);
-    return err != ASSAY_OK || count > 0;
-}
-
 static enum cli_exit sign_node(struct cli_context *context,
                                struct cli_signer *signer,
                                const struct assay_key *node,
+                               struct assay_bytes address,
                                struct assay_id *id_out)
 {
     struct store_batch *batch = NULL;
     struct cli_builder builder;
 
     cli_builder_begin(&builder, ASSAY_KIND_DESK);
-    assay_desk_write(node, ASSAY_BYTES_NONE, builder.salt, &builder.writer);
+    assay_desk_write(node, address, builder.salt, &builder.writer);
     enum cli_exit code =
         cli_builder_about(&builder, ASSAY_REL_ON, &signer->team);
     if (code == CLI_DONE) {
@@ -71,18 +61,16 @@ static enum cli_exit add_node(struct cli_context *context,
 {
     struct cli_signer signer = {.secret = NULL};
     struct assay_id record;
-    char id[ASSAY_ID_TEXT_MAX];
 
-    if (!has_keys(context)) {
+    if (!cli_own_node_has_keys(context)) {
         cli_report("the desk has not added this node yet. An editor does that "
                    "in the desk app, under Settings.");
         return CLI_REFUSED;
     }
-    assay_id_format(ASSAY_ID_TEAM, team->hash, id);
     enum cli_exit code =
-        cli_signer_choose_for(context, id, context->as_option, &signer);
+        cli_own_node_signer(context, team, context->as_option, &signer);
     if (code == CLI_DONE) {
-        code = sign_node(context, &signer, node, &record);
+        code = sign_node(context, &signer, node, ASSAY_BYTES_NONE, &record);
     }
     if (code == CLI_DONE) {
         cli_print_id(ASSAY_ID_RECORD, record.hash);
@@ -90,6 +78,27 @@ static enum cli_exit add_node(struct cli_context *context,
     }
     cli_signer_clear(&signer);
     return code;
+}
+
+bool cli_own_node_has_keys(struct cli_context *context)
+{
+    struct store_key_info *keys = NULL;
+    size_t count = 0;
+    const enum assay_err err =
+        store_keyring_list(context->ledger, &keys, &count);
+
+    free(keys);
+    return err != ASSAY_OK || count > 0;
+}
+
+enum cli_exit cli_own_node_signer(struct cli_context *context,
+                                  const struct assay_id *team, const char *key,
+                                  struct cli_signer *signer_out)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_TEAM, team->hash, id);
+    return cli_signer_choose_for(context, id, key, signer_out);
 }
 
 enum cli_exit cli_own_node_find(struct cli_context *context,
@@ -112,24 +121,38 @@ enum cli_exit cli_own_node_find(struct cli_context *context,
     return err == ASSAY_OK ? CLI_DONE : cli_report_err("node.key", err, NULL);
 }
 
-enum cli_exit cli_own_node_add(struct cli_context *context,
-                               struct cli_signer *signer,
-                               struct assay_id *record_out)
+enum cli_exit cli_own_node_name(struct cli_context *context,
+                                struct cli_signer *signer,
+                                const struct assay_key *node,
+                                struct assay_bytes address,
+                                struct assay_id *record_out)
 {
     struct store_view *view = NULL;
-    struct assay_key node;
-    enum cli_exit code = cli_own_node_find(context, &node);
-
-    if (code == CLI_DONE) {
-        code = cli_context_view(context, STORE_NOW, &view);
-    }
+    const enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
     const bool is_missing =
-        code == CLI_DONE && !store_team_has_node(view, &signer->team, &node);
+        code == CLI_DONE &&
+        (!store_team_has_node(view, &signer->team, node) ||
+         (address.len > 0 &&
+          !assay_bytes_equal(
+              address, store_team_last_address(view, &signer->team, node))));
 
     store_view_end(view);
     /* The warning about public records is kept for the user's first check. */
     context->publishing.is_warned = true;
-    return is_missing ? sign_node(context, signer, &node, record_out) : code;
+    return is_missing ? sign_node(context, signer, node, address, record_out)
+                      : code;
+}
+
+enum cli_exit cli_own_node_add(struct cli_context *context,
+                               struct cli_signer *signer,
+                               struct assay_id *record_out)
+{
+    struct assay_key node;
+    const enum cli_exit code = cli_own_node_find(context, &node);
+
+    return code == CLI_DONE ? cli_own_node_name(context, signer, &node,
+                                                ASSAY_BYTES_NONE, record_out)
+                            : code;
 }
 
 enum cli_exit cli_own_node_contact(struct cli_context *context,

@@ -5,6 +5,8 @@
 #include "access_entries.h"
 #include "follows.h"
 #include "grants.h"
+#include "hosted.h"
+#include "known_nodes.h"
 #include "protocol/rules/holding.h"
 
 /* The text of an entry is the node, the member, whether the place may be
@@ -191,5 +193,7 @@ bool store_desk_peer_is_in_force(struct store_ledger *ledger,
         return store_team_newest_grant(view, &peer->team, &peer->member) !=
                NULL;
     }
-    return shares_desk(ledger, view, &peer->node);
+    return (store_hosted_has(view, &peer->team) &&
+            !store_known_nodes_was_removed(view, &peer->team, &peer->node)) ||
+           shares_desk(ledger, view, &peer->node);
 }

@@ -17,7 +17,8 @@ struct store_desk_peer {
     bool allows_private;
     bool is_for_sync; /* Only commands dial it, and a running node doesn't. */
     /* If an invitation has brought the nodes together: who has asked to join
-     * which team. Otherwise zeros. */
+     * which team. The node that has brought a desk here has only the team.
+     * Otherwise zeros. */
     struct assay_key member;
     struct assay_id team;
 };
@@ -62,7 +63,8 @@ enum assay_err store_desk_peers_forget_request(struct store_batch *batch,
 
 bool store_desk_peer_is_invited(const struct store_desk_peer *peer);
 
-/* An entry from an invitation is in force while its member may sign. Any other
+/* An entry from an invitation is in force while its member may sign, and one
+ * with only a team while that is hosted and has not removed the node. Any other
  * is while its node belongs to one of the ledger's desks, or to a desk that has
  * this node, too. So the order of adding peers and nodes doesn't matter. */
 bool store_desk_peer_is_in_force(struct store_ledger *ledger,

@@ -45,14 +45,21 @@ enum assay_err web_desk_network(struct web_desk_call *call)
     const struct present_network_question question = {
         call->desk->ledger, call->view, &call->me.team, call->request->now_s};
     struct assay_alliance alliance;
+    char link[ASSAY_URL_MAX + 1];
 
     fmt_doc_put(&call->doc, call->out, "roster",
                 store_alliance_find(call->view, &call->me.team, &alliance) ==
                         ASSAY_OK
                     ? web_entry_of(call, &alliance.record.id)
                     : json_null());
-    const enum assay_err err = put_separations(call);
+    enum assay_err err = web_desk_room_link(call->desk->ledger, call->unmasked,
+                                            &call->me.team, link);
 
+    if (err == ASSAY_OK) {
+        fmt_doc_put_word(&call->doc, call->out, "link",
+                         link[0] != '\0' ? link : NULL);
+        err = put_separations(call);
+    }
     return err == ASSAY_OK
                ? present_network_put(&call->doc, call->out, &question)
                : err;

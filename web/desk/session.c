@@ -182,6 +182,7 @@ enum assay_err web_desk_hello(struct web_desk_call *call)
                                                      : ASSAY_BYTES_NONE);
     fmt_doc_put_bool(&call->doc, call->out, "may_found",
                      store_access_next(call->view, now_s, &code) == ASSAY_OK);
+    fmt_doc_put_bool(&call->doc, call->out, "takes_node", true);
     put_token(call, "challenge",
               (struct token){.until_s = now_s + CHALLENGE_S,
                              .challenge = ++desk->challenge_count});

@@ -13,6 +13,7 @@
 #include "store/desk/stale_draft.h"
 #include "store/publish/reach.h"
 #include "store/teams/access_entries.h"
+#include "store/teams/desk_peers.h"
 #include "store/teams/invitation.h"
 #include "store/teams/profile.h"
 #include "store/write/trial.h"
@@ -415,12 +416,22 @@ enum assay_err web_desk_found(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
+    if (store_hosted_has(call->view, &found.record.id)) {
+        return web_desk_refuse(call, WEB_DESK_IS_HERE,
+                               "This node has the desk already.");
+    }
+    struct store_desk_peer laptop = {.team = found.record.id};
+
     call->me.team = found.record.id;
     call->caller.key = found.record.key;
     err = store_invitation_redeem(call->desk->ledger, call->batch, &code,
                                   &found.record.id);
     if (err == ASSAY_OK) {
         err = put(call, &found.record);
+    }
+    if (err == ASSAY_OK &&
+        fmt_doc_id(call->in, "node", ASSAY_ID_NODE, laptop.node.bytes)) {
+        err = store_desk_peers_put(call->batch, &laptop);
     }
     return err == ASSAY_OK ? web_desk_write(call) : err;
 }

@@ -37,12 +37,14 @@ static bool is_contact(const char *path, struct assay_bytes *id_out)
     return strcmp(path, PARTNERS_CONTACT_PATH) == 0;
 }
 
-static enum assay_err put_json(struct web_response *response, json_t *document)
+static enum assay_err put_json(struct web_response *response, unsigned status,
+                               json_t *document)
 {
     fmt_json_add(document, JSON_COMPACT | JSON_ENSURE_ASCII, &response->body);
     json_decref(document);
-    response->status = 200;
-    response->media_type = "application/json";
+    response->status = status;
+    response->media_type =
+        status == 200 ? "application/json" : "application/problem+json";
     response->exposure = WEB_DATA;
     return assay_buffer_err(&response->body);
 }
@@ -86,18 +88,31 @@ static enum assay_err write_contact(const struct present_room *room,
     }
     const bool is_shown = present_visit_shows_team(&visit, team);
 
-    err = partners_contact_write(
-        visit.view, team, web_desk_node(room->desk),
-        assay_bytes_of(room->team != NULL ? room->root_url : room->url),
-        &document);
-    present_visit_end(&visit);
-    if (err == ASSAY_E_NOT_FOUND && is_shown) {
-        web_problem(response, 422,
-                    "The desk has not added this node. One of its editors "
-                    "can, under Settings or with: assay desk add");
-        return ASSAY_OK;
+    const struct assay_key *node = web_desk_node(room->desk);
+    const struct assay_bytes address =
+        assay_bytes_of(room->team != NULL ? room->root_url : room->url);
+
+    err = partners_contact_write(visit.view, team, node, address, &document);
+    const bool is_unsigned = err == ASSAY_E_NOT_FOUND && is_shown;
+
+    if (is_unsigned) {
+        struct fmt_doc doc = {false};
+
+        document =
+            json_pack("{sssssiss}", "type", "about:blank", "title",
+                      "Unprocessable Content", "status", 422, "detail",
+                      "The desk has not added this node. One of its editors "
+                      "can, under Settings or with: assay desk add");
+        if (!store_known_nodes_was_removed(visit.view, team, node)) {
+            partners_contact_put_unsigned(&doc, document, visit.view, team,
+                                          node, address);
+        }
+        err = document != NULL ? ASSAY_OK : ASSAY_E_NOMEM;
     }
-    return err == ASSAY_OK ? put_json(response, document) : err;
+    present_visit_end(&visit);
+    return err == ASSAY_OK
+               ? put_json(response, is_unsigned ? 422 : 200, document)
+               : err;
 }
 
 static enum assay_err answer_contact(const struct present_room *room,
@@ -144,7 +159,8 @@ static enum assay_err take_request(const struct present_room *room,
         return ASSAY_OK;
     }
     return err == ASSAY_OK
-               ? put_json(response, json_pack("{sb}", "is_granted", is_granted))
+               ? put_json(response, 200,
+                          json_pack("{sb}", "is_granted", is_granted))
                : err;
 }
 
@@ -209,5 +225,5 @@ enum assay_err web_contacts_answer_heir(const struct present_room *room,
         json_decref(document);
         return ASSAY_E_NOMEM;
     }
-    return put_json(response, document);
+    return put_json(response, 200, document);
 }

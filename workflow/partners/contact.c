@@ -112,12 +112,7 @@ enum assay_err partners_contact_write(struct store_view *view,
     }
     json_t *document = fmt_doc_begin(&doc, FORMAT);
 
-    fmt_doc_put_id(&doc, document, "team", ASSAY_ID_TEAM, team->hash);
-    fmt_doc_put_text(&doc, document, "name", store_team_name(view, team));
-    fmt_doc_put_id(&doc, document, "node", ASSAY_ID_NODE, node->bytes);
-    fmt_doc_put_text(&doc, document, "address",
-                     assay_address_is_right(address) ? address
-                                                     : ASSAY_BYTES_NONE);
+    partners_contact_put_unsigned(&doc, document, view, team, node, address);
     put_proof(&doc, document, &proof);
     store_proof_clear(&proof);
     if (doc.has_failed) {
@@ -158,6 +153,41 @@ enum assay_err partners_contact_read(const json_t *document,
         (struct assay_bytes){contact->proof, len}, &contact->proved);
 
     return err == ASSAY_OK || err == ASSAY_E_NOMEM ? err : ASSAY_E_AUTH;
+}
+
+enum assay_err partners_contact_read_unsigned(const json_t *document,
+                                              struct partners_contact *contact)
+{
+    const struct assay_bytes name = fmt_doc_text(document, "name");
+    const struct assay_bytes address = fmt_doc_text(document, "address");
+    struct assay_contact *said = &contact->proved;
+
+    partners_contact_clear(contact);
+    if (!fmt_doc_id(document, "team", ASSAY_ID_TEAM, said->team.hash) ||
+        !fmt_doc_id(document, "node", ASSAY_ID_NODE, said->node.bytes) ||
+        name.len == 0 || name.len > ASSAY_NAME_MAX ||
+        !assay_address_is_right(address)) {
+        return ASSAY_E_MALFORMED;
+    }
+    memcpy(contact->address, address.data, address.len);
+    /* The name borrows from the proof, as a signed one does. */
+    contact->proof = (uint8_t *)strndup((const char *)name.data, name.len);
+    said->name = assay_bytes_of((const char *)contact->proof);
+    return contact->proof != NULL ? ASSAY_OK : ASSAY_E_NOMEM;
+}
+
+void partners_contact_put_unsigned(struct fmt_doc *doc, json_t *document,
+                                   struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_key *node,
+                                   struct assay_bytes address)
+{
+    fmt_doc_put_id(doc, document, "team", ASSAY_ID_TEAM, team->hash);
+    fmt_doc_put_text(doc, document, "name", store_team_name(view, team));
+    fmt_doc_put_id(doc, document, "node", ASSAY_ID_NODE, node->bytes);
+    fmt_doc_put_text(doc, document, "address",
+                     assay_address_is_right(address) ? address
+                                                     : ASSAY_BYTES_NONE);
 }
 
 bool partners_contact_is_revoked(struct store_view *view,

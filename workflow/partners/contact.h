@@ -39,6 +39,19 @@ ASSAY_MUST_CHECK
 enum assay_err partners_contact_read(const json_t *document,
                                      struct partners_contact *contact);
 
+/* The same for what a server says of a desk that has not added it. Nothing of
+ * that is proved. */
+ASSAY_MUST_CHECK
+enum assay_err partners_contact_read_unsigned(const json_t *document,
+                                              struct partners_contact *contact);
+
+/* Puts those members into a document. */
+void partners_contact_put_unsigned(struct fmt_doc *doc, json_t *document,
+                                   struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_key *node,
+                                   struct assay_bytes address);
+
 /* Whether this ledger knows better: the key that named the node has been
  * revoked, and no standing record names it. */
 bool partners_contact_is_revoked(struct store_view *view,

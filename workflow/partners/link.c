@@ -323,7 +323,14 @@ enum partners_reason partners_link_follow(struct partners_link *link,
     if (reason == PARTNERS_OK && !link->is_local) {
         reason = fetch_contact(link, &target, &document);
     }
-    if (reason == PARTNERS_OK) {
+    if (reason == PARTNERS_NO_NODE && link->takes_unsigned) {
+        link->is_unsigned =
+            partners_contact_read_unsigned(document, &link->contact) ==
+                ASSAY_OK &&
+            (!target.has_team ||
+             assay_id_equal(&target.team, &link->contact.proved.team));
+        reason = link->is_unsigned ? PARTNERS_OK : reason;
+    } else if (reason == PARTNERS_OK) {
         reason = take_contact(link, &target, document);
         link->has_former_node = fmt_doc_id(
             document, "former_node", ASSAY_ID_NODE, link->former_node.bytes);
@@ -478,7 +485,8 @@ enum partners_reason partners_link_call(struct partners_link *link,
                                         const char *name, json_t *body,
                                         json_t **answer_out)
 {
-    static const char *const fields[] = {"Assay-Session: none", NULL};
+    char session[sizeof("Assay-Session: ") + sizeof(link->session)];
+    const char *const fields[] = {session, NULL};
     const struct capture_terms terms = {.fields = fields,
                                         .size_max = ANSWER_MAX};
     const size_t root_len = assay_ascii_find(assay_bytes_of(link->room), 0,
@@ -492,6 +500,8 @@ enum partners_reason partners_link_call(struct partners_link *link,
     if (text == NULL) {
         return fail(link, ASSAY_E_NOMEM);
     }
+    (void)snprintf(session, sizeof(session), "Assay-Session: %s",
+                   link->session[0] != '\0' ? link->session : "none");
     (void)snprintf(url, sizeof(url), "%.*sdesk/api/%s", (int)root_len,
                    link->room, name);
     link->job.post = text;

@@ -34,6 +34,11 @@ struct partners_link {
     struct partners_contact contact;
     char room[ASSAY_URL_MAX + 1]; /* Where the contact came from. */
     bool is_local;
+    /* Set it to take the server's word for a desk that has never added that
+     * node. The contact then has no proof. */
+    bool takes_unsigned;
+    bool is_unsigned;
+    char session[256]; /* For partners_link_call; or empty. */
     /* Set it to this node to adopt a desk. A server that has handed the desk to
      * this node then gives its own key and address. */
     const struct assay_key *heir;
@@ -72,7 +77,7 @@ enum partners_reason partners_link_read_room(struct partners_link *link,
 enum partners_reason partners_link_send(struct partners_link *link,
                                         json_t *request, bool *is_granted_out);
 
-/* Makes a call of the desk app that needs no session, at the link's node. Takes
+/* Makes a call of the desk app at the link's node. Takes
  * the body (NULL fails), and needs no ledger. The caller frees the answer,
  * which is a problem after PARTNERS_REFUSED, and NULL unless it is JSON. */
 enum partners_reason partners_link_call(struct partners_link *link,

@@ -24,6 +24,8 @@ assay_script_test(NAME cli_interrupt
   COMMAND "${ASSAY_PYTHON3}" cli_interrupt.py LABELS extra TIMEOUT 600)
 assay_script_test(NAME cli_join
   COMMAND "${ASSAY_PYTHON3}" cli_join.py TIMEOUT 300 LABELS asan)
+assay_script_test(NAME cli_host_link
+  COMMAND "${ASSAY_PYTHON3}" cli_host_link.py TIMEOUT 300 LABELS asan)
 assay_script_test(NAME cli_join_terms
   COMMAND "${ASSAY_PYTHON3}" cli_join_terms.py TIMEOUT 300 LABELS asan)
 assay_script_test(NAME cli_key_reads

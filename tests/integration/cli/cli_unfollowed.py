@@ -11,7 +11,7 @@ def sync_says_that_a_verdict_is_not_taken(folder, start):
     address = start(harbor, "--allow=open").address()
     inland.trust(harbor.team).run("sync", address)
     verdict = inland.add_verdict(claim, "false", "No.")
-    advice = f"assay trust add {inland.team}"
+    advice = "assay desk add LINK"
     for has_node in False, True:
         if has_node:
             start(inland, "--allow=open").ready()

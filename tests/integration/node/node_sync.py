@@ -149,7 +149,7 @@ def who_follows_nobody_is_told(folder, start):
     def say(*args):
         return b.attempt(*args, code=0).stderr
 
-    advice = "assay trust add TEAM"
+    advice = "assay partner add LINK"
     check(advice in say("sync", first.address()), "without a node")
     second = start(b, "--peer", first.address())
     second.wait("peer-in-step")
