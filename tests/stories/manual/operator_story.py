@@ -144,7 +144,7 @@ def connect_a_partner():
                 re.findall(r"\w+=", block("operations", "time=")))
         until(lambda: printed("event=ready"), "the node is ready")
         PARTNER["NODE"] = node_id("ida")
-    head, peers, allow = block("connecting", "[network]\npeers").splitlines(True)
+    head, peers, allow = block("by-hand", "[network]\npeers").splitlines(True)
     append("/home/ida/assayd.conf",
            head + allow.replace("node1...", ids["node"]))
     append(CONF, head + peers.replace("node1...", PARTNER["NODE"])
@@ -152,16 +152,14 @@ def connect_a_partner():
     sh("systemd-run --uid ida -p Type=notify assayd --listen 127.0.0.1:7118 "
        "--config /home/ida/assayd.conf")
     follow("operations", "systemctl reload")
-    follow("connecting", "assay trust add", team=ids["ida"])
+    follow("by-hand", "assay trust add", team=ids["ida"])
     until(lambda: "Inland Desk" in sh("assay team list"), "the partner's team")
 
     # Open to all, so that only the desk's records can keep the thief out.
     append(CONF, "allow = open\n")
     sh(f"systemctl reload assayd; assay trust add {ids['ann']}")
-    # Nobody types the next line before the peer that was just added has answered.
-    wait = "until assay peers | grep -q 'in step'; do sleep 0.1; done\n"
-    lines = block("connecting", "assay status", **PARTNER)
-    with running(lines.replace("assay sync", wait + "assay sync", 1)) as printed:
+    until(lambda: "in step" in sh("assay peers"), "the partner is in step")
+    with running("assay sync\nassay follow") as printed:
         def is_followed():
             claim("Wheat is dear.", "ida")
             return printed("claim1")
@@ -275,7 +273,7 @@ def name_a_mail_server():
 
 
 def name_a_proxy():
-    append("/etc/assay/conf.d/proxy.conf", block("connecting", "[network]\nproxy"))
+    append("/etc/assay/conf.d/proxy.conf", "[network]\nproxy = http://proxy.example:3128\n")
     sh("systemctl restart assayd; rm /etc/assay/conf.d/proxy.conf\n"
        "systemctl restart assayd")
 
@@ -305,7 +303,7 @@ def host_a_guest():
 def upgrade():
     before = service("MainPID")
     sh("mv assay_0.deb old.deb; cp /steps/assay_*.deb .")
-    follow("server", "assay --ledger /var/lib/assay backup")
+    follow("upgrading", "assay --ledger /var/lib/assay backup")
     follow("server", "systemctl start assay-backup\napt-get")
     assert service("MainPID") != before
     assert ids["node"] in follow("server", "assay --version")
@@ -313,7 +311,7 @@ def upgrade():
 
 def go_back_without_an_export():
     sh(f"systemctl stop assayd; systemctl reset-failed; rm -r {LEDGER}/db")
-    follow("server", "assay --ledger /var/lib/assay restore")
+    follow("upgrading", "assay --ledger /var/lib/assay restore")
     sh("systemctl start assayd")
     until(lambda: "Wheat is dear." in get("list/"), "the node has caught up")
     assert PUBLIC not in get("list/")
@@ -325,8 +323,8 @@ def go_back_after_the_upgrade():
     draft = claim("The lighthouse is for sale.")
     sync("ann")
     sh(f"assay hide {ids[PUBLIC]} --reason 'a mistake'")
-    follow("server", "systemctl stop")
-    follow("server", "mv /var/lib/assay/db")
+    follow("upgrading", "systemctl stop")
+    follow("upgrading", "mv /var/lib/assay/db")
     assert sh("dpkg-query --show assay").split() == ["assay", "0.0.1"]
     assert "The lighthouse is for sale." in sh(f"assay show {draft}")
     claims = get("list/")

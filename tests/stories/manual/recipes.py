@@ -13,7 +13,9 @@ from pathlib import Path
 from driver import TIMEOUT_S
 
 DOCS = Path(os.environ["ASSAY_SOURCE_DIR"], "docs")
-PAGES = [*DOCS.glob("operators/*.md"), DOCS / "reference/api.md"]
+PAGES = [*DOCS.glob("operators/*.md"),
+         *(DOCS / f"reference/{name}.md" for name in ("api", "by-hand", "upgrading"))]
+PAGES.remove(DOCS / "operators/connecting.md")  # guides/connecting.py follows it.
 PAGES.remove(DOCS / "operators/container.md")  # tests/install/container/ has its steps.
 PAGES.remove(DOCS / "operators/growing.md")  # So has tests/integration/bucket/manual.py.
 BLOCK = re.compile(r"(?<=\n\n)(?: {4,}.*\n)+|```[^`]+```")

@@ -29,9 +29,6 @@ def the_page_works(folder, start):
         # --yes answers the offer to trust the room's desks.
         guide.words["sync https://checks.example.org/"] = f"sync {room.url()} --yes"
         guide.words["https://checks.example.org/claim"] = f"{room.url()}claim"
-        node = start(ann)
-        guide.ids["node1"] = node.ready()["node"][0]
-        node.end()
 
     def has_the_rooms_check():
         check(ann.has_record(guide.ids["claim1"]), "the room was not copied")

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Follows docs/fact-checkers/publishing.md, in a desk on two computers."""
-from driver import check, main, new_ledger, same, until
+from driver import main, same, until
 from stories.manual.guides.people import TeamGuide
 
 
@@ -29,19 +29,10 @@ def the_page_works(folder, start):
         [verdict] = ann.json("chain", guide.ids["claim1"])["verdicts"]
         same([*waiting("claim1"), verdict["record"]["state"]["is_waiting"]], [True, True])
 
-    def name_a_server():
-        ann.run("desk", "remove", guide.node.id)  # Inviting Ben has added it.
-        guide.ids["node1"] = start(new_ledger(folder, "server")).ready()["node"][0]
-
-    def the_server_is_listed():
-        check(guide.ids["node1"] in ann.run("desk", "list"), "the server is no desk node")
-
     guide.follow(
-        before={"Desk nodes": name_a_server},
         after={"Writing the reasons": the_draft_arrives,
                "Publish a check": the_check_is_public,
-               "Schedule a publication": the_check_waits_for_its_hour,
-               "Desk nodes": the_server_is_listed})
+               "Schedule a publication": the_check_waits_for_its_hour})
 
 
 if __name__ == "__main__":
