@@ -158,7 +158,7 @@ def connect_a_partner():
     # Open to all, so that only the desk's records can keep the thief out.
     append(CONF, "allow = open\n")
     sh(f"systemctl reload assayd; assay trust add {ids['ann']}")
-    until(lambda: "in step" in sh("assay peers"), "the partner is in step")
+    until(lambda: "in step" in sh("assay peers || true"), "the partner is in step")
     with running("assay sync\nassay follow") as printed:
         def is_followed():
             claim("Wheat is dear.", "ida")
