@@ -88,6 +88,9 @@ static enum cli_exit add(struct cli_link *link, const struct assay_id *desk)
     if (code == CLI_DONE) {
         code = keep(link, desk);
     }
+    if (code == CLI_DONE) {
+        cli_desk_server_tell(link->context, link->args, desk);
+    }
     if (code == CLI_DONE && link->is_granted) {
         cli_note("You are partners. Your node connects by itself.");
     } else if (code == CLI_DONE) {
@@ -170,8 +173,20 @@ typedef enum cli_exit (*find_fn)(struct cli_context *context,
                                  struct store_view *view, const char *text,
                                  struct store_partner *entry);
 
-/* Fills in the desk, the sort and the team, and logs in at the desk's server.
- */
+static bool is_partner(struct cli_context *context, const char *text,
+                       const struct assay_id *desk)
+{
+    struct store_partner entry = {.desk = *desk, .sort = STORE_PARTNER};
+    struct store_view *view = NULL;
+    const bool is =
+        store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        cli_entries_find(context, view, text, &entry) == CLI_DONE;
+
+    store_view_end(view);
+    return is;
+}
+
+/* Fills in the desk, the sort and the team. A request may be at the server. */
 static enum cli_exit find_entry(struct cli_context *context,
                                 const struct cli_args *args, find_fn find,
                                 struct store_partner *entry,
@@ -180,10 +195,8 @@ static enum cli_exit find_entry(struct cli_context *context,
     struct store_view *view = NULL;
     enum cli_exit code = find_desk(context, &entry->desk);
 
-    if (code == CLI_DONE) {
-        code = cli_desk_server_enter(context, &entry->desk, server);
-    }
-    if (code == CLI_DONE && server->is_there) {
+    if (code == CLI_DONE &&
+        !is_partner(context, cli_args_positional(args, 0), &entry->desk)) {
         code = cli_desk_server_fetch(context, &entry->desk, server);
     }
     if (code == CLI_DONE) {
@@ -210,9 +223,6 @@ static enum cli_exit run_accept(struct cli_context *context,
         code = cli_separation_retract(context, &entry, true);
     }
     if (code == CLI_DONE) {
-        code = cli_desk_server_sync(context, args, &server);
-    }
-    if (code == CLI_DONE) {
         code = cli_desk_server_answer(&server, &entry.team, true);
     }
     if (code == CLI_DONE) {
@@ -224,6 +234,7 @@ static enum cli_exit run_accept(struct cli_context *context,
     }
     code = cli_context_batch_end(context, batch, code);
     if (code == CLI_DONE) {
+        cli_desk_server_tell(context, args, &entry.desk);
         cli_note("You are partners. The nodes connect by themselves.");
     }
     return code;
@@ -271,7 +282,7 @@ static enum cli_exit run_remove(struct cli_context *context,
         code = end_entry(context, &entry);
     }
     if (code == CLI_DONE) {
-        code = cli_desk_server_sync(context, args, &server);
+        cli_desk_server_tell(context, args, &entry.desk);
     }
     if (code == CLI_DONE) {
         cli_note(
@@ -323,9 +334,8 @@ const struct cli_command cli_cmd_partner_add = {
                "shows who it is, and sends your request. Your desk counts the "
                "other's verdicts from then on; other desks in this ledger "
                "don't. When the other side has accepted, the nodes connect by "
-               "themselves.\n\nIf your desk is on a server, the command logs "
-               "in there with an editor's key, and the server asks. Otherwise "
-               "it makes this ledger a desk node.",
+               "themselves.\n\nOn a laptop, the command tells the desk's "
+               "server. Without a server, it makes this ledger a desk node.",
     .example = "assay partner add https://inland.example/",
     .run = run_add,
 };

@@ -274,18 +274,15 @@ static void ask_server(struct cli_context *context, json_t *desk)
     struct cli_desk_server server = {};
     struct assay_id team;
     json_t *network = NULL;
-    enum cli_exit code = fmt_doc_id(desk, "id", ASSAY_ID_TEAM, team.hash)
-                             ? cli_desk_server_enter(context, &team, &server)
-                             : CLI_DONE;
+    const enum cli_exit code =
+        fmt_doc_id(desk, "id", ASSAY_ID_TEAM, team.hash)
+            ? cli_desk_server_network(context, &team, &server, &network)
+            : CLI_DONE;
 
-    if (code == CLI_DONE && server.is_there) {
-        code =
-            cli_desk_server_call(&server, "network", json_object(), &network);
-    }
     if (code == CLI_DONE) {
         (void)json_object_update_existing(desk, network);
     } else {
-        cli_note("The list may lack partners and requests that only the desk's "
+        cli_note("The list lacks the requests that only the desk's "
                  "server has.");
     }
     json_decref(network);

@@ -4,14 +4,13 @@
 #include "../report.h"
 #include "../write/confirm.h"
 #include "desk_server.h"
+#include "first_sync.h"
 #include "invite.h"
 #include "join_link.h"
 #include "own_node.h"
 #include "store/chain/item.h"
-#include "store/teams/known_nodes.h"
 
 #include <poll.h>
-#include <stdlib.h>
 
 /* The server needs a moment to notice whom it lets in. */
 #define PAUSE_MS 700
@@ -147,82 +146,24 @@ static enum cli_exit join_nodes(struct hosting *hosting)
         return code;
     }
     (void)poll(nullptr, 0, PAUSE_MS);
-    code = cli_desk_server_sync(context, hosting->args, server);
-    if (code != CLI_DONE) {
-        cli_report("the server hosts the desk, but lacks some of its records. "
-                   "Run this command again.");
-    }
-    return code;
-}
-
-/* Moves to the next tie of a sort, and copies the address of its page. */
-static bool next_tie(const struct cli_context *context,
-                     struct store_partner *tie, char url_out[ASSAY_URL_MAX + 1])
-{
-    char id[ASSAY_ID_TEXT_MAX];
-    struct store_view *view = nullptr;
-    bool has = store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK;
-
-    do {
-        has = has && store_partner_next(view, context->now_s, tie) == ASSAY_OK;
-    } while (has && tie->address.len == 0);
-    if (has) {
-        assay_id_format(ASSAY_ID_TEAM, tie->team.hash, id);
-        (void)snprintf(url_out, ASSAY_URL_MAX + 1, "%.*steam/%s/",
-                       (int)tie->address.len, (const char *)tie->address.data,
-                       id);
-    }
-    store_view_end(view);
-    return has;
-}
-
-/* A desk that has agreed before agrees to the server at once. */
-static enum cli_exit bring_ties(struct hosting *hosting,
-                                enum store_partner_sort sort)
-{
-    struct store_partner tie = {.desk = hosting->root.team, .sort = sort};
-    char url[ASSAY_URL_MAX + 1];
-    enum cli_exit worst = CLI_DONE;
-    bool is_granted = false;
-
-    while (next_tie(hosting->context, &tie, url)) {
-        const enum cli_exit code =
-            cli_desk_server_ask(&hosting->server, &tie, url, &is_granted);
-
-        worst = code != CLI_DONE ? code : worst;
-    }
-    return worst;
-}
-
-static enum cli_exit finish(struct hosting *hosting)
-{
-    struct cli_desk_server *server = &hosting->server;
-    json_t *network = nullptr;
-    enum cli_exit code = cli_desk_server_log_in(server, &hosting->root);
-
+    code = cli_first_sync_with(context, hosting->args, &server->node,
+                               server->link.room);
     if (code == CLI_DONE) {
-        code = cli_desk_server_call(server, "network", json_object(), &network);
+        cli_note("The desk is on the server. From now on, send your work there "
+                 "with: assay sync\nFor the address of your room: assay "
+                 "partner list");
+    } else {
+        cli_report("the server hosts the desk, but is not in step with this "
+                   "ledger. Run this command again. If the desk got there in "
+                   "another way, join it with a link from: assay team invite");
     }
-    if (code == CLI_DONE) {
-        const char *room = json_string_value(json_object_get(network, "link"));
-
-        cli_note("The desk is on the server, and its room is at %s",
-                 room != nullptr ? room : server->link.room);
-        cli_note("From now on, send your work there with: assay sync");
-        code = bring_ties(hosting, STORE_PARTNER);
-        const enum cli_exit joined = bring_ties(hosting, STORE_ALLIANCE);
-
-        code = code != CLI_DONE ? code : joined;
-    }
-    json_decref(network);
     return code;
 }
 
 enum cli_exit cli_host_link_use(struct cli_context *context,
                                 const struct cli_args *args)
 {
-    struct hosting hosting = {
-        .context = context, .args = args, .server.is_there = true};
+    struct hosting hosting = {.context = context, .args = args};
     struct partners_link *link = &hosting.server.link;
 
     link->job.allows_private = cli_args_has(args, "allow-private");
@@ -247,7 +188,6 @@ enum cli_exit cli_host_link_use(struct cli_context *context,
         code = use_code(&hosting);
     }
     code = code == CLI_DONE ? join_nodes(&hosting) : code;
-    code = code == CLI_DONE ? finish(&hosting) : code;
     cli_signer_clear(&hosting.root);
     return code;
 }

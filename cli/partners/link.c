@@ -4,7 +4,6 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/term.h"
-#include "desk_server.h"
 #include "formats/text/display.h"
 #include "own_node.h"
 #include "separation.h"
@@ -234,26 +233,12 @@ enum cli_exit cli_link_ask(struct cli_link *link, const struct assay_id *desk,
         .desk = *desk,
         .sort = sort == STORE_ASKS_MEMBER ? STORE_ALLIANCE : STORE_PARTNER,
         .team = link->link.contact.proved.team};
-    struct cli_desk_server server = {};
     /* The node runs the command with --once, for a member with another key. */
-    const bool may_sign = !cli_args_has(link->args, "once");
-    enum cli_exit code =
-        may_sign ? cli_desk_server_enter(link->context, desk, &server)
-                 : CLI_DONE;
+    enum cli_exit code = cli_separation_retract(
+        link->context, &tie, !cli_args_has(link->args, "once"));
 
-    if (code == CLI_DONE) {
-        code = cli_separation_retract(link->context, &tie, may_sign);
-    }
-    if (code == CLI_DONE) {
-        code = cli_desk_server_sync(link->context, link->args, &server);
-    }
     if (code != CLI_DONE) {
         return code;
-    }
-    if (server.is_there) {
-        return cli_desk_server_ask(&server, &tie,
-                                   cli_args_positional(link->args, 0),
-                                   &link->is_granted);
     }
     code = cli_own_node_contact(link->context, desk, &contact);
 

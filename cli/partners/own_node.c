@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "../write/record_builder.h"
+#include "desk_server.h"
 #include "store/keys/node_key.h"
 #include "store/teams/grants.h"
 #include "store/teams/hosted.h"
@@ -14,14 +15,16 @@
 static enum assay_err write_contact(struct cli_context *context,
                                     const struct assay_id *team,
                                     const struct assay_key *node,
-                                    json_t **contact_out)
+                                    const char *room, json_t **contact_out)
 {
     struct store_view *view = NULL;
     enum assay_err err = store_view_begin(context->ledger, STORE_NOW, &view);
 
     if (err == ASSAY_OK) {
         err = partners_contact_write(view, team, node,
-                                     store_hosted_address(view), contact_out);
+                                     room != NULL ? assay_bytes_of(room)
+                                                  : store_hosted_address(view),
+                                     contact_out);
     }
     store_view_end(view);
     return err;
@@ -160,16 +163,23 @@ enum cli_exit cli_own_node_contact(struct cli_context *context,
                                    json_t **contact_out)
 {
     struct assay_key node;
-    enum cli_exit code = cli_own_node_find(context, &node);
+    struct cli_desk_server server = {};
+    enum cli_exit code = cli_desk_server_find(context, team, &server);
 
+    if (server.is_there) {
+        return cli_context_err(context,
+                               write_contact(context, team, &server.node,
+                                             server.link.room, contact_out));
+    }
+    code = code == CLI_DONE ? cli_own_node_find(context, &node) : code;
     if (code != CLI_DONE) {
         return code;
     }
-    enum assay_err err = write_contact(context, team, &node, contact_out);
+    enum assay_err err = write_contact(context, team, &node, NULL, contact_out);
     if (err == ASSAY_E_NOT_FOUND) {
         code = add_node(context, team, &node);
         err = code == CLI_DONE
-                  ? write_contact(context, team, &node, contact_out)
+                  ? write_contact(context, team, &node, NULL, contact_out)
                   : ASSAY_OK;
     }
     return code == CLI_DONE ? cli_context_err(context, err) : code;

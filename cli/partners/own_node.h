@@ -34,8 +34,9 @@ enum cli_exit cli_own_node_add(struct cli_context *context,
                                struct cli_signer *signer,
                                struct assay_id *record_out);
 
-/* The contact of an own team. If the team has not added the node, a key of this
- * ledger signs that first. No view may be open. */
+/* The contact of an own team, at its server or else at this node. If the team
+ * has not added this node, a key of this ledger signs that first. No view may
+ * be open. */
 enum cli_exit cli_own_node_contact(struct cli_context *context,
                                    const struct assay_id *team,
                                    json_t **contact_out);

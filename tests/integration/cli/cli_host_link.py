@@ -45,6 +45,7 @@ def bring(desk, server):
 def two_commands_put_a_desk_on_a_server(folder, start):
     server, harbor = serve(start, new_ledger(folder, "server")), laptop(folder, "harbor")
     publish(harbor, "The ferry is free.")
+    harbor.run("hide", publish(harbor, "A pupil broke it."), "--all", "--reason", "A minor.")
     draft = harbor.add_claim("The mayor owns the pier.")
     link = server.run("host", "invite")
     asked = Session(harbor.command("desk", "add", link, PRIVATE))
@@ -54,10 +55,11 @@ def two_commands_put_a_desk_on_a_server(folder, start):
     server.run("host", "list", code=1)
     for _ in range(2):
         harbor.run("desk", "add", link, PRIVATE)
-        check(f"its room is at {server.url}" in harbor.said, harbor.said)
+        check("The desk is on the server" in harbor.said, harbor.said)
     same(len(harbor.json("desk", "list")["records"]), 2)
     check("owns the pier" in server.run("show", draft), "the server lacks the draft")
     check(shows(server.url, "ferry is free") and not shows(server.url, "owns the pier"), "the room")
+    check(not shows(server.url, "A pupil"), "the room shows what the laptop hides")
     hour = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=3)
     publish(harbor, "The bridge is shut.", "--at", f"{hour:%Y-%m-%dT%H:%M:%SZ}")
     harbor.run("sync")
