@@ -4,8 +4,8 @@
 #include "model.h"
 #include "protocol/kinds/claim.h"
 #include "protocol/reading/ascii.h"
+#include "store/damaged.h"
 #include "store/handle.h"
-#include "store/lists.h"
 #include "system/files.h"
 
 #include <fcntl.h>
@@ -41,7 +41,7 @@ bool search_model_would_help(struct store_view *view)
         return false;
     }
     for (uint64_t lsn = 0;
-         store_list_next(view, &claims, &lsn, &row) == ASSAY_OK;
+         store_readable_list_next(view, &claims, &lsn, &row) == ASSAY_OK;
          lsn += stride) {
         const struct assay_bytes language = language_of(&row);
 
