@@ -29,15 +29,13 @@ def erased_checks_stay_out(folder, _):
 
 
 def a_sheet_is_known_again_and_its_erased_source_stays_out(folder, _):
-    """The release has imported these rows from a pipe. A file would be known by its path."""
+    """The release has imported these rows from a pipe. A file would need no --yes."""
     rows = [row(1), row(2, Sources=SECRET)]
     desk, scene = open_scene(folder, "sources")
     for source in scene.sources:
         desk.run("erase", source, "--reason", "Court order.")
     rows[0]["Claim"] = "Boats cost nothing."
-    (question,) = desk.json("import", "-", stdin=sheet(rows), code=5)["questions"]
-    same(question["doubt"], "wording")
-    report = desk.json("import", "-", f"--answer={question['key']}=import", stdin=sheet(rows))
+    report = desk.json("import", "--yes", "-", stdin=sheet(rows))
     same([report[fate] for fate in ("new", "changed", "unchanged")], [0, 1, 1])
     same(words_at(desk, {row(1)["Sources"], "harbor.example/9"}), set())
 
