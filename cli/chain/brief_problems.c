@@ -296,5 +296,19 @@ void cli_brief_problems(struct cli_term *term, const struct store_check *check,
             write_problem(term, kind, &problems.of[kind]);
         }
     }
+    cli_brief_behind(term, check);
     write_sound(term, &problems);
+}
+
+void cli_brief_behind(struct cli_term *term, const struct store_check *check)
+{
+    for (size_t i = 0; i < check->behind_count; i++) {
+        put_mark(term, WARNING);
+        cli_put(term, CLI_PLAIN, "The part from ");
+        cli_brief_team(term, CLI_PLAIN, check->behind[i].item);
+        cli_put(term, CLI_PLAIN, " has not been updated here since ");
+        cli_put_time(term, CLI_PLAIN, check->behind[i].since_s);
+        cli_put(term, CLI_PLAIN, ". It may have been corrected.");
+        cli_end(term);
+    }
 }

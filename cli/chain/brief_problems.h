@@ -14,4 +14,7 @@
 void cli_brief_problems(struct cli_term *term, const struct store_check *check,
                         const struct cli_told *told);
 
+/* A paragraph for each desk whose corrections no longer arrive. */
+void cli_brief_behind(struct cli_term *term, const struct store_check *check);
+
 #endif

@@ -3,6 +3,7 @@
 
 #include "../render/origin_words.h"
 #include "brief.h"
+#include "brief_problems.h"
 #include "protocol/rules/trace.h"
 #include "system/array.h"
 #include "tree.h"
@@ -417,6 +418,7 @@ static void write_tree(struct cli_term *term, const struct store_check *check,
         cli_put(term, CLI_PLAIN, form->warning);
         cli_end(term);
     }
+    cli_brief_behind(term, check);
     if (places.count > 0) {
         write_section(&tree, &places, false);
     }

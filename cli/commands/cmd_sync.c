@@ -221,7 +221,8 @@ static enum cli_exit sync_and_tell(struct cli_context *context,
         cli_desk_peers_note_synced(context, address);
     }
     if (is_first && code != CLI_USAGE && code != CLI_INTERRUPTED) {
-        cli_former_ask(context);
+        outcome.lacks_more =
+            cli_former_ask(context, address != NULL, code == CLI_DONE);
     }
     if (is_first || !context->json) {
         tell(context, args, &outcome, address == NULL);

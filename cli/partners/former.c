@@ -28,7 +28,7 @@ void cli_former_tell(const struct cli_context *context)
 
 static const char *outcome_words(const struct partners_asking *asking)
 {
-    if (asking->has_failed) {
+    if (asking->is_behind) {
         return " could not be asked for corrections. Pages that use its checks "
                "say so.";
     }
@@ -55,42 +55,38 @@ static void tell_outcome(const struct partners_asking *asking,
     store_view_end(view);
 }
 
-static enum assay_err ask_all(struct partners_asking *asking,
-                              const struct assay_buffer *found)
+bool cli_former_ask(const struct cli_context *context, bool has_named_node,
+                    bool is_in_step)
 {
-    const struct store_former *formers = system_array_items(found);
-    enum assay_err err = ASSAY_OK;
-
-    asking->formers = found;
-    for (size_t i = 0; err == ASSAY_OK && i < found->len / sizeof(*formers);
-         i++) {
-        err = partners_former_ask(asking, &formers[i]);
-        if (err == ASSAY_OK) {
-            tell_outcome(asking, &formers[i].team);
-        }
-    }
-    return err;
-}
-
-void cli_former_ask(const struct cli_context *context)
-{
-    struct partners_asking asking = {
-        .ledger = cli_optional_ledger_write(context), .now_s = context->now_s};
-    struct assay_buffer found = {0};
+    struct partners_formers found = {.has_other_source =
+                                         has_named_node && is_in_step,
+                                     .has_missed_sync = !is_in_step};
+    struct partners_asking asking = {.ledger =
+                                         cli_optional_ledger_write(context),
+                                     .now_s = context->now_s,
+                                     .found = &found};
+    bool is_behind = false;
 
     if (asking.ledger == NULL) {
-        return;
+        return false;
     }
     enum assay_err err =
         partners_former_find(asking.ledger, asking.now_s, &found);
+    const struct store_former *formers = system_array_items(&found.teams);
+    const size_t count = found.teams.len / sizeof(*formers);
 
-    if (err == ASSAY_OK) {
-        err = ask_all(&asking, &found);
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        err = partners_former_ask(&asking, &formers[i]);
+        if (err == ASSAY_OK) {
+            tell_outcome(&asking, &formers[i].team);
+            is_behind |= asking.is_behind;
+        }
     }
-    if (err != ASSAY_OK && found.len > 0) {
-        cli_note("Former partners were not asked for corrections: %s.",
+    if (err != ASSAY_OK && count > 0) {
+        cli_note("Other desks were not asked for corrections: %s.",
                  assay_err_phrase(err));
     }
-    assay_buffer_clear(&found);
+    partners_formers_clear(&found);
     store_ledger_close(asking.ledger);
+    return is_behind;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * former.h - what commands do about former partners and allies
+ * former.h - what commands do about desks whose logs no longer come
  * (workflow/partners/ask_former.h).
  */
 #ifndef ASSAY_CLI_PARTNERS_FORMER_H
@@ -11,8 +11,10 @@
 /* Says, after a parting, how corrections travel from now on. */
 void cli_former_tell(const struct cli_context *context);
 
-/* Asks the rooms, and says what came of it. The context's ledger must be
- * closed, and stays so. */
-void cli_former_ask(const struct cli_context *context);
+/* Asks the rooms after a sync, and says what came of it. Returns whether any
+ * desk's corrections can't be had. The context's ledger must be closed, and
+ * stays so. */
+bool cli_former_ask(const struct cli_context *context, bool has_named_node,
+                    bool is_in_step);
 
 #endif

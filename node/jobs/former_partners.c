@@ -11,39 +11,23 @@
 /* Finding the teams gets at most a hundredth of one core. */
 #define FIND_PAUSE_FACTOR 100
 
+/* After the node's start, its peers get so long to connect. */
+#define CONNECT_MS 15000
+
 struct turn {
-    struct assay_id team;
-    bool has_failed;
+    bool is_behind;
     uint64_t due_ms;
     uint64_t rest_ms;
 };
 
-/* A team mostly keeps its index. */
-static struct turn turn_of(const struct node_job_run *run,
-                           const struct store_former *former, size_t index)
-{
-    const struct node_former_partners *job = run->state;
-    const struct turn *turns = system_array_items(&job->turns);
-    const size_t count = job->turns.len / sizeof(*turns);
-
-    for (size_t i = 0; i < count; i++) {
-        const struct turn *turn = &turns[(index + i) % count];
-
-        if (assay_id_equal(&turn->team, &former->team)) {
-            return *turn;
-        }
-    }
-    return (struct turn){.team = former->team, .rest_ms = REST_MIN_MS};
-}
-
 static void ask(const struct node_job_run *run,
-                const struct assay_buffer *found,
+                const struct partners_formers *found,
                 const struct store_former *former, struct turn *turn)
 {
     struct partners_asking asking = {.ledger = run->ledger,
                                      .now_s = node_clock_wall_s(),
                                      .watch = run->watch,
-                                     .formers = found};
+                                     .found = found};
     const enum assay_err err = partners_former_ask(&asking, former);
     char team[ASSAY_ID_TEXT_MAX];
 
@@ -51,32 +35,65 @@ static void ask(const struct node_job_run *run,
     if (err != ASSAY_OK && err != ASSAY_E_STOPPED) {
         node_log_event(&run->log, NODE_LOG_ERROR, "ledger-not-writable",
                        "reason", assay_err_phrase(err));
-    } else if (err == ASSAY_OK && asking.has_failed && !turn->has_failed) {
+    } else if (asking.has_asked && asking.is_behind && !turn->is_behind) {
         node_log_event(&run->log, NODE_LOG_WARN, "former-partner-away", "team",
                        team);
     }
-    turn->has_failed = asking.has_failed;
+    turn->is_behind = asking.is_behind;
     turn->due_ms = node_clock_ms() + turn->rest_ms;
     turn->rest_ms =
         turn->rest_ms < REST_MAX_MS / 2 ? 2 * turn->rest_ms : REST_MAX_MS;
 }
 
-static void ask_due(struct node_job_run *run, const struct assay_buffer *found)
+/* All that can end a path: the ties, and the rooms and nodes that are synced.
+ */
+static void describe(const struct partners_formers *found,
+                     struct assay_buffer *text)
+{
+    const struct store_former *teams = system_array_items(&found->teams);
+
+    for (size_t i = 0; i < found->teams.len / sizeof(*teams); i++) {
+        SYSTEM_ARRAY_ADD(text, teams[i].team);
+        assay_buffer_add_byte(text, teams[i].refuses);
+        assay_buffer_add_byte(text, teams[i].is_chosen);
+    }
+    for (size_t i = 0; i < found->kept.count; i++) {
+        const struct assay_key *node = &found->kept.list[i].key;
+
+        assay_buffer_add_byte(
+            text, store_peer_refuses(
+                      store_peer_states_get(&found->peers, node).reason));
+    }
+    assay_buffer_add_byte(text, found->has_other_source);
+}
+
+/* One parting can concern all teams, so their pauses then begin anew. */
+static void ask_due(struct node_job_run *run,
+                    const struct partners_formers *found)
 {
     struct node_former_partners *job = run->state;
-    const struct store_former *formers = system_array_items(found);
-    struct assay_buffer turns = {0};
+    const struct store_former *formers = system_array_items(&found->teams);
+    const size_t count = found->teams.len / sizeof(*formers);
+    const struct turn first = {.rest_ms = REST_MIN_MS};
+    struct assay_buffer paths = {};
 
-    for (size_t i = 0; i < found->len / sizeof(*formers); i++) {
-        struct turn turn = turn_of(run, &formers[i], i);
-
-        if (node_clock_ms() >= turn.due_ms && !node_job_is_stopping(run)) {
-            ask(run, found, &formers[i], &turn);
-        }
-        SYSTEM_ARRAY_ADD(&turns, turn);
+    describe(found, &paths);
+    if (!assay_bytes_equal(assay_buffer_bytes(&paths),
+                           assay_buffer_bytes(&job->paths))) {
+        assay_buffer_clear(&job->turns);
     }
-    assay_buffer_clear(&job->turns);
-    job->turns = turns;
+    assay_buffer_clear(&job->paths);
+    job->paths = paths;
+    for (size_t i = job->turns.len / sizeof(first); i < count; i++) {
+        SYSTEM_ARRAY_ADD(&job->turns, first);
+    }
+    struct turn *turns = system_array_items(&job->turns);
+
+    for (size_t i = 0; !job->turns.has_failed && i < count; i++) {
+        if (node_clock_ms() >= turns[i].due_ms && !node_job_is_stopping(run)) {
+            ask(run, found, &formers[i], &turns[i]);
+        }
+    }
 }
 
 void node_former_partners_prepare(void *state,
@@ -100,19 +117,20 @@ void node_former_partners_run(struct node_job_run *run)
     struct node_former_partners *job = run->state;
     const uint64_t began_ms = node_clock_ms();
     const uint64_t now_s = node_clock_wall_s();
-    struct assay_buffer found = {0};
+    struct partners_formers found = {};
     const enum assay_err err =
         store_former_settings_put(run->ledger, now_s, &job->settings);
 
-    if (!job->has_begun) {
-        job->has_begun = true;
+    if (job->start_ms == 0) {
+        job->start_ms = began_ms;
         run->pause_ms = 1;
     } else if (err == ASSAY_OK &&
                partners_former_find(run->ledger, now_s, &found) == ASSAY_OK) {
         run->pause_ms += FIND_PAUSE_FACTOR * (node_clock_ms() - began_ms);
+        found.has_other_source |= began_ms < job->start_ms + CONNECT_MS;
         ask_due(run, &found);
     }
-    assay_buffer_clear(&found);
+    partners_formers_clear(&found);
 }
 
 void node_former_partners_finish(struct node_job_run *run)
@@ -120,4 +138,5 @@ void node_former_partners_finish(struct node_job_run *run)
     struct node_former_partners *job = run->state;
 
     assay_buffer_clear(&job->turns);
+    assay_buffer_clear(&job->paths);
 }

@@ -12,8 +12,9 @@
 
 struct node_former_partners {
     struct store_former_settings settings;
-    bool has_begun;
+    uint64_t start_ms;         /* 0 before the first run. */
     struct assay_buffer turns; /* For each team, when it is asked next. */
+    struct assay_buffer paths; /* What the last run has found. */
 };
 
 void node_former_partners_prepare(void *state,

@@ -594,6 +594,15 @@ static void put_lists(struct fmt_stream *out, const struct store_check *check)
         fmt_stream_end(out);
     }
     fmt_stream_end(out);
+    fmt_stream_list(out, "behind");
+    for (size_t i = 0; i < check->behind_count; i++) {
+        fmt_stream_object(out, NULL);
+        fmt_stream_id(out, "team", ASSAY_ID_TEAM,
+                      store_item_team(check->behind[i].item)->hash);
+        fmt_stream_time(out, "since", check->behind[i].since_s);
+        fmt_stream_end(out);
+    }
+    fmt_stream_end(out);
     fmt_stream_ids(out, "missing", ASSAY_ID_RECORD, id_at, check->missing,
                    check->missing_count);
 }

@@ -61,10 +61,10 @@ static enum assay_err add_former(struct facts *facts)
                !assay_id_equal(&recipients->list[at].team, &former.team)) {
             at++;
         }
-        if (at == recipients->count) {
+        if (at == recipients->count && formers[i].was_tied) {
             err =
                 SYSTEM_ARRAY_PUSH(recipients->list, recipients->count, &former);
-        } else if (formers[i].is_tied) {
+        } else if (at < recipients->count && formers[i].is_tied) {
             recipients->list[at] = former;
         }
     }

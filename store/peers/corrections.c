@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "corrections.h"
 
+#include "../teams/former.h"
 #include "../teams/team_list.h"
 #include "../view_rules.h"
 #include "protocol/rules/holding.h"
@@ -365,7 +366,12 @@ enum assay_err store_corrections_write_holds(struct store_view *view,
 
     while (count < STORE_HOLDS_MAX &&
            (err = store_log_next(view, cursor, &log)) == ASSAY_OK) {
-        if (log.head_count > 0 && !is_shared(context, &log.team)) {
+        struct store_former_state state = {.team = log.team};
+
+        /* A peer may follow a team, and yet get only proofs of its changes. */
+        if (log.head_count > 0 &&
+            (!is_shared(context, &log.team) ||
+             store_former_state_get(view, &state) == ASSAY_OK)) {
             assay_cbor_write_bytes(
                 holds, (struct assay_bytes){log.grant.hash, PREFIX_SIZE});
             assay_cbor_write_uint(holds, end_of(&log).seq);

@@ -168,6 +168,12 @@ struct store_lender {
     struct store_row rows[2];
 };
 
+/* A desk whose corrections have not arrived since a time (PROTOCOL 5.9). */
+struct store_behind {
+    const struct store_item *item; /* One of its records in the check. */
+    uint64_t since_s;
+};
+
 struct store_check {
     /* The claim that was asked for is the first statement. */
     const struct store_item *item;
@@ -243,7 +249,9 @@ struct store_check {
     struct store_events changes;
     /* The desk's newest of them, or else anybody's; or NULL. */
     const struct store_event *last_change;
-    struct store_rewording rewording; /* Whole. */
+    struct store_rewording rewording;  /* Whole. */
+    const struct store_behind *behind; /* Whole. */
+    size_t behind_count;
 
     struct store_sources reported; /* Checks that their desks haven't signed. */
     struct store_sources sources;  /* Whole: by stance, each once. */

@@ -43,5 +43,6 @@ void store_present_notices(struct store_presenting *it);
 void store_present_lender(struct store_presenting *it);
 void store_present_evidence(struct store_presenting *it);
 void store_present_wordings(struct store_presenting *it);
+void store_present_behind(struct store_presenting *it);
 
 #endif

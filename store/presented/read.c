@@ -21,7 +21,7 @@ static void present_one(struct store_presenting *it)
         store_present_statements, store_present_verdicts,
         store_present_finding,    store_present_notices,
         store_present_lender,     store_present_evidence,
-        store_present_wordings};
+        store_present_wordings,   store_present_behind};
 
     for (size_t i = 0;
          it->err == ASSAY_OK && i < sizeof(steps) / sizeof(*steps); i++) {

@@ -6,9 +6,7 @@
 #include "../log.h"
 #include "../refs.h"
 #include "../teams/awaited.h"
-#include "../teams/choices.h"
-#include "../teams/own_teams_cache.h"
-#include "../teams/trust.h"
+#include "protocol/record/envelope.h"
 #include "system/array.h"
 #include "visibility.h"
 
@@ -17,12 +15,7 @@
 struct search {
     struct store_view *view;
     const struct assay_id *team;
-    bool takes_all;
-    /* Only for a team that had no tie: */
-    struct store_teams own;
-    struct store_teams followed;
-    const struct assay_buffer *formers;
-    struct assay_buffer *records;
+    bool has_counted;
     struct assay_buffer names;
     struct store_use *use;
 };
@@ -47,19 +40,6 @@ static bool is_of_team(const struct search *search,
     return assay_id_equal(&team, search->team);
 }
 
-/* A team that has ended the tie is still followed, but sends nothing. */
-static bool is_partner(const struct search *search, const struct assay_id *team)
-{
-    const struct store_former *formers = system_array_items(search->formers);
-
-    for (size_t i = 0; i < search->formers->len / sizeof(*formers); i++) {
-        if (assay_id_equal(&formers[i].team, team)) {
-            return false;
-        }
-    }
-    return store_teams_have(&search->followed, team);
-}
-
 static bool is_used_by_others(const struct search *search,
                               const struct assay_id *id)
 {
@@ -73,18 +53,12 @@ static bool is_used_by_others(const struct search *search,
         for (uint64_t lsn = 0; store_refs_next(search->view, id, kinds[i], &lsn,
                                                &row) == ASSAY_OK;) {
             const struct assay_id team = team_of(search, &row.record);
-            const bool is_own = store_teams_have(&search->own, &team);
 
-            /* A partner holds the record, and passes its corrections on. */
-            if (!is_own && is_partner(search, &team) &&
-                !store_former_have_parted(search->view, &team, search->team)) {
-                return false;
-            }
             if (!assay_id_equal(&team, search->team) &&
                 store_why_withheld(search->view, &row.record, UNPUBLISHED) ==
                     0) {
                 is_named = true;
-                search->use->via = is_own ? search->use->via : team;
+                SYSTEM_ARRAY_ADD(&search->use->users, team);
             }
         }
     }
@@ -102,7 +76,7 @@ static void add_files(const struct search *search,
         if (store_view_by_id(search->view, &file.id, &row) == ASSAY_OK &&
             row.record.payload.kind == ASSAY_KIND_CAPTURE &&
             is_of_team(search, &row.record)) {
-            SYSTEM_ARRAY_ADD(search->records, file);
+            SYSTEM_ARRAY_ADD(&search->use->records, file);
         }
     }
 }
@@ -135,7 +109,7 @@ static struct assay_id claim_of(const struct search *search,
 static bool is_used(const struct search *search,
                     const struct assay_record *record)
 {
-    if (search->takes_all) {
+    if (search->has_counted) {
         /* A file comes with the claim or source that names it. */
         return record->payload.kind != ASSAY_KIND_CAPTURE;
     }
@@ -155,7 +129,7 @@ static void add_if_used(struct search *search,
     } else if (store_awaited_fits(kind) && is_used(search, record) &&
                store_why_withheld(search->view, record, UNPUBLISHED) == 0) {
         used.claim = claim_of(search, record);
-        SYSTEM_ARRAY_ADD(search->records, used);
+        SYSTEM_ARRAY_ADD(&search->use->records, used);
         add_files(search, record);
     }
 }
@@ -163,19 +137,11 @@ static void add_if_used(struct search *search,
 /* Any member may have signed, approved or published what is in use. */
 static void add_names(struct search *search)
 {
-    if (search->records->len > 0) {
-        assay_buffer_add(search->records, assay_buffer_bytes(&search->names));
+    if (search->use->records.len > 0) {
+        assay_buffer_add(&search->use->records,
+                         assay_buffer_bytes(&search->names));
     }
-    assay_buffer_clear_for(&search->names, search->records);
-}
-
-static bool is_chosen(struct store_view *view, const struct assay_id *team)
-{
-    struct store_choice choice;
-
-    return store_choice_get(view, STORE_CHOICE_TEAM, team, &choice) ==
-               ASSAY_OK &&
-           choice.value.len > 0 && choice.value.data[0] != 0;
+    assay_buffer_clear_for(&search->names, &search->use->records);
 }
 
 static int compare_records(const void *left, const void *right)
@@ -183,56 +149,45 @@ static int compare_records(const void *left, const void *right)
     return memcmp(left, right, sizeof(struct store_in_use));
 }
 
-enum assay_err store_in_use_list(struct store_view *view,
-                                 const struct store_former *former,
-                                 const struct assay_buffer *formers,
-                                 struct assay_buffer *records,
-                                 struct store_use *use_out)
+enum assay_err store_use_find(struct store_view *view,
+                              const struct assay_id *team, bool has_counted,
+                              struct store_use *use)
 {
-    struct search search = {.view = view,
-                            .team = &former->team,
-                            .takes_all = !former->is_indirect ||
-                                         store_trust_has(view, &former->team) ||
-                                         is_chosen(view, &former->team),
-                            .formers = formers,
-                            .records = records,
-                            .use = use_out};
-    const struct store_log_query query = {.team = search.team};
+    struct search search = {
+        .view = view, .team = team, .has_counted = has_counted, .use = use};
+    const struct store_log_query query = {.team = team};
     struct store_log log;
     struct store_row row;
     uint64_t after = 0;
     enum assay_err err = ASSAY_OK;
 
-    *use_out = (struct store_use){.last_s = 0};
-    if (former->is_indirect) {
-        err =
-            store_own_teams_cached(store_view_ledger(view), view, &search.own);
-    }
-    if (former->is_indirect && err == ASSAY_OK) {
-        err =
-            store_followed_teams(store_view_ledger(view), view,
-                                 &(struct store_teams){0}, 0, &search.followed);
-    }
     while (err == ASSAY_OK &&
            (err = store_log_next_of(view, &query, &after, &log)) == ASSAY_OK) {
         struct store_log_cursor at = {0, 0};
 
         while ((err = store_log_next_row(view, log.log_lsn, &at, &row)) ==
                ASSAY_OK) {
-            use_out->last_s = row.received_s > use_out->last_s
-                                  ? row.received_s
-                                  : use_out->last_s;
+            use->last_s =
+                row.received_s > use->last_s ? row.received_s : use->last_s;
             add_if_used(&search, &row.record);
         }
         err = assay_allow_not_found(err);
     }
     add_names(&search);
-    store_teams_clear(&search.own);
-    store_teams_clear(&search.followed);
-    (void)system_array_unique(records, sizeof(struct store_in_use),
+    (void)system_array_unique(&use->records, sizeof(struct store_in_use),
                               compare_records);
+    (void)system_array_unique(&use->users, ASSAY_ID_SIZE,
+                              assay_envelope_compare_ids);
     if (err == ASSAY_E_NOT_FOUND) {
         err = store_view_err(view);
     }
-    return err == ASSAY_OK ? assay_buffer_err(records) : err;
+    return err == ASSAY_OK && (use->records.has_failed || use->users.has_failed)
+               ? ASSAY_E_NOMEM
+               : err;
+}
+
+void store_use_clear(struct store_use *use)
+{
+    assay_buffer_clear(&use->records);
+    assay_buffer_clear(&use->users);
 }

@@ -1,16 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "former.h"
 
+#include "../damaged.h"
 #include "../refs.h"
 #include "../view_rules.h"
+#include "choices.h"
 #include "hosted.h"
 #include "known_nodes.h"
 #include "partners.h"
 #include "rooms.h"
 #include "separations.h"
 #include "system/array.h"
+#include "trust.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 
 struct search {
     struct store_view *view;
@@ -97,35 +101,61 @@ static enum assay_err note_tie(void *context, const struct store_tie *tie)
                                       : assay_buffer_err(&search->live);
 }
 
-/* --- All ties that there have been */
+/* --- All other teams */
 
-/* A later address replaces an earlier one. */
-static void add(struct search *search, const struct assay_id *team,
-                struct assay_bytes address, const struct assay_id *keeper)
+static bool is_chosen(struct store_view *view, const struct assay_id *team)
+{
+    struct store_choice choice;
+
+    return store_trust_has(view, team) ||
+           (store_choice_get(view, STORE_CHOICE_TEAM, team, &choice) ==
+                ASSAY_OK &&
+            choice.value.len > 0 && choice.value.data[0] != 0);
+}
+
+/* The team's entry, which is made if need be; nullptr if it needs none. */
+static struct store_former *entry_of(struct search *search,
+                                     const struct assay_id *team)
 {
     struct store_former *list = system_array_items(search->formers);
     const size_t count = search->formers->len / sizeof(*list);
-    struct store_former former = {.team = *team};
-    size_t at = 0;
 
     if (has(&search->live, team) || store_teams_have(search->desks, team)) {
+        return nullptr;
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (assay_id_equal(&list[i].team, team)) {
+            return &list[i];
+        }
+    }
+    const struct store_former made = {
+        .team = *team,
+        .allows_private = store_known_nodes_is_private(search->view, team),
+        .is_chosen = is_chosen(search->view, team),
+        .is_tied = has(&search->counted, team)};
+
+    SYSTEM_ARRAY_ADD(search->formers, made);
+    list = system_array_items(search->formers);
+    return search->formers->has_failed ? nullptr : &list[count];
+}
+
+/* A later address replaces an earlier one. */
+static void add(struct search *search, const struct store_tie *tie)
+{
+    struct store_former *former = entry_of(search, &tie->team);
+
+    if (former == nullptr) {
         return;
     }
-    while (at < count && !assay_id_equal(&list[at].team, team)) {
-        at++;
+    former->was_tied |= tie->sort != STORE_TIE_KEEPER;
+    if (tie->sort == STORE_TIE_ALLY) {
+        former->keeper = tie->keeper;
+        former->allows_private |=
+            store_known_nodes_is_private(search->view, &tie->keeper);
     }
-    former = at < count ? list[at] : former;
-    former.is_tied = has(&search->counted, team);
-    former.allows_private |= store_known_nodes_is_private(search->view, team) ||
-                             store_known_nodes_is_private(search->view, keeper);
-    if (assay_address_is_right(address)) {
-        (void)snprintf(former.address, sizeof(former.address), "%.*s",
-                       (int)address.len, (const char *)address.data);
-    }
-    if (at < count) {
-        list[at] = former;
-    } else {
-        SYSTEM_ARRAY_ADD(search->formers, former);
+    if (assay_address_is_right(tie->address)) {
+        (void)snprintf(former->address, sizeof(former->address), "%.*s",
+                       (int)tie->address.len, (const char *)tie->address.data);
     }
 }
 
@@ -161,8 +191,11 @@ static enum assay_err add_allies(struct search *search,
             continue;
         }
         for (size_t i = 0; i < roster.count; i++) {
-            add(search, &roster.entries[i].team, roster.entries[i].address,
-                keeper);
+            add(search,
+                &(struct store_tie){.sort = STORE_TIE_ALLY,
+                                    .team = roster.entries[i].team,
+                                    .keeper = *keeper,
+                                    .address = roster.entries[i].address});
         }
     }
     return assay_allow_not_found(err);
@@ -177,11 +210,13 @@ static enum assay_err add_entries(struct search *search,
 
     while (err == ASSAY_OK &&
            (err = store_partner_next_any(search->view, &entry)) == ASSAY_OK) {
-        if (sort == STORE_PARTNER) {
-            add(search, &entry.team, entry.address, &entry.team);
-        } else {
-            err = add_allies(search, &entry.team);
-        }
+        const bool is_partner = sort == STORE_PARTNER;
+
+        add(search, &(struct store_tie){.sort = is_partner ? STORE_TIE_PARTNER
+                                                           : STORE_TIE_KEEPER,
+                                        .team = entry.team,
+                                        .address = entry.address});
+        err = is_partner ? ASSAY_OK : add_allies(search, &entry.team);
     }
     return assay_allow_not_found(err);
 }
@@ -195,6 +230,32 @@ static enum assay_err add_of_desk(struct search *search,
         err = add_entries(search, desk, STORE_ALLIANCE);
     }
     return err == ASSAY_OK ? add_allies(search, desk) : err;
+}
+
+static enum assay_err add_held(struct search *search)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_FOUND};
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err;
+
+    while ((err = store_readable_list_next(search->view, &query, &lsn, &row)) ==
+           ASSAY_OK) {
+        struct store_former *former = entry_of(search, &row.record.id);
+
+        if (former != nullptr && former->is_chosen) {
+            former->refuses =
+                refuses(search, &(struct store_tie){.team = former->team});
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+/* The team is an entry's first member. */
+static int compare_teams(const void *left, const void *right)
+{
+    return memcmp(left, right, ASSAY_ID_SIZE);
 }
 
 enum assay_err store_former_list(struct store_view *view,
@@ -219,21 +280,24 @@ enum assay_err store_former_list(struct store_view *view,
     if (err == ASSAY_OK) {
         err = add_entries(&search, STORE_EVERY_DESK, STORE_ALLIANCE);
     }
+    if (err == ASSAY_OK) {
+        err = add_held(&search);
+    }
+    (void)system_array_unique(formers, sizeof(struct store_former),
+                              compare_teams);
     assay_buffer_clear(&search.counted);
     assay_buffer_clear(&search.live);
     return err == ASSAY_OK ? assay_buffer_err(formers) : err;
 }
 
-bool store_former_have_parted(struct store_view *view,
-                              const struct assay_id *one,
-                              const struct assay_id *other)
+const struct store_former *store_former_in(const struct assay_buffer *formers,
+                                           const struct assay_id *team)
 {
-    const struct store_partner ties[] = {
-        {.desk = *one, .sort = STORE_PARTNER, .team = *other},
-        {.desk = *other, .sort = STORE_PARTNER, .team = *one}};
+    const size_t size = sizeof(struct store_former);
 
-    return store_separation_ends(view, &ties[0]) ||
-           store_separation_ends(view, &ties[1]);
+    return formers->len == 0 ? nullptr
+                             : bsearch(team, formers->data, formers->len / size,
+                                       size, compare_teams);
 }
 
 /* The team's own records are newer than its link. */

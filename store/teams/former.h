@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * former.h - the teams that a desk has worked with, and whose corrections no
- * longer come from their nodes: former partners and allies, whichever side has
- * ended it. They are found from the ended entries, the separations and the old
- * rosters each time. workflow/partners/ask_former.h asks their rooms, and notes
- * here what pages and the inbox need to know of that.
+ * former.h - the teams whose records a ledger holds, and whose logs no
+ * partnership or alliance brings: the tie has ended, whichever side has ended
+ * it, or there was none. They are found anew each time.
+ * workflow/partners/ask_former.h makes sure that their corrections still
+ * arrive, and notes here what pages need to know of that.
  *
  * Errors are the view's, the batch's and ASSAY_E_NOMEM. Not installed.
  */
@@ -22,41 +22,46 @@
 
 struct store_former {
     struct assay_id team;
-    char address[ASSAY_ADDRESS_MAX +
-                 1]; /* From its link or a roster; or empty. */
+    struct assay_id keeper; /* Of an alliance that a desk shared; or zeros. */
+    char address[ASSAY_ADDRESS_MAX + 1]; /* From a link or roster; or empty. */
     bool allows_private;
-    bool is_tied; /* It has ended the tie, but the desks still count it. */
-    bool
-        is_indirect; /* It had no tie; its records came through another team. */
+    bool is_chosen; /* The operator trusts it, or has its room show it. */
+    bool was_tied;  /* As a partner or ally. */
+    bool is_tied;   /* It has ended the tie, but the desks still count it. */
+    bool refuses;   /* Its nodes keep this one out. */
 };
 
-/* Adds the former partners and allies of some desks to an empty array, each
- * once. With peers, a team also counts as former while it refuses this node,
- * and a partner then until it is connected again. */
+/* Fills an empty array, sorted by team. With peers, a team that refuses this
+ * node is among them, and a partner then until it is connected again. */
 ASSAY_MUST_CHECK
 enum assay_err store_former_list(struct store_view *view,
                                  const struct store_teams *desks,
                                  const struct store_peer_states *peers,
                                  struct assay_buffer *formers);
 
-/* Whether the ledger holds the signed end of two teams' partnership. */
-bool store_former_have_parted(struct store_view *view,
-                              const struct assay_id *one,
-                              const struct assay_id *other);
+/* A team of that array; or nullptr. */
+const struct store_former *store_former_in(const struct assay_buffer *formers,
+                                           const struct assay_id *team);
 
 /* Its room, with a final slash; empty if none is known. */
 void store_former_room(struct store_view *view,
                        const struct store_former *former,
                        char room_out[STORE_FORMER_ROOM_SIZE]);
 
-/* What is noted of a former partner. */
+/* What is noted of such a team. */
 struct store_former_state {
     struct assay_id team;
     bool is_unasked;    /* The tie had ended before Assay asked rooms. */
     bool is_shown;      /* Rooms here may have its words. */
     bool is_tied;       /* As above. */
+    bool was_trusted;   /* By the operator, who has ended that. */
+    bool was_read;      /* It has come from a room that the ledger read. */
+    bool is_carried;    /* A peer passes its corrections on. */
     uint64_t cut_off_s; /* Since when its corrections are not learnt; or 0. */
+    /* Where they were last learnt, or else the team's own room. */
     char room[STORE_FORMER_ROOM_SIZE];
+    bool is_second_hand; /* That room is another desk's. */
+    bool allows_private;
 };
 
 /* Fills in the state of its team. ASSAY_E_NOT_FOUND. */

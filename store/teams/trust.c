@@ -4,6 +4,7 @@
 #include "../local.h"
 #include "../write/batch_internal.h"
 #include "access_entries.h"
+#include "former.h"
 
 static struct assay_bytes key_of(const struct assay_id *team)
 {
@@ -23,6 +24,18 @@ enum assay_err store_trust_add(struct store_batch *batch,
                            (struct assay_bytes){since, sizeof(since)});
 }
 
+/* Pages of the past go on showing all that the team has published. */
+static enum assay_err note_end(struct store_batch *batch,
+                               const struct assay_id *team)
+{
+    struct store_former_state state = {.team = *team};
+    const enum assay_err err =
+        assay_allow_not_found(store_former_state_get(&batch->view, &state));
+
+    state.was_trusted = true;
+    return err == ASSAY_OK ? store_former_state_write(batch, &state) : err;
+}
+
 enum assay_err store_trust_remove(struct store_batch *batch,
                                   const struct assay_id *team)
 {
@@ -36,7 +49,7 @@ enum assay_err store_trust_remove(struct store_batch *batch,
         hosted.text.len == 0) {
         err = store_access_remove(batch, &hosted);
     }
-    return err;
+    return err == ASSAY_OK ? note_end(batch, team) : err;
 }
 
 enum assay_err store_trust_next(struct store_view *view,

@@ -105,9 +105,12 @@ static enum assay_err spare_former_partners(struct store_ledger *ledger,
 
     for (size_t i = 0; err == ASSAY_OK && i < found.len / sizeof(*formers);
          i++) {
-        err = store_former_state_write(
-            batch, &(struct store_former_state){.team = formers[i].team,
-                                                .is_unasked = true});
+        const struct store_former_state state = {.team = formers[i].team,
+                                                 .is_unasked = true};
+
+        if (formers[i].was_tied) {
+            err = store_former_state_write(batch, &state);
+        }
     }
     assay_buffer_clear(&found);
     store_teams_clear(&own);

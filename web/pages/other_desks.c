@@ -5,26 +5,40 @@
 #include "store/log.h"
 #include "store/public/cover.h"
 #include "store/refs.h"
+#include "store/teams/awaited.h"
 #include "store/teams/former.h"
 #include "system/array.h"
 
 struct notice {
     struct assay_id team;
     struct assay_id claim; /* At the team's site. */
-    uint64_t changed_s;    /* Of an awaited change; or 0. */
+    uint64_t time_s;
+    bool is_awaited; /* A change of that time is. Or else all since then are. */
 };
 
-/* Of several records of one desk, an awaited one decides. */
+/* A desk gets only its first notice. */
+static void add(struct assay_buffer *notices, const struct assay_record *record,
+                struct notice notice)
+{
+    const struct notice *list = system_array_items(notices);
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+
+    for (size_t i = 0; i < notices->len / sizeof(*list); i++) {
+        if (assay_id_equal(&list[i].team, &notice.team)) {
+            return;
+        }
+    }
+    notice.claim = on != nullptr ? *on : record->id;
+    SYSTEM_ARRAY_ADD(notices, notice);
+}
+
 static void look_at(struct web_page *page, const struct assay_id *id,
                     struct assay_buffer *notices)
 {
     struct store_visibility *room = page->visit->visibility;
-    struct notice *list = system_array_items(notices);
-    const size_t count = notices->len / sizeof(*list);
     struct store_cover cover;
     struct store_row row;
     struct store_log log;
-    size_t at = 0;
 
     if (!web_page_is_ok(page, store_view_by_id(room->view, id, &row)) ||
         !web_page_is_ok(
@@ -32,22 +46,14 @@ static void look_at(struct web_page *page, const struct assay_id *id,
             store_log_find(room->view, assay_record_log(&row.record), &log))) {
         return;
     }
-    const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
-    struct notice notice = {.team = log.team, .claim = on != NULL ? *on : *id};
-
     if ((store_cover_find(room, &row.record, &cover) &&
          cover.takedown.is_awaited) ||
         web_page_is_ok(page, store_takedown_awaited(room->view, id, false,
                                                     &cover.takedown))) {
-        notice.changed_s = cover.takedown.time_s;
-    }
-    while (at < count && !assay_id_equal(&list[at].team, &log.team)) {
-        at++;
-    }
-    if (at == count) {
-        SYSTEM_ARRAY_ADD(notices, notice);
-    } else if (list[at].changed_s == 0 && notice.changed_s != 0) {
-        list[at] = notice;
+        add(notices, &row.record,
+            (struct notice){.team = log.team,
+                            .time_s = cover.takedown.time_s,
+                            .is_awaited = true});
     }
 }
 
@@ -99,7 +105,7 @@ void web_other_desks_link(struct web_page *page, const struct assay_id *team,
     struct store_former_state state = {.team = *team};
 
     (void)web_page_is_ok(page, store_former_state_get(view, &state));
-    if (state.room[0] == '\0') {
+    if (state.room[0] == '\0' || state.is_second_hand) {
         store_former_room(view, &(struct store_former){.team = *team},
                           state.room);
     }
@@ -114,22 +120,28 @@ void web_other_desks_link(struct web_page *page, const struct assay_id *team,
 
 static void write_notice(struct web_page *page, const struct notice *notice)
 {
-    struct store_former_state state = {.team = notice->team};
-
-    (void)web_page_is_ok(
-        page, store_former_state_get(page->visit->visibility->view, &state));
-    if (notice->changed_s == 0 && state.cut_off_s == 0) {
-        return;
-    }
     const struct web_value desk =
         web_desk_name(page, store_team_name(page->visit->view, &notice->team));
 
     WEB_HTML(&page->html, "<p class='notice'>{}",
-             notice->changed_s != 0
-                 ? WEB_SAY("awaited.text", desk, web_day(notice->changed_s))
-                 : WEB_SAY("awaited.cut-off", desk, web_day(state.cut_off_s)));
+             notice->is_awaited
+                 ? WEB_SAY("awaited.text", desk, web_day(notice->time_s))
+                 : WEB_SAY("awaited.cut-off", desk, web_day(notice->time_s)));
     web_other_desks_link(page, &notice->team, &notice->claim);
     WEB_HTML(&page->html, "</p>\n");
+}
+
+static void look_at_check(struct web_page *page,
+                          const struct store_check *check,
+                          struct assay_buffer *notices)
+{
+    look_at(page, &check->item->id, notices);
+    look_at_withheld(page, &check->item->id, notices);
+    for (size_t i = 0; i < check->verdicts.count; i++) {
+        if (!check->verdicts.list[i]->is_superseded) {
+            look_at_verdict(page, check->verdicts.list[i], notices);
+        }
+    }
 }
 
 void web_other_desks_notices(struct web_page *page,
@@ -137,15 +149,16 @@ void web_other_desks_notices(struct web_page *page,
 {
     struct assay_buffer notices = {0};
 
-    look_at(page, &check->item->id, &notices);
-    if (check->state != STORE_STATE_RATED ||
-        page->visit->visibility->has_awaited) {
-        look_at_withheld(page, &check->item->id, &notices);
+    if (web_page_is_ok(page,
+                       store_awaited_exist(page->visit->visibility->view))) {
+        look_at_check(page, check, &notices);
     }
-    for (size_t i = 0; i < check->verdicts.count; i++) {
-        if (!check->verdicts.list[i]->is_superseded) {
-            look_at_verdict(page, check->verdicts.list[i], &notices);
-        }
+    for (size_t i = 0; i < check->behind_count; i++) {
+        const struct store_item *item = check->behind[i].item;
+
+        add(&notices, &item->row->record,
+            (struct notice){.team = *store_item_team(item),
+                            .time_s = check->behind[i].since_s});
     }
     const struct notice *list = system_array_items(&notices);
 

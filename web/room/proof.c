@@ -398,7 +398,8 @@ enum assay_err web_proof_make_takedown(struct present_visit *visit,
 }
 
 /* The answer about a founding record tells the room's own partners whether it
- * still learns of that team's corrections. */
+ * still learns of that team's corrections. Rooms that ask each other must not
+ * both say yes. */
 static bool gives_change(struct store_visibility *room,
                          const struct assay_record *record)
 {
@@ -407,7 +408,8 @@ static bool gives_change(struct store_visibility *room,
     if (record->payload.kind == ASSAY_KIND_FOUND &&
         store_visibility_is_ok(room,
                                store_former_state_get(room->view, &state))) {
-        return state.is_shown && state.cut_off_s == 0;
+        return state.is_shown && state.cut_off_s == 0 &&
+               (state.is_carried || !state.is_second_hand);
     }
     return store_visibility_may_have_shown(room, record);
 }

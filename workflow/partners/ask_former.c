@@ -7,7 +7,6 @@
 #include "store/memo.h"
 #include "store/public/in_use.h"
 #include "store/teams/awaited.h"
-#include "store/teams/known_nodes.h"
 #include "store/teams/restored.h"
 #include "store/transfer/proofs.h"
 #include "system/array.h"
@@ -27,15 +26,15 @@ struct memo {
 
 struct round {
     struct partners_asking *asking;
+    const struct store_former *former;
     struct partners_reader reader;
     struct store_former_settings settings;
     struct store_former_state state;
     bool has_state;
-    bool is_current; /* The room has answered, and hears from the author. */
-    struct assay_buffer in_use;
-    uint64_t copy;
+    bool has_use;
     struct store_use use;
-    char room[STORE_FORMER_ROOM_SIZE]; /* That is asked. */
+    struct partners_paths paths;
+    uint64_t copy;
     char memo_name[sizeof("former-") + ASSAY_ID_TEXT_MAX];
     struct memo memo;
     enum assay_err err;
@@ -157,8 +156,9 @@ static bool has_id(const struct assay_buffer *sorted, const struct assay_id *id)
 static void ask_about_changed(struct round *round,
                               const struct assay_buffer *changed)
 {
-    const struct store_in_use *records = system_array_items(&round->in_use);
-    const size_t count = round->in_use.len / sizeof(*records);
+    const struct store_in_use *records =
+        system_array_items(&round->use.records);
+    const size_t count = round->use.records.len / sizeof(*records);
 
     for (size_t at = 0, end = 0; at < count && round->err == ASSAY_OK;
          at = end) {
@@ -177,32 +177,13 @@ static void ask_about_changed(struct round *round,
     }
 }
 
-/* Another team's room may itself no longer hear from the author. */
-static bool room_hears_author(struct round *round)
-{
-    struct assay_buffer file = {0};
-    char id[ASSAY_ID_TEXT_MAX];
-
-    if (round->state.room[0] != '\0') {
-        return true;
-    }
-    assay_id_format(ASSAY_ID_RECORD, round->state.team.hash, id);
-    struct assay_proof *proof =
-        partners_reader_proof(&round->reader, "records", id, "changes", &file);
-    const bool hears = proof != NULL;
-
-    assay_proof_free(proof);
-    assay_buffer_clear(&file);
-    return hears;
-}
-
 static void ask(struct round *round)
 {
     const uint64_t now_s = round->asking->now_s;
     struct memo memo = round->memo;
     struct assay_buffer changed = {0};
 
-    assay_hash(assay_buffer_bytes(&round->in_use), memo.in_use);
+    assay_hash(assay_buffer_bytes(&round->use.records), memo.in_use);
     const bool knows_changes =
         partners_reader_changes(&round->reader, &memo.cursor, &changed) &&
         now_s - memo.whole_s < DAY_S && memo.copy == round->copy &&
@@ -210,21 +191,88 @@ static void ask(struct round *round)
 
     (void)system_array_unique(&changed, ASSAY_ID_SIZE,
                               assay_envelope_compare_ids);
-    ask_about_changed(round, knows_changes ? &changed : NULL);
+    if (!round->reader.has_failed) {
+        ask_about_changed(round, knows_changes ? &changed : NULL);
+    }
     assay_buffer_clear(&changed);
-    round->is_current = room_hears_author(round) && !round->reader.has_failed;
     memo.copy = round->copy;
-    memo.heard_s = round->is_current ? now_s : memo.heard_s;
     memo.whole_s = knows_changes ? memo.whole_s : now_s;
-    if (round->reader.has_failed) {
-        memo = (struct memo){.heard_s = round->memo.heard_s};
-    }
-    if (round->err == ASSAY_OK) {
-        store_memo_save(
-            round->asking->ledger, round->memo_name,
-            (struct assay_bytes){(const uint8_t *)&memo, sizeof(memo)});
-    }
+    round->memo = round->reader.has_failed
+                      ? (struct memo){.heard_s = memo.heard_s}
+                      : memo;
 }
+
+/* --- Choosing the room */
+
+static bool hears(struct round *round, const struct partners_path *path)
+{
+    round->reader = (struct partners_reader){
+        .job = {.now_s = round->asking->now_s,
+                .allows_private =
+                    round->settings.allows_private || path->allows_private,
+                .watch = round->asking->watch}};
+    memcpy(round->reader.room, path->room, sizeof(path->room));
+    return partners_reader_hears(&round->reader, &round->state.team);
+}
+
+/* Each room has a list of changes of its own. */
+static void remember(struct round *round, const struct partners_path *path)
+{
+    struct store_former_state *state = &round->state;
+
+    if (strcmp(state->room, round->reader.room) != 0) {
+        round->memo = (struct memo){.heard_s = round->memo.heard_s};
+        (void)snprintf(state->room, sizeof(state->room), "%s",
+                       round->reader.room);
+    }
+    state->is_second_hand = path->is_second_hand;
+    state->allows_private = path->allows_private;
+}
+
+static bool is_carried(struct round *round)
+{
+    const struct assay_buffer *carriers = &round->paths.carriers;
+    const struct partners_path *list = system_array_items(carriers);
+
+    for (size_t i = 0;
+         !round->settings.is_off && i < carriers->len / sizeof(*list); i++) {
+        if (hears(round, &list[i])) {
+            remember(round, &list[i]);
+            round->state.was_read |= round->former->is_chosen;
+            return true;
+        }
+    }
+    return round->paths.has_unseen_carrier;
+}
+
+/* Returns whether all is known now. Another desk's room that no longer hears
+ * from the team may still have learnt more than this ledger. */
+static bool ask_best_room(struct round *round)
+{
+    const struct assay_buffer *rooms = &round->paths.rooms;
+    const struct partners_path *list = system_array_items(rooms);
+    const struct partners_path *spare = nullptr;
+
+    for (size_t i = 0; i < rooms->len / sizeof(*list); i++) {
+        if (hears(round, &list[i])) {
+            remember(round, &list[i]);
+            ask(round);
+            return !round->reader.has_failed;
+        }
+        if (spare == nullptr && list[i].is_second_hand &&
+            !round->reader.has_failed) {
+            spare = &list[i];
+        }
+    }
+    if (spare != nullptr) {
+        (void)hears(round, spare);
+        remember(round, spare);
+        ask(round);
+    }
+    return false;
+}
+
+/* --- A round */
 
 static void load_memo(struct round *round)
 {
@@ -241,63 +289,97 @@ static void load_memo(struct round *round)
     assay_buffer_clear(&stored);
 }
 
-/* The address of a team that had no tie is seldom held. Then the partner or
- * former partner that brought its records is asked, which passes on what it
- * knows. */
-static void choose_room(struct round *round, struct store_view *view,
-                        const struct store_former *former)
+static void find_use(struct round *round, struct store_view *view)
 {
-    const struct assay_buffer *all = round->asking->formers;
-    const struct store_former *list = system_array_items(all);
-    struct store_former_state state = {.team = round->use.via};
-    struct store_former via = {
-        .team = state.team,
-        .allows_private = store_known_nodes_is_private(view, &state.team)};
+    const bool has_counted = round->former->is_chosen ||
+                             round->state.was_trusted ||
+                             round->former->was_tied;
 
-    store_former_room(view, former, round->state.room);
-    memcpy(round->room, round->state.room, sizeof(round->room));
-    round->settings.allows_private |= former->allows_private;
-    if (round->room[0] != '\0' || !former->is_indirect ||
-        (store_former_state_get(view, &state) == ASSAY_OK &&
-         state.is_unasked)) {
-        return;
-    }
-    for (size_t i = 0; i < all->len / sizeof(*list); i++) {
-        via = assay_id_equal(&list[i].team, &via.team) ? list[i] : via;
-    }
-    store_former_room(view, &via, round->room);
-    round->settings.allows_private |= via.allows_private;
+    round->has_use = true;
+    round->err =
+        store_use_find(view, &round->state.team, has_counted, &round->use);
+    round->state.is_shown = round->use.records.len > 0;
 }
 
-static enum assay_err begin(struct round *round,
-                            const struct store_former *former)
+/* A chosen team's records are many, and are read only if it has no carrier. */
+static void begin(struct round *round, struct store_view *view)
+{
+    const enum assay_err err = store_former_state_get(view, &round->state);
+
+    round->has_state = err == ASSAY_OK;
+    round->err = assay_allow_not_found(err);
+    round->copy = store_restored_shift(view).by;
+    round->settings = store_former_settings(view);
+    round->state.is_tied = round->former->is_tied;
+    round->state.is_shown = true;
+    if (round->err == ASSAY_OK && !round->former->is_chosen) {
+        find_use(round, view);
+    }
+    if (round->state.room[0] == '\0' && round->former->was_tied) {
+        store_former_room(view, round->former, round->state.room);
+        round->state.allows_private = round->former->allows_private;
+    }
+    if (round->err == ASSAY_OK) {
+        round->err = partners_paths_find(view, &round->paths);
+    }
+}
+
+static void in_view(struct round *round,
+                    void (*step)(struct round *round, struct store_view *view))
 {
     struct store_view *view = NULL;
-    enum assay_err err =
-        store_view_begin(round->asking->ledger, STORE_NOW, &view);
 
-    if (err == ASSAY_OK) {
-        err = store_former_state_get(view, &round->state);
-        round->has_state = err == ASSAY_OK;
-        err = assay_allow_not_found(err);
-    }
-    if (err == ASSAY_OK) {
-        round->copy = store_restored_shift(view).by;
-        round->settings = store_former_settings(view);
-        err = store_in_use_list(view, former, round->asking->formers,
-                                &round->in_use, &round->use);
-        choose_room(round, view, former);
+    round->err = store_view_begin(round->asking->ledger, STORE_NOW, &view);
+    if (round->err == ASSAY_OK) {
+        step(round, view);
     }
     store_view_end(view);
-    load_memo(round);
-    round->state.is_tied = former->is_tied;
-    round->state.is_shown = round->in_use.len > 0;
-    round->reader = (struct partners_reader){
-        .job = {.now_s = round->asking->now_s,
-                .allows_private = round->settings.allows_private,
-                .watch = round->asking->watch},
-        .room = round->room};
-    return err;
+}
+
+/* Returns whether the team's corrections arrive. */
+static bool look_after(struct round *round)
+{
+    struct store_former_state *state = &round->state;
+
+    state->is_carried = !state->is_unasked && is_carried(round);
+    if (state->is_carried || !round->paths.has_had_any) {
+        return state->is_carried;
+    }
+    if (!round->has_use) {
+        in_view(round, find_use);
+    }
+    round->asking->has_asked = round->err == ASSAY_OK && state->is_shown &&
+                               !state->is_unasked && !round->settings.is_off;
+    return round->asking->has_asked && ask_best_room(round);
+}
+
+/* Nothing is noted of a team whose records nobody asks this ledger about. */
+static enum assay_err note(struct round *round, bool is_current)
+{
+    struct partners_asking *asking = round->asking;
+    struct store_former_state *state = &round->state;
+    struct memo *memo = &round->memo;
+    const bool needs_note =
+        state->is_shown &&
+        (is_current ? !round->former->is_chosen || state->room[0] != '\0'
+                    : round->paths.has_had_any);
+
+    asking->is_behind = needs_note && !is_current;
+    if (!needs_note && !round->has_state) {
+        asking->has_asked = false;
+        return ASSAY_OK;
+    }
+    if (!asking->is_behind) {
+        state->cut_off_s = 0;
+    } else if (state->cut_off_s == 0) {
+        state->cut_off_s = memo->heard_s > round->use.last_s
+                               ? memo->heard_s
+                               : round->use.last_s;
+    }
+    memo->heard_s = is_current ? asking->now_s : memo->heard_s;
+    store_memo_save(asking->ledger, round->memo_name,
+                    (struct assay_bytes){(const uint8_t *)memo, sizeof(*memo)});
+    return store_former_state_put(asking->ledger, asking->now_s, state);
 }
 
 static bool is_stopping(const struct store_watch *watch)
@@ -310,32 +392,25 @@ static bool is_stopping(const struct store_watch *watch)
 enum assay_err partners_former_ask(struct partners_asking *asking,
                                    const struct store_former *former)
 {
-    struct round round = {.asking = asking, .state.team = former->team};
-    struct store_former_state *state = &round.state;
+    struct round round = {
+        .asking = asking, .former = former, .state.team = former->team};
 
+    round.paths = (struct partners_paths){.found = asking->found,
+                                          .former = former,
+                                          .state = &round.state,
+                                          .users = &round.use.users};
     asking->change_count = 0;
-    round.err = begin(&round, former);
-    const bool asks = round.err == ASSAY_OK && state->is_shown &&
-                      !state->is_unasked && !round.settings.is_off;
+    asking->has_asked = asking->is_behind = false;
+    in_view(&round, begin);
+    load_memo(&round);
+    const bool is_current =
+        round.err == ASSAY_OK && round.state.is_shown && look_after(&round);
 
-    if (asks) {
-        ask(&round);
+    if (round.err == ASSAY_OK) {
+        round.err = is_stopping(asking->watch) ? ASSAY_E_STOPPED
+                                               : note(&round, is_current);
     }
-    asking->has_asked = asks;
-    asking->has_failed = asks && round.reader.has_failed;
-    assay_buffer_clear(&round.in_use);
-    if (round.err != ASSAY_OK || is_stopping(asking->watch)) {
-        return round.err != ASSAY_OK ? round.err : ASSAY_E_STOPPED;
-    }
-    if (!state->is_shown && !round.has_state) {
-        return ASSAY_OK;
-    }
-    if (!state->is_shown || round.is_current) {
-        state->cut_off_s = 0;
-    } else if (state->cut_off_s == 0) {
-        state->cut_off_s = round.memo.heard_s > round.use.last_s
-                               ? round.memo.heard_s
-                               : round.use.last_s;
-    }
-    return store_former_state_put(asking->ledger, asking->now_s, state);
+    store_use_clear(&round.use);
+    partners_paths_clear(&round.paths);
+    return round.err;
 }

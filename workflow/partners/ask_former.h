@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * ask_former.h - asks a former partner's room whether it has corrected or
- * removed any record that is still in use here (PROTOCOL 5.9). The answers are
- * proofs, so they bring no records and no trust: store/transfer/proofs.h only
- * withholds.
+ * ask_former.h - makes sure that a team's corrections and removals arrive while
+ * its words are in use here, though no tie brings its log (PROTOCOL 5.9).
+ *
+ * If a carrier still hears from the team (former_paths.h), nothing is needed.
+ * Otherwise the first room that does is asked about each record. The answers
+ * are proofs, so they bring no records and no trust: store/transfer/proofs.h
+ * only withholds. Without such a room, pages say since when they are behind.
  *
  * The room's list of changes tells which claims to ask about. That list is not
  * signed, and a cache may be behind it, so all claims are asked about once a
@@ -14,25 +17,25 @@
 #ifndef ASSAY_WORKFLOW_PARTNERS_ASK_FORMER_H
 #define ASSAY_WORKFLOW_PARTNERS_ASK_FORMER_H
 
-#include "store/teams/former.h"
+#include "former_paths.h"
 #include "store/watch.h"
 
-/* Fills an empty array with the ledger's former partners and allies and,
- * if there are any, the other teams that it doesn't follow; else those of them
- * that have parted from a followed one. Forgets what is noted of the rest. A
- * member's laptop has none. (find_former.c) */
+/* Finds the teams, and forgets what is noted of all others. A member's laptop
+ * has none. Clear the result in any case. (find_former.c) */
 ASSAY_MUST_CHECK
 enum assay_err partners_former_find(struct store_ledger *ledger, uint64_t now_s,
-                                    struct assay_buffer *formers);
+                                    struct partners_formers *found);
+
+void partners_formers_clear(struct partners_formers *found);
 
 struct partners_asking {
     struct store_ledger *ledger;
     uint64_t now_s;
     const struct store_watch *watch;
-    const struct assay_buffer *formers; /* All that were found. */
+    const struct partners_formers *found;
     /* Out: */
-    bool has_asked;
-    bool has_failed;     /* Its room was to be asked, and gave no answer. */
+    bool has_asked;      /* About its records, or would have with a room. */
+    bool is_behind;      /* Its corrections can't be had. */
     size_t change_count; /* Of records that are withheld, or shown again. */
 };
 

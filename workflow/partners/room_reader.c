@@ -30,6 +30,32 @@ static enum assay_err add_bytes(void *buffer, struct assay_bytes bytes)
     return assay_buffer_err(buffer);
 }
 
+static unsigned status_of(const struct fmt_exchange *exchange)
+{
+    return fmt_http_status(assay_buffer_bytes(&exchange->head));
+}
+
+/* The room is what the last address has before the path that was asked for. */
+static void follow_move(struct partners_reader *reader,
+                        const struct capture_visit *visit, const char *path)
+{
+    const struct assay_buffer *url = &capture_visit_page(visit)->url;
+    const size_t room_len = url->len - strlen(path);
+
+    for (size_t i = 0; i + 1 < visit->count; i++) {
+        const unsigned status = status_of(&visit->exchanges[i]);
+
+        if (status != 301 && status != 308) {
+            return;
+        }
+    }
+    if (url->len > strlen(path) && room_len < sizeof(reader->room) &&
+        memcmp(url->data + room_len, path, strlen(path)) == 0) {
+        (void)snprintf(reader->room, sizeof(reader->room), "%.*s",
+                       (int)room_len, (const char *)url->data);
+    }
+}
+
 /* 0 without an answer. */
 static unsigned fetch_once(struct partners_reader *reader, const char *url,
                            struct assay_buffer *body)
@@ -43,12 +69,14 @@ static unsigned fetch_once(struct partners_reader *reader, const char *url,
     reader->job.timeout_s = TIMEOUT_S;
     if (capture_fetch_on_terms(&reader->job, url, &terms, &visit) ==
         CAPTURE_OK) {
-        status = fmt_http_status(
-            assay_buffer_bytes(&capture_visit_page(&visit)->head));
+        status = status_of(capture_visit_page(&visit));
     }
     if (status == 200 && fmt_unpack(capture_visit_page(&visit), ASSAY_PROOF_MAX,
                                     add_bytes, body) != ASSAY_OK) {
         status = 0;
+    }
+    if (status == 200) {
+        follow_move(reader, &visit, url + strlen(reader->room));
     }
     capture_visit_clear(&visit);
     return status;
@@ -70,10 +98,6 @@ static bool fetch(struct partners_reader *reader, const char *path,
     char url[2 * ASSAY_URL_MAX];
     unsigned status = 0;
 
-    if (reader->room[0] == '\0') {
-        reader->has_failed = true;
-        return false;
-    }
     (void)snprintf(url, sizeof(url), "%sapi/v1/%s", reader->room, path);
     for (int tries = 0;
          reader->failures_in_row < FAILURES_MAX && tries < TRIES_MAX; tries++) {
@@ -103,6 +127,22 @@ struct assay_proof *partners_reader_proof(struct partners_reader *reader,
         reader->has_failed = true;
     }
     return proof;
+}
+
+bool partners_reader_hears(struct partners_reader *reader,
+                           const struct assay_id *team)
+{
+    struct assay_buffer file = {};
+    char id[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_RECORD, team->hash, id);
+    struct assay_proof *proof =
+        partners_reader_proof(reader, "records", id, "changes", &file);
+    const bool hears = proof != nullptr;
+
+    assay_proof_free(proof);
+    assay_buffer_clear(&file);
+    return hears;
 }
 
 static void add_id(const json_t *value, struct assay_buffer *ids)

@@ -9,6 +9,7 @@
 #include "../capture/job.h"
 #include "protocol/buffer.h"
 #include "protocol/proof/changes.h"
+#include "store/teams/former.h"
 
 /* Longer than the cursor of any release. */
 #define PARTNERS_CURSOR_SIZE 512
@@ -17,7 +18,7 @@
  * failures in a row, nothing more is asked. */
 struct partners_reader {
     struct capture_job job;
-    const char *room; /* With a final slash; or empty, which fails. */
+    char room[STORE_FORMER_ROOM_SIZE]; /* With a final slash. */
     bool has_failed;
     unsigned failures_in_row;
 };
@@ -34,6 +35,11 @@ struct assay_proof *partners_reader_proof(struct partners_reader *reader,
                                           const char *list, const char *id,
                                           const char *what,
                                           struct assay_buffer *file);
+
+/* Whether the room still learns of a team's corrections. If it has moved for
+ * good, the reader then has its new address. */
+bool partners_reader_hears(struct partners_reader *reader,
+                           const struct assay_id *team);
 
 /* Moves the cursor to the end, and adds the ids of the claims and records that
  * it has passed. Returns false if anything else may have changed, too. */

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Corrections that come behind a long log, or after a partnership has ended.
-foreach(script IN ITEMS awaited former taken_down past dropping static_files frozen)
+foreach(script IN ITEMS awaited former following taken_down past dropping static_files frozen)
   assay_script_test(NAME parting_${script} TIMEOUT 600
     COMMAND "${ASSAY_PYTHON3}" ${script}.py)
 endforeach()

@@ -4,12 +4,10 @@
 import re
 import shutil
 
-from newsroom import (AWAITED, NAME, WAYS, Newsroom, has_heard, lend_one_for_each_way,
+from newsroom import (AWAITED, CUT_OFF, NAME, WAYS, Newsroom, has_heard, lend_one_for_each_way,
                       take_all_back)
 
 from driver import check, files_with, main, same, until
-
-CUT_OFF = "has not been updated here since"
 
 
 def scene(folder, start, *settings):

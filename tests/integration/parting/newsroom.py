@@ -7,6 +7,7 @@ from driver import check, free_port, new_desk, until
 
 NAME = "Quentor Vale"
 AWAITED = "has not received the new version"
+CUT_OFF = "has not been updated here since"
 OURS = "We rely on our partner."
 
 
