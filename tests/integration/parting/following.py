@@ -59,11 +59,14 @@ def a_reader_asks_nobody_else_while_its_room_hears(folder, start):
     check(not reader.is_behind(claim), "The notice stays.")
 
 
-def a_reader_asks_the_author_when_its_room_does_not(folder, start):
+def a_reader_is_told_when_its_room_does_not_ask(folder, start):
     harbor, inland, reader, claim = read_partner_of(folder, start, "ask-former-partners = no")
     inland.part_from(harbor)
     harbor.by_root("takedown", claim, "--reason", "A minor.")
     inland.sync()
+    check("In step" not in reader.sync() and reader.is_behind(claim), "It doesn't tell.")
+    inland.node.end()
+    inland.start()
     until(lambda: reader.has_heard(claim) and not reader.is_behind(claim), "the takedown")
 
 
@@ -166,7 +169,7 @@ def a_third_desk_hears_when_the_author_has_left_its_partner(folder, start):
 
 
 main([a_reader_asks_nobody_else_while_its_room_hears,
-      a_reader_asks_the_author_when_its_room_does_not,
+      a_reader_is_told_when_its_room_does_not_ask,
       a_room_that_was_left_passes_its_proofs_to_readers,
       a_reader_that_stops_syncing_goes_on_asking, an_ended_trust_covers_the_past,
       a_trusted_desk_that_shuts_us_out_is_asked, only_a_lasting_move_is_remembered,
