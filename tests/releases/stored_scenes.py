@@ -35,7 +35,11 @@ def a_sheet_is_known_again_and_its_erased_source_stays_out(folder, _):
     for source in scene.sources:
         desk.run("erase", source, "--reason", "Court order.")
     rows[0]["Claim"] = "Boats cost nothing."
-    report = desk.json("import", "--yes", "-", stdin=sheet(rows))
+    questions = desk.json("import", "--yes", "-", stdin=sheet(rows), code=5)["questions"]
+    (question,) = [each for each in questions if each["answer"] is None]
+    same(question["doubt"], "wording")
+    report = desk.json("import", "--yes", "-", f"--answer={question['key']}=import",
+                       stdin=sheet(rows))
     same([report[fate] for fate in ("new", "changed", "unchanged")], [0, 1, 1])
     same(words_at(desk, {row(1)["Sources"], "harbor.example/9"}), set())
 
