@@ -5,7 +5,6 @@
 #include "../handle.h"
 #include "../refs.h"
 #include "../teams/former.h"
-#include "../teams/trust.h"
 #include "../view_rules.h"
 #include "protocol/kind_row.h"
 #include "system/array.h"
@@ -56,7 +55,8 @@ void store_parted_init(struct store_parted *parted, struct store_view *view)
     const struct store_former *formers = system_array_items(&found);
 
     for (size_t i = 0; i < found.len / sizeof(*formers); i++) {
-        if (!formers[i].is_tied && !store_trust_has(view, &formers[i].team)) {
+        if (formers[i].was_tied && !formers[i].is_tied &&
+            !formers[i].is_chosen) {
             SYSTEM_ARRAY_ADD(&parted->teams, formers[i].team);
         }
     }
