@@ -44,7 +44,7 @@ struct cli_command {
     const char *arguments; /* "CLAIM RELATION CLAIM"; "" for none. */
     size_t positional_min;
     size_t positional_max;
-    const struct cli_option *options; /* Ends with a NULL name. */
+    const struct cli_option *options; /* Up to a NULL name; or NULL. */
     const char *details; /* Paragraphs for help and man page; or NULL. */
     const char *example; /* One line that works. */
     enum cli_exit (*run)(struct cli_context *context,

@@ -290,7 +290,6 @@ static enum cli_exit run_code(struct cli_context *context,
     return cli_report_output();
 }
 
-static const struct cli_option options[] = {{0}};
 static const struct cli_option add_options[] = {
     CLI_LINK_OPTION, CLI_YES_OPTION, CLI_CLIENT_OPTION, {0}};
 
@@ -322,7 +321,6 @@ const struct cli_command cli_cmd_desk_code = {
     .team = CLI_TEAM_NEEDLESS,
     .summary = "Print a setup code that creates a desk on this node.",
     .arguments = "",
-    .options = options,
     .details = "Whoever has the code can found one team from a browser, within "
                "24 hours. The node then trusts that team and takes its "
                "members' records over HTTP, until: assay trust remove TEAM",
@@ -336,7 +334,6 @@ const struct cli_command cli_cmd_desk_list = {
     .team = CLI_TEAM_HEEDED,
     .summary = "List the nodes that can read drafts.",
     .arguments = "",
-    .options = options,
     .details = "The list is for your own teams, or for --team TEAM.",
     .example = "assay desk list",
     .run = run_list,
@@ -349,7 +346,6 @@ const struct cli_command cli_cmd_desk_remove = {
     .summary = "Stop sending drafts to a node.",
     .arguments = "[NODE]",
     .positional_max = 1,
-    .options = options,
     .details = "Without NODE, the command removes this ledger. The node keeps "
                "the drafts that it has. An editor can remove any node, other "
                "members only those that they added.",

@@ -1,40 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay desk backup: one file with all of one desk. */
 #include <inttypes.h>
-#include <stdlib.h>
 
 #include "../context.h"
 #include "../interrupt.h"
 #include "../output_file.h"
 #include "../report.h"
+#include "../team_option.h"
 #include "formats/text/display.h"
 #include "formats/text/shell.h"
 #include "store/transfer/desk_file.h"
 
 #define PIECE_SIZE ((size_t)1 << 20)
-
-static enum cli_exit choose_desk(struct cli_context *context,
-                                 struct store_view *view,
-                                 struct assay_id *desk_out)
-{
-    struct assay_id *own = NULL;
-    size_t count = 0;
-
-    if (context->team_option != NULL) {
-        return cli_context_team(view, context->team_option, desk_out);
-    }
-    enum cli_exit code = cli_context_own_teams(context, view, &own, &count);
-    if (code == CLI_DONE && count != 1) {
-        cli_report(
-            "this ledger has %s. Name one with --team. See: assay team list",
-            count == 0 ? "no desk of its own" : "several desks");
-        code = CLI_USAGE;
-    } else if (code == CLI_DONE) {
-        *desk_out = own[0];
-    }
-    free(own);
-    return code;
-}
 
 static enum assay_err write_rest(struct store_desk_file *file, int fd,
                                  const struct store_watch *watch)
@@ -86,7 +63,9 @@ static enum cli_exit run(struct cli_context *context,
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
     if (code == CLI_DONE) {
-        code = choose_desk(context, view, &desk);
+        code = context->team_option != NULL
+                   ? cli_context_team(view, context->team_option, &desk)
+                   : cli_team_option_desk(context, view, &desk);
     }
     if (code == CLI_DONE) {
         code = cli_output_file_open(&output, path);
@@ -113,8 +92,6 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_desk_backup = {
     .name = "desk",
     .sub = "backup",
@@ -123,7 +100,6 @@ const struct cli_command cli_cmd_desk_backup = {
     .arguments = "FILE",
     .positional_min = 1,
     .positional_max = 1,
-    .options = options,
     .details = "The file has the desk's records with drafts and names, the "
                "public records that bear on its checks, its saved pages, "
                "partners and readers' reports, and what it has hidden or "

@@ -137,8 +137,6 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_desk_restore = {
     .name = "desk",
     .sub = "restore",
@@ -146,7 +144,6 @@ const struct cli_command cli_cmd_desk_restore = {
     .arguments = "FILE",
     .positional_min = 1,
     .positional_max = 1,
-    .options = options,
     .details =
         "FILE is from assay desk backup, or from \"Download everything\" in "
         "the desk app. It is checked before anything is changed. The command "

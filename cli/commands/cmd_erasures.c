@@ -247,8 +247,6 @@ static enum cli_exit run_import(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option no_options[] = {{0}};
-
 const struct cli_command cli_cmd_erasures_export = {
     .name = "erasures",
     .sub = "export",
@@ -256,7 +254,6 @@ const struct cli_command cli_cmd_erasures_export = {
     .arguments = "FILE",
     .positional_min = 1,
     .positional_max = 1,
-    .options = no_options,
     .details = "The file has ids, times and your reasons, but no erased text. "
                "It also says what is hidden. "
                "Keep it with your backups, for assay restore --erasures.",
@@ -271,7 +268,6 @@ const struct cli_command cli_cmd_erasures_import = {
     .arguments = "FILE",
     .positional_min = 1,
     .positional_max = 1,
-    .options = no_options,
     .details = "FILE is a list from assay erasures export, a backup, or a "
                "ledger's folder. The list also applies to records that arrive "
                "later, and hides what the other ledger had hidden. A list is "
@@ -285,7 +281,6 @@ const struct cli_command cli_cmd_erasures_list = {
     .sub = "list",
     .summary = "List what was erased in this ledger, and why.",
     .arguments = "",
-    .options = no_options,
     .example = "assay erasures list",
     .run = run_list,
 };

@@ -229,14 +229,11 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_files_status = {
     .name = "files",
     .sub = "status",
     .summary = "Show where the saved files are, and how much each team has.",
     .arguments = "",
-    .options = options,
     .details = "The command doesn't contact the bucket; assay check does. It "
                "shows the quota that was set when the node last ran: "
                "quota-per-team in assayd.conf(5).",

@@ -248,7 +248,6 @@ static enum cli_exit run_remove(struct cli_context *context,
                   "drafts, too: assay trust remove TEAM --drop --drafts");
 }
 
-static const struct cli_option no_options[] = {{0}};
 static const struct cli_option invite_options[] = {CLI_INVITE_OPTION, {0}};
 
 const struct cli_command cli_cmd_host_invite = {
@@ -272,7 +271,6 @@ const struct cli_command cli_cmd_host_list = {
     .sub = "list",
     .summary = "List the hosted desks, with their links.",
     .arguments = "",
-    .options = no_options,
     .example = "assay host list",
     .run = run_list,
 };
@@ -284,7 +282,6 @@ const struct cli_command cli_cmd_host_close = {
     .arguments = "TEAM",
     .positional_min = 1,
     .positional_max = 1,
-    .options = no_options,
     .details = "Its members can still read and download everything, and its "
                "room stays. To take its pages down, use assay hide.",
     .example = "assay host close \"Dune Desk\"",
@@ -298,7 +295,6 @@ const struct cli_command cli_cmd_host_open = {
     .arguments = "TEAM",
     .positional_min = 1,
     .positional_max = 1,
-    .options = no_options,
     .details = "The desk is then hosted whether it is trusted here or not.",
     .example = "assay host open \"Dune Desk\"",
     .run = run_open,
@@ -311,7 +307,6 @@ const struct cli_command cli_cmd_host_remove = {
     .arguments = "TEAM",
     .positional_min = 1,
     .positional_max = 1,
-    .options = no_options,
     .details = "Its members can't log in, its room and its old links end, and "
                "its partners are forgotten. Its records stay.",
     .example = "assay host remove \"Dune Desk\"",

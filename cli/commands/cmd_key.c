@@ -296,7 +296,6 @@ static enum cli_exit run_passphrase(struct cli_context *context,
 #define WHICH_KEY                                                              \
     "If KEY is left out, it is the key of --as, or the only key there is."
 
-static const struct cli_option no_options[] = {{0}};
 static const struct cli_option new_options[] = {
     {"name", "NAME", "a name for the key", true, false},
     {"no-passphrase", NULL, "store the key without a passphrase", false, false},
@@ -337,7 +336,6 @@ const struct cli_command cli_cmd_key_list = {
     .team = CLI_TEAM_NEEDLESS,
     .summary = "List the keys in this ledger's folder.",
     .arguments = "",
-    .options = no_options,
     .example = "assay key list",
     .run = run_list,
 };
@@ -348,7 +346,6 @@ const struct cli_command cli_cmd_key_show = {
     .summary = "Show a key's name and public part.",
     .arguments = "[KEY]",
     .positional_max = 1,
-    .options = no_options,
     .details = WHICH_KEY,
     .example = "assay key show ann",
     .run = run_show,

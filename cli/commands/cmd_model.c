@@ -269,7 +269,6 @@ static const struct cli_option use_options[] = {
     {"name", "NAME", "what your own server calls the model", false, false},
     {0},
 };
-static const struct cli_option no_options[] = {{0}};
 
 const struct cli_command cli_cmd_model_use = {
     .name = "model",
@@ -295,7 +294,6 @@ const struct cli_command cli_cmd_model_status = {
     .sub = "status",
     .summary = "Show whether the model works, and how many claims are indexed.",
     .arguments = "",
-    .options = no_options,
     .example = "assay model status",
     .run = status,
 };
@@ -305,7 +303,6 @@ const struct cli_command cli_cmd_model_off = {
     .sub = "off",
     .summary = "Compare claims by their words only.",
     .arguments = "",
-    .options = no_options,
     .details = "The model's file and the claims' vectors stay, so that it can "
                "be turned on again at once.",
     .example = "assay model off",

@@ -214,8 +214,6 @@ static enum cli_exit run_remove(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_name_remove = {
     .name = "name",
     .sub = "remove",
@@ -223,7 +221,6 @@ const struct cli_command cli_cmd_name_remove = {
     .summary = "Erase a member's name everywhere.",
     .arguments = "[MEMBER]",
     .positional_max = 1,
-    .options = options,
     .details =
         "MEMBER is a name as \"assay team show\" lists it, a whole key1..., or "
         "the id of a membership. Without it, the command erases your own name. "
@@ -243,7 +240,6 @@ const struct cli_command cli_cmd_name_set = {
     .arguments = "NAME",
     .positional_min = 1,
     .positional_max = 1,
-    .options = options,
     .details = "Outside the desk, members appear by their role unless they "
                "choose a name. It can be a pen name.",
     .example = "assay name set \"B. Ito\" --as ben",

@@ -352,15 +352,12 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_partner_list = {
     .name = "partner",
     .sub = "list",
     .team = CLI_TEAM_HEEDED,
     .summary = "List partners, alliances and requests.",
     .arguments = "",
-    .options = options,
     .details =
         "For each desk of this ledger, the list shows the desk's link, and "
         "whether the node of each partner or alliance member is connected. If "

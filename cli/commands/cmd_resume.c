@@ -33,13 +33,10 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_resume = {
     .name = "resume",
     .summary = "Serve a restored ledger without waiting for peers.",
     .arguments = "",
-    .options = options,
     .details =
         "After assay restore, the node first asks its peers and mirrors what "
         "was retracted, taken down or erased since the backup. Meanwhile it "

@@ -133,8 +133,6 @@ static const struct cli_option show_options[] = {
 static const struct cli_option release_options[] = {
     {"undo", NULL, "go back to quoted passages", false, false}, {0}};
 
-static const struct cli_option no_options[] = {{0}};
-
 const struct cli_command cli_cmd_room_show = {
     .name = "room",
     .sub = "show",
@@ -156,7 +154,6 @@ const struct cli_command cli_cmd_room_omit = {
     .arguments = "TEAM",
     .positional_min = 1,
     .positional_max = 1,
-    .options = no_options,
     .details = "Claims and sources of the team stay where other desks use "
                "them, and its name where they repeat its checks. To take those "
                "out, too, use assay hide.",

@@ -272,14 +272,11 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_room_list = {
     .name = "room",
     .sub = "list",
     .summary = "List what the reading room shows and hides.",
     .arguments = "",
-    .options = options,
     .example = "assay room list",
     .run = run,
 };

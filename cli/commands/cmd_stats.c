@@ -102,13 +102,10 @@ static enum cli_exit run(struct cli_context *context,
     return CLI_DONE;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_stats = {
     .name = "stats",
     .summary = "Count the records in this ledger.",
     .arguments = "",
-    .options = options,
     .example = "assay stats",
     .run = run,
 };

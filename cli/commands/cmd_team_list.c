@@ -110,8 +110,6 @@ static enum cli_exit run(struct cli_context *context,
     return CLI_NO;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_team_list = {
     .name = "team",
     .lists_texts = true,
@@ -119,7 +117,6 @@ const struct cli_command cli_cmd_team_list = {
     .team = CLI_TEAM_NEEDLESS,
     .summary = "List known teams, and whose verdicts count here.",
     .arguments = "",
-    .options = options,
     .example = "assay team list",
     .run = run,
 };

@@ -283,8 +283,6 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option options[] = {{0}};
-
 const struct cli_command cli_cmd_team_show = {
     .name = "team",
     .lists_texts = true,
@@ -294,7 +292,6 @@ const struct cli_command cli_cmd_team_show = {
     .arguments = "TEAM",
     .positional_min = 1,
     .positional_max = 1,
-    .options = options,
     .details = "Former members are listed, too.",
     .example = "assay team show \"Harbor Desk\"",
     .run = run,

@@ -351,8 +351,6 @@ static enum cli_exit run_list(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option no_options[] = {{0}};
-
 static const struct cli_option add_options[] = {CLI_ROOMS_OPTIONS, {0}};
 
 static const struct cli_option remove_options[] = {
@@ -396,7 +394,6 @@ const struct cli_command cli_cmd_trust_list = {
     .sub = "list",
     .summary = "List the teams that were added with \"trust add\".",
     .arguments = "",
-    .options = no_options,
     .details = "The verdicts of your own teams, partners and allies count, "
                "too. To see all teams that count: assay team list",
     .example = "assay trust list",

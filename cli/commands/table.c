@@ -42,6 +42,7 @@
     X(team_profile, TEAM) \
     X(team_revoke, TEAM) \
     X(team_rotate, TEAM) \
+    X(team_vouch, TEAM) \
     X(name_set, TEAM) \
     X(name_remove, TEAM) \
     X(inbox, FIND) \
@@ -121,7 +122,6 @@
     X(trust_add, BY_HAND) \
     X(trust_list, BY_HAND) \
     X(trust_remove, BY_HAND) \
-    X(team_vouch, BY_HAND) \
     X(peer_add, BY_HAND) \
     X(peer_remove, BY_HAND) \
     X(help, HELP) \
