@@ -12,21 +12,11 @@
 /* From an answer to its objection, to the verdict, to the claim. */
 #define STEPS_TO_CLAIM 3
 
-static bool is_by(struct store_view *view, const struct assay_id *team,
-                  const struct assay_record *record)
-{
-    const struct assay_authority *author = nullptr;
-
-    return store_view_authority(view, assay_record_log(record), &author) ==
-               ASSAY_OK &&
-           author != nullptr && assay_id_equal(&author->team, team);
-}
-
 static bool may_read(void *context, const struct store_row *row)
 {
     const struct present_desk *desk = context;
 
-    return present_desk_may_read(desk->unmasked, &desk->team, row);
+    return store_gate_shows_to_desk(desk->unmasked, &desk->team, &row->record);
 }
 
 enum assay_err present_desk_begin(struct present_desk *desk)
@@ -53,25 +43,14 @@ void present_desk_end(struct present_desk *desk)
     store_view_end(desk->unmasked);
 }
 
-bool present_desk_may_read(struct store_view *unmasked,
-                           const struct assay_id *team,
-                           const struct store_row *row)
-{
-    const struct store_audience audience = {
-        .is_inside = is_by(unmasked, team, &row->record), .is_at_home = true};
-    bool shows = false;
-
-    return store_gate_shows(unmasked, &audience, &row->record, &shows) ==
-               ASSAY_OK &&
-           shows &&
-           (audience.is_inside ||
-            !store_gate_is_removed(unmasked, &row->record.id));
-}
-
 bool present_desk_has_signed(const struct present_desk *desk,
                              const struct assay_record *record)
 {
-    return is_by(desk->unmasked, &desk->team, record);
+    const struct assay_authority *author = nullptr;
+
+    return store_view_authority(desk->unmasked, assay_record_log(record),
+                                &author) == ASSAY_OK &&
+           author != nullptr && assay_id_equal(&author->team, &desk->team);
 }
 
 bool present_is_live(struct store_view *view, struct store_row *row)

@@ -34,11 +34,6 @@ ASSAY_MUST_CHECK
 enum assay_err present_desk_begin(struct present_desk *desk);
 void present_desk_end(struct present_desk *desk);
 
-/* The mask of such a view. */
-bool present_desk_may_read(struct store_view *unmasked,
-                           const struct assay_id *team,
-                           const struct store_row *row);
-
 bool present_desk_has_signed(const struct present_desk *desk,
                              const struct assay_record *record);
 

@@ -19,14 +19,19 @@ struct uses {
     bool has_shown;
 };
 
-/* These return ASSAY_OK if words were taken back, and else ASSAY_E_NOT_FOUND.
- */
+/* Whether a proof shows that a record's words were removed. True on errors. */
+static bool is_removed(struct store_view *view, const struct assay_id *id)
+{
+    return store_awaited_reaches(view, id, ASSAY_PROVED_REMOVED) !=
+           ASSAY_E_NOT_FOUND;
+}
+
+/* The finders return ASSAY_E_NOT_FOUND unless words were taken back. */
 static enum assay_err find_words_taken_back(struct store_view *view,
                                             const struct assay_record *record)
 {
-    return store_gate_is_removed(view, &record->id)
-               ? ASSAY_OK
-               : store_takedown_of_own(view, record);
+    return is_removed(view, &record->id) ? ASSAY_OK
+                                         : store_takedown_of_own(view, record);
 }
 
 static void add_uses(struct store_view *view, const struct assay_id *capture,
@@ -226,15 +231,25 @@ bool store_gate_shows_page(struct store_ledger *ledger,
     return shows;
 }
 
-bool store_gate_is_removed(struct store_view *view, const struct assay_id *id)
+bool store_gate_shows_to_desk(struct store_view *view,
+                              const struct assay_id *desk,
+                              const struct assay_record *record)
 {
-    return store_awaited_reaches(view, id, ASSAY_PROVED_REMOVED) !=
-           ASSAY_E_NOT_FOUND;
+    const struct assay_authority *author = NULL;
+    bool shows = false;
+
+    if (store_view_authority(view, assay_record_log(record), &author) ==
+            ASSAY_OK &&
+        author != NULL && assay_id_equal(&author->team, desk)) {
+        return store_view_err(view) == ASSAY_OK;
+    }
+    return store_gate_shows(view, STORE_AT_HOME, record, &shows) == ASSAY_OK &&
+           shows && !is_removed(view, &record->id);
 }
 
 static bool is_not_removed(void *base, const struct store_row *row)
 {
-    return !store_gate_is_removed(base, &row->record.id);
+    return !is_removed(base, &row->record.id);
 }
 
 enum assay_err store_gate_view_begin(struct store_ledger *ledger,

@@ -45,11 +45,14 @@ bool store_gate_shows_page(struct store_ledger *ledger,
                            const struct store_audience *audience,
                            const uint8_t sha256[ASSAY_HASH_SIZE]);
 
-/* Whether a proof has shown that a record's words were removed, so that the
- * ledger's own users don't get them either. True on any error. */
-bool store_gate_is_removed(struct store_view *view, const struct assay_id *id);
+/* Whether a desk's members and its own files get a record's body: its own, and
+ * what others have published, unless a proof shows its removal. False on any
+ * error. */
+bool store_gate_shows_to_desk(struct store_view *view,
+                              const struct assay_id *desk,
+                              const struct assay_record *record);
 
-/* As store_view_begin, for a view without those words. */
+/* As store_view_begin, for a view without the words of such a removal. */
 ASSAY_MUST_CHECK
 enum assay_err store_gate_view_begin(struct store_ledger *ledger,
                                      uint64_t as_of_s,

@@ -27,13 +27,8 @@ static bool is_own(struct store_view *view, const struct assay_id *desk,
 static bool may_read(void *context, const struct store_row *row)
 {
     const struct gathering *all = context;
-    const struct store_audience audience = {
-        .is_inside = is_own(all->view, all->desk, row)};
-    bool shows = false;
 
-    return store_gate_shows(all->view, &audience, &row->record, &shows) ==
-               ASSAY_OK &&
-           shows;
+    return store_gate_shows_to_desk(all->view, all->desk, &row->record);
 }
 
 static enum assay_err add_evidence(struct gathering *all,
@@ -142,8 +137,8 @@ enum assay_err store_desk_records_gate(struct store_view *view,
                                        const struct assay_id *desk,
                                        struct store_row *row)
 {
-    const struct store_audience audience = {.is_inside =
-                                                is_own(view, desk, row)};
-
-    return store_gate_row(view, &audience, row);
+    if (!store_gate_shows_to_desk(view, desk, &row->record)) {
+        row->record.body = ASSAY_BYTES_NONE;
+    }
+    return store_view_err(view);
 }

@@ -2,6 +2,7 @@
 #include "call.h"
 
 #include "store/damaged.h"
+#include "store/desk/gate.h"
 #include "store/view_rules.h"
 
 #include <sodium.h>
@@ -60,7 +61,8 @@ static bool may_read(void *context, const struct store_row *row)
 {
     const struct web_desk_call *call = context;
 
-    return present_desk_may_read(call->unmasked, &call->me.team, row);
+    return store_gate_shows_to_desk(call->unmasked, &call->me.team,
+                                    &row->record);
 }
 
 void web_desk_put_problem(struct web_desk_call *call, enum web_refusal refusal,

@@ -70,6 +70,6 @@ await check("a member's laptop leaves the asking to its server", async () => {
   await harbor.node.stop();
   await inland.node.stop();
   assert.deepEqual([asks(laptop), asks(laptop), asks(coast.ledger)], [false, false, true]);
-  assert.ok(laptop.hasWords(NAME), "the laptop has the check");
+  assert.deepEqual([laptop.attempt("show", claim).status, laptop.hasWords(NAME)], [0, false]);
   await coast.node.stop();
 });

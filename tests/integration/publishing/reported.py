@@ -99,6 +99,8 @@ def removed_words_are_not_printed(folder, _):
                         ("blacked-out", "blackout", "--words=Zebrafinch"),
                         ("erased", "retract", "--all", "--erase", "--reason=Private.")):
         desks = Desks(folder)
+        if cause == "taken-down":
+            desks.rows()  # Afterwards, the article's address stays in Hill's desk.
         row = desks.change(cause, *act)
         check("Zebrafinch" not in str(row), row)
         desks.follow(row, "to erase")
