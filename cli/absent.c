@@ -10,6 +10,7 @@
 #include "store/teams/hosted.h"
 #include "store/teams/known_nodes.h"
 #include "store/teams/peer_state.h"
+#include "store/teams/separations.h"
 #include "system/array.h"
 #include "workflow/conditions.h"
 
@@ -27,8 +28,9 @@ struct roll {
     struct assay_buffer settled; /* Keys: connected, or named by the node. */
     struct assay_buffer dialled; /* Keys that the node lists as away. */
     struct assay_buffer told;    /* Keys that a note has stood for. */
-    bool is_hosted;              /* The desk whose ties are being walked. */
+    const struct assay_id *desk; /* Whose ties are being walked. */
     size_t count;
+    bool has_parted;
 };
 
 static bool has_key(const struct assay_buffer *keys,
@@ -111,6 +113,19 @@ static void tell_of_colleagues(struct roll *roll, const struct assay_id *desk)
     assay_buffer_clear(&list);
 }
 
+static void tell_of_parting(struct roll *roll, const struct assay_id *team,
+                            struct assay_bytes name)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_TEAM, team->hash, id);
+    (void)fflush(stdout);
+    cli_note("%.*s has ended the partnership. To end it on your side, too: "
+             "assay partner remove %s",
+             (int)name.len, name.len > 0 ? (const char *)name.data : "", id);
+    roll->has_parted = true;
+}
+
 /* An ally needs no connection of its own, so only a failed dial counts. */
 static enum assay_err tell_of_tie(void *context, const struct store_tie *tie)
 {
@@ -119,7 +134,9 @@ static enum assay_err tell_of_tie(void *context, const struct store_tie *tie)
     const struct assay_bytes name = store_team_name(roll->view, &tie->team);
     struct store_known_nodes nodes = {NULL, 0};
     const enum assay_err err = store_known_nodes_add(roll->view, tie, &nodes);
-    bool is_expected = is_partner && (roll->is_hosted || tie->address.len > 0);
+    bool is_expected =
+        is_partner &&
+        (store_hosted_has(roll->view, roll->desk) || tie->address.len > 0);
     bool is_settled = tie->sort == STORE_TIE_KEEPER || tie->has_left ||
                       store_hosted_has(roll->view, &tie->team);
     struct store_peer_state last = {};
@@ -138,7 +155,10 @@ static enum assay_err tell_of_tie(void *context, const struct store_tie *tie)
             last = state;
         }
     }
-    if (is_expected && !is_settled) {
+    if (is_partner &&
+        store_separation_has_parted(roll->view, &tie->team, roll->desk)) {
+        tell_of_parting(roll, &tie->team, name);
+    } else if (is_expected && !is_settled) {
         tell(roll, is_partner ? "your partner " : "your ally ",
              name.len > 0 ? name : tie->name, &last);
     }
@@ -175,7 +195,7 @@ static void call_roll(struct roll *roll)
         err = store_own_teams(roll->ledger, roll->view, &desks);
     }
     for (size_t i = 0; err == ASSAY_OK && i < desks.count; i++) {
-        roll->is_hosted = store_hosted_has(roll->view, &desks.ids[i]);
+        roll->desk = &desks.ids[i];
         tell_of_colleagues(roll, &desks.ids[i]);
         err = store_ties_walk(roll->view, &desks.ids[i], tell_of_tie, roll);
     }
@@ -228,5 +248,5 @@ size_t cli_absent_tell(const struct cli_context *context,
     if (roll.count > 0) {
         tell_of_address(context, client);
     }
-    return roll.count;
+    return roll.count + roll.has_parted;
 }

@@ -4,6 +4,7 @@
 #include "optional_ledger.h"
 #include "store/chain/item.h"
 #include "store/teams/known_nodes.h"
+#include "store/teams/separations.h"
 #include "system/array.h"
 
 #define AWAIT_PAUSE_MS 40
@@ -24,6 +25,7 @@ struct entry {
 struct reading {
     struct store_ledger *ledger;
     struct store_view *view;
+    struct store_teams own;
     struct cli_node_names *names;
 };
 
@@ -62,6 +64,16 @@ static enum assay_err add_nodes(void *context, const struct store_tie *tie)
 
         SYSTEM_ARRAY_ADD(&names->entries, entry);
     }
+    for (size_t i = 0; tie->counts && i < reading->own.count; i++) {
+        const bool has_parted =
+            tie->sort == STORE_TIE_PARTNER &&
+            store_separation_has_parted(reading->view, &tie->team,
+                                        &reading->own.ids[i]);
+
+        for (size_t at = 0; has_parted && at < nodes.count; at++) {
+            SYSTEM_ARRAY_ADD(&names->parted, nodes.list[at].key);
+        }
+    }
     assay_buffer_add(&names->texts, name);
     free(nodes.list);
     return err;
@@ -70,12 +82,13 @@ static enum assay_err add_nodes(void *context, const struct store_tie *tie)
 static enum assay_err add_all(struct reading *reading)
 {
     const struct store_teams none = {NULL, 0};
-    struct store_teams own = {NULL, 0};
     struct store_teams followed = {NULL, 0};
-    enum assay_err err = store_own_teams(reading->ledger, reading->view, &own);
+    enum assay_err err =
+        store_own_teams(reading->ledger, reading->view, &reading->own);
 
     if (err == ASSAY_OK) {
-        err = store_ties_walk_all(reading->view, &own, add_nodes, reading);
+        err = store_ties_walk_all(reading->view, &reading->own, add_nodes,
+                                  reading);
     }
     if (err == ASSAY_OK) {
         err = store_followed_teams(reading->ledger, reading->view, &none, 0,
@@ -84,7 +97,7 @@ static enum assay_err add_all(struct reading *reading)
     for (size_t i = 0; err == ASSAY_OK && i < followed.count; i++) {
         err = add_nodes(reading, &(struct store_tie){.team = followed.ids[i]});
     }
-    store_teams_clear(&own);
+    store_teams_clear(&reading->own);
     store_teams_clear(&followed);
     return err;
 }
@@ -163,8 +176,22 @@ bool cli_node_names_next(const struct cli_node_names *names,
     return false;
 }
 
+bool cli_node_names_has_parted(const struct cli_node_names *names,
+                               const struct assay_key *node)
+{
+    const struct assay_key *keys = system_array_items(&names->parted);
+
+    for (size_t i = 0; i < names->parted.len / sizeof(*keys); i++) {
+        if (assay_key_equal(&keys[i], node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void cli_node_names_clear(struct cli_node_names *names)
 {
+    assay_buffer_clear(&names->parted);
     assay_buffer_clear(&names->entries);
     assay_buffer_clear(&names->texts);
 }

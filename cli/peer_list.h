@@ -24,6 +24,7 @@ enum cli_exit cli_peers_await(struct cli_client *client, bool *is_taken_out);
 struct cli_node_names {
     struct assay_buffer entries;
     struct assay_buffer texts;
+    struct assay_buffer parted; /* Of keys. */
 };
 
 /* Finds the nodes of the partners, the allies and the followed teams, and none
@@ -36,6 +37,10 @@ void cli_node_names_read(const struct cli_context *context,
 bool cli_node_names_next(const struct cli_node_names *names,
                          const struct assay_key *node, size_t *cursor,
                          struct assay_bytes *name_out);
+
+/* Whether a node's desk has ended its partnership with one of ours. */
+bool cli_node_names_has_parted(const struct cli_node_names *names,
+                               const struct assay_key *node);
 
 void cli_node_names_clear(struct cli_node_names *names);
 

@@ -265,14 +265,19 @@ static enum cli_exit run_remove(struct cli_context *context,
     struct cli_desk_server server = {};
     enum cli_exit code =
         find_entry(context, args, find_partner_or_request, &entry, &server);
+    const bool is_dry = cli_args_has(args, "dry-run");
 
-    if (code == CLI_DONE && cli_confirm_asks(args)) {
+    if (code == CLI_DONE && (is_dry || cli_confirm_asks(args))) {
         cli_note(
             entry.sort == STORE_PARTNER
                 ? "This ends the partnership with %s, in a public record. Its "
                   "verdicts no longer count here, and your nodes stop syncing."
                 : "This declines the request of %s.",
             cli_args_positional(args, 0));
+        if (is_dry) {
+            cli_note("This was a dry run. Nothing was saved.");
+            return CLI_DONE;
+        }
         code = cli_confirm_ask();
     }
     if (code == CLI_DONE && entry.sort != STORE_PARTNER) {
@@ -300,7 +305,7 @@ static enum cli_exit run_remove(struct cli_context *context,
     return code;
 }
 
-static const struct cli_option remove_options[] = {CLI_YES_OPTION, {0}};
+static const struct cli_option remove_options[] = {CLI_EFFECT_OPTIONS, {0}};
 static const struct cli_option show_options[] = {CLI_LINK_OPTION, {0}};
 static const struct cli_option add_options[] = {CLI_LINK_ASK_OPTIONS, {0}};
 
@@ -359,6 +364,7 @@ const struct cli_command cli_cmd_partner_remove = {
     .name = "partner",
     .sub = "remove",
     .team = CLI_TEAM_HEEDED,
+    .shows_own_plan = true,
     .summary = "End a partnership, or decline a request.",
     .arguments = "NAME",
     .positional_min = 1,

@@ -61,7 +61,9 @@ static void put_state(struct cli_term *term, const json_t *team)
         is(team, "state", "connected") || is(team, "state", "here");
 
     cli_dot(term);
-    if (is_well) {
+    if (is(team, "agreement", "ended")) {
+        cli_put(term, CLI_WARN, "has ended the partnership");
+    } else if (is_well) {
         cli_put(term, CLI_GOOD,
                 is(team, "state", "here") ? "on this node" : "connected");
     } else if (is_true(team, "is_indirect")) {

@@ -265,7 +265,12 @@ static void show(void *context, const struct assay_control_peer *peer)
     if (listing->list != NULL) {
         add_json(listing, peer);
     } else {
-        print_peer(peer);
+        struct assay_control_peer shown = *peer;
+
+        if (cli_node_names_has_parted(&listing->names, &peer->node)) {
+            shown.why = assay_bytes_of("its desk has ended the partnership");
+        }
+        print_peer(&shown);
         print_desks(listing, &peer->node);
     }
 }

@@ -123,7 +123,8 @@ static void note_absent(void *context, const struct assay_control_peer *peer)
         peer->is_static && (peer->state == ASSAY_CONTROL_PEER_AWAY ||
                             peer->state == ASSAY_CONTROL_PEER_DIALLING);
 
-    if (!is_absent || was_reached(outcome, &peer->node)) {
+    if (!is_absent || was_reached(outcome, &peer->node) ||
+        cli_node_names_has_parted(&outcome->names, &peer->node)) {
         return;
     }
     begin_note(&term, outcome, &peer->node);
@@ -157,7 +158,14 @@ static void tell(struct cli_context *context, const struct cli_args *args,
             (void)puts(line);
             note_unfollowed(outcome, &results[i].progress);
         }
-        cli_sync_report(&outcome->sync, &results[i]);
+        if (results[i].has_node && results[i].code != CLI_DONE &&
+            cli_node_names_has_parted(&outcome->names,
+                                      &results[i].progress.node)) {
+            cli_report("that node's desk has ended the partnership. See: assay "
+                       "partner list");
+        } else {
+            cli_sync_report(&outcome->sync, &results[i]);
+        }
     }
     if (do_records_wait) {
         cli_note("Other teams' records still wait. See: assay peers");

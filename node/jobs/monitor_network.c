@@ -9,6 +9,7 @@
 #include "store/teams/hosted.h"
 #include "store/teams/known_nodes.h"
 #include "store/teams/peer_state.h"
+#include "store/teams/separations.h"
 #include "system/array.h"
 #include "workflow/website/website.h"
 
@@ -253,7 +254,10 @@ static enum assay_err look_at_tie(void *context, const struct store_tie *tie)
     struct alliance *alliance = &survey->alliance;
 
     if (tie->sort == STORE_TIE_PARTNER) {
-        return look_at_partner(survey, tie);
+        return store_separation_has_parted(survey->view, &tie->team,
+                                           &survey->desk)
+                   ? ASSAY_OK
+                   : look_at_partner(survey, tie);
     }
     if (tie->has_left) {
         return ASSAY_OK;

@@ -35,6 +35,7 @@
 struct talk {
     struct talk *next;
     uint32_t link;
+    struct assay_key node;
 
     /* Our list, on the loop. */
     bool has_synced;
@@ -50,6 +51,7 @@ struct talk {
     /* The peer's list. These belong to the pool during a turn. */
     struct assay_buffer holds;
     bool needs_answer;
+    bool is_fellow; /* It shares a desk, and has had its first answer. */
     uint64_t searched_lsn;
     uint64_t rest_ms;
     struct node_proving proving;
@@ -141,7 +143,9 @@ static void search(struct node_corrections *corrections, struct talk *talk,
 
     assay_cbor_writer_init(&offer, space, sizeof(space));
     if (store_corrections_write_offer(view, &talk->holds, talk->searched_lsn,
-                                      &offer) == ASSAY_OK) {
+                                      &offer) == ASSAY_OK &&
+        store_corrections_offer_fallen(view, &talk->node, talk->searched_lsn,
+                                       &offer) == ASSAY_OK) {
         talk->searched_lsn = store_view_last_lsn(view);
     }
     if (offer.len > 0 || talk->needs_answer) {
@@ -172,7 +176,7 @@ static void run_turn(void *context)
     for (struct talk *talk = corrections->searched; talk != NULL;
          talk = talk->next) {
         const bool is_due = talk->needs_answer ||
-                            (talk->holds.len > 0 &&
+                            ((talk->holds.len > 0 || talk->is_fellow) &&
                              talk->searched_lsn != store_view_last_lsn(view));
 
         if (is_due && node_clock_ms() < talk->rest_ms) {
@@ -225,11 +229,25 @@ static void drop_ended(struct node_corrections *corrections)
     }
 }
 
+static bool shares_desk(const struct node_corrections *corrections,
+                        const struct talk *talk)
+{
+    const struct node_link *link =
+        node_links_by_number(corrections->links, talk->link);
+
+    return link != NULL && link->shares_desk;
+}
+
 static void begin_turn(struct node_corrections *corrections)
 {
     corrections->search_ms = 0;
     corrections->look_ms = node_clock_ms() + LOOK_MS;
     corrections->searched = corrections->talks;
+    for (struct talk *talk = corrections->talks; talk != NULL;
+         talk = talk->next) {
+        talk->is_fellow =
+            talk->searched_lsn != 0 && shares_desk(corrections, talk);
+    }
     corrections->again_ms = 0;
     corrections->has_offered = false;
     node_pump_begin_turn(&corrections->pump);
@@ -380,6 +398,7 @@ static struct talk *talk_of(struct node_corrections *corrections,
     if (talk != NULL) {
         talk->next = corrections->talks;
         talk->link = link->number;
+        talk->node = *link->node;
         talk->rest_ms = link->is_listed ? 0 : corrections->rest_ms;
         talk->list_ms = node_clock_ms() + ANSWER_MS;
         corrections->talks = talk;
@@ -466,7 +485,7 @@ void node_corrections_news(struct node_corrections *corrections, bool has_named)
 
     for (struct talk *talk = corrections->talks; talk != NULL;
          talk = talk->next) {
-        if (talk->has_list) {
+        if (talk->has_list || shares_desk(corrections, talk)) {
             set_earlier(&corrections->search_ms, soon_ms);
         }
         if (has_named && talk->has_synced) {

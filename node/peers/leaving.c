@@ -15,7 +15,9 @@ struct untold {
     uint64_t lsn;
     uint64_t began_ms;
     uint64_t due_ms;
-    size_t turn; /* Which node is next. */
+    size_t turn;  /* Which node is next. */
+    bool is_told; /* A partner has compared since, so it only has to be dropped.
+                   */
 };
 
 static bool has_heard_since(const struct node_leaving *leaving,
@@ -109,13 +111,16 @@ static void tell_first(struct node_leaving *leaving)
     const uint64_t lsn = first_of(leaving)->lsn;
     struct store_leaving left = {.lsn = lsn - 1};
     struct node_address address;
+    const bool is_open = !first_of(leaving)->is_told &&
+                         read_next(leaving, &left) && left.lsn == lsn;
 
-    if (read_next(leaving, &left) && left.lsn == lsn &&
-        next_address(leaving, &left, &address)) {
+    if (is_open && next_address(leaving, &left, &address)) {
         leaving->is_syncing =
             node_waits_begin(leaving->waits, NODE_LEAVING_CLIENT, &address) ==
             ASSAY_OK;
         rest_first(leaving);
+    } else if (is_open && left.is_partner) {
+        first_of(leaving)->due_ms = UINT64_MAX; /* It has to dial. */
     } else {
         drop_first(leaving);
     }
@@ -130,6 +135,37 @@ void node_leaving_clear(struct node_leaving *leaving)
 void node_leaving_note(struct node_leaving *leaving)
 {
     leaving->has_looked = false;
+}
+
+void node_leaving_meet(struct node_leaving *leaving, struct node_link *link)
+{
+    const struct untold *all = first_of(leaving);
+
+    if (link->purpose != NODE_FROM_OUTSIDE && !leaving->is_syncing) {
+        return;
+    }
+    for (size_t i = 0; i < leaving->untold.len / sizeof(*all); i++) {
+        struct store_leaving left = {.lsn = all[i].lsn - 1};
+        const bool is_open = !all[i].is_told && read_next(leaving, &left) &&
+                             left.lsn == all[i].lsn && left.is_partner;
+
+        for (size_t at = 0; is_open && at < left.nodes.count; at++) {
+            if (assay_key_equal(&left.nodes.list[at].key, link->node)) {
+                link->parted_lsn = left.lsn;
+            }
+        }
+        free(left.nodes.list);
+    }
+}
+
+void node_leaving_compared(struct node_leaving *leaving,
+                           const struct node_link *link)
+{
+    struct untold *all = first_of(leaving);
+
+    for (size_t i = 0; i < leaving->untold.len / sizeof(*all); i++) {
+        all[i].is_told |= all[i].lsn == link->parted_lsn;
+    }
 }
 
 /* A keeper that refuses this node knows that the desk is gone. Any other member

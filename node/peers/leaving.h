@@ -1,12 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * leaving.h - tells an alliance that one of this node's desks has left it.
+ * leaving.h - tells an alliance or a partner that one of this node's desks has
+ * left it.
  *
  * Leaving ends all connections with the members. If the node was off or cut off
  * at that moment, they would go on counting the desk. So it syncs with one of
  * them, trying one after the other, and that one tells the rest. After a
  * restart it does so again, unless it has heard from a member since. Several
  * alliances take turns, so a dead one holds up no other.
+ *
+ * A partner may have no address, so it may also dial in once. Either way it
+ * gets the ledger as it was at the separation, and nothing that came later.
  */
 #ifndef ASSAY_NODE_PEERS_LEAVING_H
 #define ASSAY_NODE_PEERS_LEAVING_H
@@ -34,6 +38,13 @@ void node_leaving_clear(struct node_leaving *leaving);
 
 /* The ledger may have a new separation. */
 void node_leaving_note(struct node_leaving *leaving);
+
+/* A link's node has proven its key. Sets its parted_lsn if it is to be told. */
+void node_leaving_meet(struct node_leaving *leaving, struct node_link *link);
+
+/* A comparison has ended on a link. */
+void node_leaving_compared(struct node_leaving *leaving,
+                           const struct node_link *link);
 
 /* One of its syncs has ended. */
 void node_leaving_synced(struct node_leaving *leaving,

@@ -160,6 +160,9 @@ static const struct assay_sync_view *view_begin(void *context)
     }
     store_sync_view_for(links->view, &link->shown.pages.audience);
     store_sync_view_withhold(links->view, links->withheld_lsn);
+    if (link->shown.parted_lsn != 0) {
+        store_sync_view_end_at(links->view, link->shown.parted_lsn);
+    }
     return store_sync_view_of(links->view);
 }
 

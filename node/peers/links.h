@@ -84,8 +84,9 @@ struct node_link {
     enum store_peer_reason reason; /* Why it is over, and in words. */
     char why[NODE_PEER_WHY_MAX];
 
-    bool is_listed;   /* neighbours.h: the operator has listed the node. */
-    bool is_surplus;  /* neighbours.h: it ends with its first exchange. */
+    bool is_listed;      /* neighbours.h: the operator has listed the node. */
+    uint64_t parted_lsn; /* leaving.h: its node gets no later record; or 0. */
+    bool is_surplus;     /* neighbours.h: it ends with its first exchange. */
     uint64_t sync_ms; /* waits.c: until when a sync needs the link. UINT64_MAX
                          while somebody waits for one; 0: none does. */
     void *data;       /* records.c. */

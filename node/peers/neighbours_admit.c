@@ -32,9 +32,14 @@ void node_neighbours_meet(struct node_neighbours *neighbours,
                           struct node_link *link)
 {
     link->is_listed = is_listed(neighbours, link->node);
-    if (link->purpose == NODE_FROM_OUTSIDE && !link->is_listed &&
-        !is_open_to(neighbours->given->config, link) &&
-        !assay_key_equal(link->node, &neighbours->given->key->pair.key)) {
+    if (link->is_listed) {
+        link->parted_lsn = 0;
+    } else if (link->purpose == NODE_FROM_OUTSIDE && link->parted_lsn != 0) {
+        link->is_surplus = true;
+    } else if (link->purpose == NODE_FROM_OUTSIDE &&
+               !is_open_to(neighbours->given->config, link) &&
+               !assay_key_equal(link->node,
+                                &neighbours->given->key->pair.key)) {
         const struct node_refused refused = {*link->node, link->address.at,
                                              node_clock_wall_s()};
 

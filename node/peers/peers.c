@@ -54,6 +54,7 @@ static void on_changed(struct node_peers *peers, struct node_link *link,
         break;
     case NODE_LINK_GREETING:
         remember_move(&peers->with.given, link);
+        node_leaving_meet(&peers->leaving, link);
         node_neighbours_meet(peers->neighbours, link);
         node_records_meet(peers->records, link);
         node_waits_meet(peers->waits, link);
@@ -117,6 +118,7 @@ static void on_said(struct node_peers *peers, struct node_link *link,
         }
         node_corrections_synced(peers->corrections, link);
         node_delivery_compared(&peers->delivery, link);
+        node_leaving_compared(&peers->leaving, link);
         node_neighbours_synced(link);
     } else if (said->type == ASSAY_SESSION_PROBED) {
         node_delivery_probed(&peers->delivery, link, said->probed);

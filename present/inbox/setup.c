@@ -4,6 +4,7 @@
 
 #include "store/teams/hosted.h"
 #include "store/teams/partners.h"
+#include "store/teams/separations.h"
 #include "store/teams/ties.h"
 #include "workflow/conditions.h"
 #include "workflow/notices/channels.h"
@@ -63,10 +64,19 @@ static enum assay_err add_asking_desks(struct present_inbox *inbox,
 static enum assay_err add_leaver(void *context, const struct store_tie *tie)
 {
     struct present_inbox *inbox = context;
-    const struct present_inbox_item item = {
-        .kind = PRESENT_INBOX_LEFT, .subject = tie->team, .screen = "partners"};
+    const struct present_desk *desk = inbox->desk;
+    const bool is_partner = tie->sort == STORE_TIE_PARTNER;
+    const struct present_inbox_item item = {.kind = PRESENT_INBOX_LEFT,
+                                            .subject = tie->team,
+                                            .cause = is_partner ? "partner"
+                                                                : "alliance",
+                                            .screen = "partners"};
+    const bool has_left =
+        is_partner
+            ? store_separation_has_parted(desk->view, &tie->team, &desk->team)
+            : tie->has_left && assay_id_equal(&tie->keeper, &desk->team);
 
-    if (tie->has_left && assay_id_equal(&tie->keeper, &inbox->desk->team)) {
+    if (has_left) {
         present_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
     }
     return ASSAY_OK;

@@ -145,7 +145,8 @@ static const char *agreement_of(const struct network *network,
     const uint64_t lapse_s =
         tie->since_s + STORE_REQUEST_DAYS * UINT64_C(86400);
 
-    if (store_separation_ends(question->view, &theirs)) {
+    if (store_separation_has_parted(question->view, &tie->team,
+                                    question->desk)) {
         return "ended";
     }
     if (best->is_here) {

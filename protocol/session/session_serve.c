@@ -52,6 +52,11 @@ void assay_session_job_begin(struct assay_session *session,
     }
 }
 
+static const struct assay_sync_view *view_of(const struct session_call *call)
+{
+    return call->view->on_request != NULL ? call->view->on_request : call->view;
+}
+
 /* Whether a job can be gone on with. */
 static bool is_ready(const struct session_job *job, bool may_begin)
 {
@@ -182,8 +187,8 @@ static enum assay_err find_range(struct session_call *call,
                                  struct session_job *job)
 {
     struct assay_sync_log log;
-    enum assay_err err =
-        call->view->find_log(call->view->context, &job->range.grant, &log);
+    enum assay_err err = view_of(call)->find_log(view_of(call)->context,
+                                                 &job->range.grant, &log);
 
     if (err == ASSAY_OK) {
         job->range.is_found = true;
@@ -199,9 +204,9 @@ static enum assay_err gather_range(struct session_call *call,
 {
     for (;;) {
         struct assay_sync_item item;
-        enum assay_err err =
-            call->view->next_in_log(call->view->context, job->range.log_number,
-                                    job->range.seq, job->range.lsn, &item);
+        enum assay_err err = view_of(call)->next_in_log(
+            view_of(call)->context, job->range.log_number, job->range.seq,
+            job->range.lsn, &item);
 
         if (err == ASSAY_E_NOT_FOUND ||
             (err == ASSAY_OK && item.seq > job->range.to)) {
@@ -231,14 +236,14 @@ static bool builds_on_fallen(const struct session_call *call,
         return false;
     }
     for (size_t i = 0; i < record.payload.prev_count; i++) {
-        if (call->view->find(call->view->context, &record.payload.prev[i],
-                             &before) == ASSAY_OK &&
+        if (view_of(call)->find(view_of(call)->context, &record.payload.prev[i],
+                                &before) == ASSAY_OK &&
             before.log_number == 0) {
             return true;
         }
     }
-    return call->view->find(call->view->context, &record.payload.auth,
-                            &before) == ASSAY_OK &&
+    return view_of(call)->find(view_of(call)->context, &record.payload.auth,
+                               &before) == ASSAY_OK &&
            before.log_number == 0;
 }
 
@@ -249,8 +254,8 @@ static enum assay_err gather_want(struct session_call *call,
 {
     while (job->want.at < job->want.count) {
         struct assay_sync_item item;
-        enum assay_err err = call->view->find(
-            call->view->context, &job->want.ids[job->want.at], &item);
+        enum assay_err err = view_of(call)->find(
+            view_of(call)->context, &job->want.ids[job->want.at], &item);
 
         if (err == ASSAY_E_NOT_FOUND ||
             (err == ASSAY_OK && builds_on_fallen(call, &item))) {

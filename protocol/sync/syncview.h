@@ -72,6 +72,9 @@ struct assay_sync_view {
     /* One record; ASSAY_E_NOT_FOUND. */
     enum assay_err (*find)(void *context, const struct assay_id *id,
                            struct assay_sync_item *item_out);
+
+    /* What answers the peer's requests, if that has more; or NULL. */
+    const struct assay_sync_view *on_request;
 };
 
 #endif

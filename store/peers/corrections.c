@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "corrections.h"
 
+#include "../desk/fallen_record.h"
+#include "../ended_logs.h"
+#include "../internal.h"
 #include "../teams/former.h"
+#include "../teams/grants.h"
 #include "../teams/team_list.h"
 #include "../view_rules.h"
 #include "protocol/rules/holding.h"
@@ -24,7 +28,6 @@ struct search {
     const struct assay_buffer *holds;
     uint64_t after_lsn;
     struct assay_id team;
-    size_t offered_count;
     struct assay_buffer *corrected; /* Unless NULL, all corrections are read. */
     enum assay_err err;
 };
@@ -301,6 +304,22 @@ static bool team_has_correction(struct search *search)
 
 /* --- The offer */
 
+/* Two ids in CBOR. */
+#define OFFERED_SIZE ((size_t)2 * (2 + ASSAY_ID_SIZE))
+
+static void offer_head(struct search *search, const struct assay_id *head,
+                       struct assay_cbor_writer *offer)
+{
+    if (offer->len >= STORE_OFFER_MAX * OFFERED_SIZE) {
+        search->err = ASSAY_E_LIMIT;
+        return;
+    }
+    assay_cbor_write_bytes(
+        offer, (struct assay_bytes){search->team.hash, ASSAY_ID_SIZE});
+    assay_cbor_write_bytes(offer,
+                           (struct assay_bytes){head->hash, ASSAY_ID_SIZE});
+}
+
 static void offer_log(struct search *search, const struct store_log *log,
                       struct assay_cbor_writer *offer)
 {
@@ -310,14 +329,7 @@ static void offer_log(struct search *search, const struct store_log *log,
         return;
     }
     for (size_t i = 0; i < log->head_count; i++) {
-        if (search->offered_count++ == STORE_OFFER_MAX) {
-            search->err = ASSAY_E_LIMIT;
-            return;
-        }
-        assay_cbor_write_bytes(
-            offer, (struct assay_bytes){search->team.hash, ASSAY_ID_SIZE});
-        assay_cbor_write_bytes(
-            offer, (struct assay_bytes){log->heads[i].id.hash, ASSAY_ID_SIZE});
+        offer_head(search, &log->heads[i].id, offer);
     }
 }
 
@@ -424,6 +436,36 @@ enum assay_err store_corrections_write_offer(struct store_view *view,
         }
     }
     store_teams_clear(&teams);
+    return search.err;
+}
+
+enum assay_err store_corrections_offer_fallen(struct store_view *view,
+                                              const struct assay_key *peer,
+                                              uint64_t after_lsn,
+                                              struct assay_cbor_writer *offer)
+{
+    struct store_ended_logs *ended = view->ledger->ended_logs;
+    struct search search = {.view = view};
+    struct store_fallen_record head;
+    struct store_log log;
+    uint64_t after = 0;
+
+    is_ok(&search, store_ended_logs_update(ended, view));
+    while (!store_ended_logs_are_empty(ended) && search.err == ASSAY_OK &&
+           is_ok(&search, store_log_next(view, &after, &log))) {
+        const bool may_have_fallen =
+            end_of(&log).lsn > after_lsn &&
+            store_ended_logs_concern(ended, &log.grant, &log.team);
+
+        search.team = log.team;
+        for (size_t i = 0; may_have_fallen && i < log.head_count; i++) {
+            if (store_fallen_read(view, &log.heads[i].id, &head) &&
+                store_fallen_is(&head.item) &&
+                store_team_has_node(view, &log.team, peer)) {
+                offer_head(&search, &log.heads[i].id, offer);
+            }
+        }
+    }
     return search.err;
 }
 

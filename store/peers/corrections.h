@@ -46,6 +46,14 @@ enum assay_err store_corrections_write_offer(struct store_view *view,
                                              uint64_t after_lsn,
                                              struct assay_cbor_writer *offer);
 
+/* Adds to an offer the fallen heads that came after an LSN, of the desks that a
+ * node is part of. ASSAY_E_LIMIT as above. */
+ASSAY_MUST_CHECK
+enum assay_err store_corrections_offer_fallen(struct store_view *view,
+                                              const struct assay_key *peer,
+                                              uint64_t after_lsn,
+                                              struct assay_cbor_writer *offer);
+
 /* Adds to an array the ids of the peer's records whose correction it lacks. The
  * newest correction of a log comes last, and an id may come twice. */
 ASSAY_MUST_CHECK

@@ -6,6 +6,7 @@
 #include "../ended_logs.h"
 #include "../inputs.h"
 #include "../internal.h"
+#include "../teams/grants.h"
 #include "standing_log.h"
 
 /* Logs of which is remembered what stands; beyond, it is found anew. */
@@ -19,7 +20,10 @@ struct known {
     struct store_log *log; /* Where it is cut: with the heads that stand. */
 };
 
+/* They come in pairs, of which the second answers requests. */
 struct store_sync_view {
+    bool is_for_requests;
+    uint64_t last_lsn; /* Later records are left out. */
     struct store_view *view;
     struct assay_sync_view face;
     struct store_audience audience;
@@ -57,6 +61,48 @@ static enum assay_err note(struct store_sync_view *sync,
     return ASSAY_OK;
 }
 
+/* Moves a log's heads back to those that it had at the view's last LSN. */
+static enum assay_err rewind_log(const struct store_sync_view *sync,
+                                 struct store_log *log)
+{
+    enum assay_err err = ASSAY_OK;
+    size_t kept = 0;
+
+    for (size_t i = 0; err == ASSAY_OK && i < log->head_count; i++) {
+        struct store_row row = {};
+        bool is_new = true;
+
+        if (log->heads[i].lsn <= sync->last_lsn) {
+            log->heads[kept++] = log->heads[i];
+            continue;
+        }
+        err = store_view_by_lsn(sync->view, log->heads[i].lsn, &row);
+        while (err == ASSAY_OK && row.lsn > sync->last_lsn &&
+               row.record.payload.prev_count > 0) {
+            const struct assay_id prev = row.record.payload.prev[0];
+
+            err = store_view_by_id(sync->view, &prev, &row);
+        }
+        for (size_t at = 0; at < kept; at++) {
+            is_new &= log->heads[at].lsn != row.lsn;
+        }
+        if (err == ASSAY_OK && is_new && row.lsn <= sync->last_lsn) {
+            log->heads[kept++] = (struct store_head){
+                row.lsn, row.record.payload.seq, row.record.id};
+        }
+    }
+    log->head_count = kept;
+    return err;
+}
+
+/* PROTOCOL 5.5: "Only a node of the record's own desk gets these, too." */
+static bool shows_fallen(const struct store_sync_view *sync,
+                         const struct store_log *log)
+{
+    return sync->is_for_requests && sync->audience.has_node &&
+           store_team_has_node(sync->view, &log->team, &sync->audience.node);
+}
+
 /* Takes a log as stored to what stands of it. */
 static enum assay_err judge(struct store_sync_view *sync, struct store_log *log)
 {
@@ -64,10 +110,14 @@ static enum assay_err judge(struct store_sync_view *sync, struct store_log *log)
     enum assay_err err = ASSAY_OK;
 
     if (store_ended_logs_concern(sync->view->ledger->ended_logs, &log->grant,
-                                 &log->team)) {
+                                 &log->team) &&
+        !shows_fallen(sync, log)) {
         err = store_standing_log(sync->view, log, &extent);
     }
-    return err == ASSAY_OK ? note(sync, log, extent) : err;
+    if (err == ASSAY_OK) {
+        err = note(sync, log, extent);
+    }
+    return err == ASSAY_OK ? rewind_log(sync, log) : err;
 }
 
 static enum assay_err show_log(struct store_sync_view *sync,
@@ -209,7 +259,7 @@ static enum assay_err next_in_log(void *context, uint64_t log_number,
         if (err != ASSAY_OK) {
             return err;
         }
-        if (is_shown) {
+        if (is_shown && row.lsn <= sync->last_lsn) {
             return show_row(sync, &row, true, item_out);
         }
     }
@@ -220,7 +270,9 @@ static enum assay_err show(struct store_sync_view *sync, struct store_row *row,
 {
     struct known known;
     bool is_shown = false;
-    enum assay_err err = recall(sync, row->log_lsn, &known);
+    enum assay_err err = row->lsn > sync->last_lsn
+                             ? ASSAY_E_NOT_FOUND
+                             : recall(sync, row->log_lsn, &known);
 
     if (err == ASSAY_OK) {
         err = is_part(sync, row, &known, &is_shown);
@@ -254,7 +306,7 @@ static enum assay_err find(void *context, const struct assay_id *id,
 enum assay_err store_sync_view_begin(struct store_ledger *ledger,
                                      struct store_sync_view **view_out)
 {
-    struct store_sync_view *sync = calloc(1, sizeof(*sync));
+    struct store_sync_view *sync = calloc(2, sizeof(*sync));
     enum assay_err err;
 
     if (sync == NULL) {
@@ -268,8 +320,14 @@ enum assay_err store_sync_view_begin(struct store_ledger *ledger,
         store_sync_view_end(sync);
         return err;
     }
-    sync->face = (struct assay_sync_view){sync,        next_log, find_log,
-                                          next_in_log, next_row, find};
+    for (size_t i = 0; i < 2; i++) {
+        sync[i].view = sync->view;
+        sync[i].is_for_requests = i == 1;
+        sync[i].last_lsn = UINT64_MAX;
+        sync[i].face = (struct assay_sync_view){
+            &sync[i], next_log, find_log,     next_in_log,
+            next_row, find,     &sync[1].face};
+    }
     *view_out = sync;
     return ASSAY_OK;
 }
@@ -277,12 +335,17 @@ enum assay_err store_sync_view_begin(struct store_ledger *ledger,
 void store_sync_view_for(struct store_sync_view *view,
                          const struct store_audience *audience)
 {
-    view->audience = *audience;
+    view[0].audience = view[1].audience = *audience;
 }
 
 void store_sync_view_withhold(struct store_sync_view *view, uint64_t last_lsn)
 {
-    view->withheld_lsn = last_lsn;
+    view[0].withheld_lsn = view[1].withheld_lsn = last_lsn;
+}
+
+void store_sync_view_end_at(struct store_sync_view *view, uint64_t last_lsn)
+{
+    view[0].last_lsn = view[1].last_lsn = last_lsn;
 }
 
 const struct assay_sync_view *
@@ -302,7 +365,8 @@ void store_sync_view_end(struct store_sync_view *view)
         return;
     }
     for (size_t i = 0; i < KNOWN_MAX; i++) {
-        free(view->known[i].log);
+        free(view[0].known[i].log);
+        free(view[1].known[i].log);
     }
     store_view_end(view->view);
     free(view);

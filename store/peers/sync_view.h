@@ -6,7 +6,8 @@
  * A log's number is the LSN of its grant. What a revocation or rotation took
  * out of a log is no part of it here: not among its heads, not in its order,
  * and by id or in the order of arrival without a log (log_number 0). A log
- * without endings, which is nearly every one, costs nothing for that.
+ * without endings, which is nearly every one, costs nothing for that. The nodes
+ * of a desk get all of its records on request.
  */
 #ifndef ASSAY_STORE_PEERS_SYNC_VIEW_H
 #define ASSAY_STORE_PEERS_SYNC_VIEW_H
@@ -31,6 +32,9 @@ void store_sync_view_for(struct store_sync_view *view,
 /* Leaves out the bodies up to an LSN, except those that say who belongs to a
  * team. For a ledger that may not know yet what was erased. */
 void store_sync_view_withhold(struct store_sync_view *view, uint64_t last_lsn);
+
+/* Leaves out the records that came after an LSN. */
+void store_sync_view_end_at(struct store_sync_view *view, uint64_t last_lsn);
 
 /* What the machines of protocol/ are given; lives until the view ends. Its
  * errors are ASSAY_E_CORRUPT, ASSAY_E_IO and ASSAY_E_NOMEM. */

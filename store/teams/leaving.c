@@ -35,6 +35,22 @@ static enum assay_err find_nodes(struct store_view *view,
     return err;
 }
 
+static enum assay_err find_partners_nodes(struct store_view *view,
+                                          struct store_partner entry,
+                                          struct store_leaving *leaving)
+{
+    enum assay_err err =
+        assay_allow_not_found(store_partner_find_any(view, &entry));
+    const struct store_tie tie = {
+        .team = entry.team, .node = entry.node, .address = entry.address};
+
+    if (err == ASSAY_OK) {
+        err = store_known_nodes_add(view, &tie, &leaving->nodes);
+    }
+    leaving->keeper_count = leaving->nodes.count;
+    return err;
+}
+
 static enum assay_err read_leaving(struct store_ledger *ledger,
                                    struct store_view *view,
                                    const struct store_separation *separation,
@@ -45,16 +61,19 @@ static enum assay_err read_leaving(struct store_ledger *ledger,
     struct store_row row;
     enum assay_err err = store_view_by_lsn(view, separation->lsn, &row);
 
-    if (err != ASSAY_OK || separation->ends.sort != STORE_ALLIANCE ||
-        row.received_s < since_s) {
+    if (err != ASSAY_OK || row.received_s < since_s) {
         return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
     }
     leaving->received_s = row.received_s;
     err = store_own_teams_cached(ledger, view, &own);
+    leaving->is_partner = separation->ends.sort == STORE_PARTNER;
+    if (err == ASSAY_OK && !store_teams_have(&own, &separation->ends.desk)) {
+        err = ASSAY_E_NOT_FOUND;
+    }
     if (err == ASSAY_OK) {
-        err = store_teams_have(&own, &separation->ends.desk)
-                  ? find_nodes(view, &separation->ends, leaving)
-                  : ASSAY_E_NOT_FOUND;
+        err = leaving->is_partner
+                  ? find_partners_nodes(view, separation->ends, leaving)
+                  : find_nodes(view, &separation->ends, leaving);
     }
     store_teams_clear(&own);
     return err;

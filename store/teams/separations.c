@@ -84,6 +84,15 @@ bool store_separation_ends(struct store_view *view,
     return store_separation_next(view, entry, &separation) != ASSAY_E_NOT_FOUND;
 }
 
+bool store_separation_has_parted(struct store_view *view,
+                                 const struct assay_id *team,
+                                 const struct assay_id *desk)
+{
+    return store_separation_ends(
+        view, &(struct store_partner){
+                  .desk = *team, .sort = STORE_PARTNER, .team = *desk});
+}
+
 enum assay_err store_separation_leavers(struct store_view *view,
                                         const struct assay_id *keeper,
                                         struct store_teams *teams_out)

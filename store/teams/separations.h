@@ -27,6 +27,11 @@ enum assay_err store_separation_next(struct store_view *view,
 bool store_separation_ends(struct store_view *view,
                            const struct store_partner *entry);
 
+/* Whether a team has signed the end of its partnership with a desk. */
+bool store_separation_has_parted(struct store_view *view,
+                                 const struct assay_id *team,
+                                 const struct assay_id *desk);
+
 /* The teams that have left a keeper's alliance, which the keeper can't. The
  * caller clears them. */
 ASSAY_MUST_CHECK

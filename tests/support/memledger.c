@@ -180,9 +180,9 @@ struct memledger *memledger_new(void)
     struct memledger *ledger = calloc(1, sizeof(*ledger));
 
     ASSAY_CHECK(ledger != NULL);
-    ledger->view =
-        (struct assay_sync_view){ledger,           view_next_log, view_find_log,
-                                 view_next_in_log, view_next_row, view_find};
+    ledger->view = (struct assay_sync_view){
+        ledger,        view_next_log, view_find_log, view_next_in_log,
+        view_next_row, view_find,     NULL};
     return ledger;
 }
 

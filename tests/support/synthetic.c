@@ -180,8 +180,8 @@ struct synthetic *synthetic_new(size_t log_count, uint64_t record_count)
     synthetic->logs = calloc(log_count, sizeof(*synthetic->logs));
     ASSAY_CHECK(synthetic->logs != NULL);
     synthetic->log_count = log_count;
-    synthetic->view = (struct assay_sync_view){synthetic,   next_log, find_log,
-                                               next_in_log, next_row, find};
+    synthetic->view = (struct assay_sync_view){
+        synthetic, next_log, find_log, next_in_log, next_row, find, NULL};
     for (size_t log = 0; log < log_count; log++) {
         synthetic_set(synthetic, log, record_count);
     }

@@ -191,6 +191,25 @@ def redirects_are_followed(folder, start):
     plain.close()
 
 
+def only_a_permanent_redirect_to_the_same_node_is_remembered(folder, start):
+    server = Server(folder, start)
+    server.ledger.run("desk", "add")
+    other = start(new_ledger(folder, "other"), "--http=127.0.0.1:0")
+    new = f"http://localhost:{server.port}/"
+    old = web.Web({"/peer": web.redirect(new + "peer")})
+    laptop = server.ledger.copy("laptop")
+    (laptop.path / "node.key").unlink(missing_ok=True)
+    laptop.run("sync", f"{server.node.id}@{old.url('/')}")
+    for to, status, code in (other.url(), "301 Moved", 1), (new, "307 For Now", 0), (new, "308 For Good", 0):
+        old.answers["/peer"] = web.redirect(to + "peer", status)
+        old.requests.clear()
+        laptop.run("sync", code=code)
+        check(old.requests, f"the address had changed before {status}")
+    old.requests.clear()
+    check(laptop.run("sync").startswith("In step") and not old.requests, "the old address is still dialled")
+    old.close()
+
+
 def a_redirect_that_fails_says_where_it_led(folder, start):
     server = Server(folder, start)
     ledger = server.follower("near")
@@ -287,5 +306,5 @@ def pages_are_fetched_through_a_named_proxy_only(folder, _):
 main([records_and_pages_pass_both_ways, an_open_port_opens_no_room,
       a_proxy_leads_out, each_failure_has_its_reason, the_door_has_limits,
       redirects_are_followed, a_redirect_that_fails_says_where_it_led,
-      nodes_without_a_common_team_say_so,
+      only_a_permanent_redirect_to_the_same_node_is_remembered, nodes_without_a_common_team_say_so,
       pages_are_fetched_through_a_named_proxy_only])

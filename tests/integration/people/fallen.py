@@ -399,9 +399,29 @@ def nobody_waits_for_fallen_records(folder, start):
     desk.set_terms(cyd, "editor", 1)
     cyd.run("sync")
     start(ben).wait("peer-in-step")
-    until(lambda: ben.json("stats")["missing"] == 1, "the first fallen verdict arrives")
     ben.run("sync")
+    until(lambda: ben.json("stats")["missing"] == 0, "both fallen verdicts arrive")
     same(ben.json("status")["waiting"], 0)
+
+
+def editors_on_laptops_hear_of_fallen_work(folder, start):
+    desk = Desk(folder, start)
+    partner = desk.add_partner()
+    claim = publish(desk.ann, f"{NAME} stole the bell.")
+    ben, cyd, dan = (desk.join(name, "editor") for name in ("Ben", "Cyd", "Dan"))
+    ben.add_claim("The pier is long.")
+    ben.run("takedown", claim, "--reason", "It names a minor.")
+    desk.set_terms(ben, "editor", 1)
+    start(dan).wait("peer-in-step")
+    ben.run("sync")
+    cyd.run("sync")
+    same([row["cause"] for row in rows(cyd, "fallen")], ["removal"])
+    until(lambda: [row["cause"] for row in rows(dan, "fallen")] == ["removal"], "a running node hears")
+    partner.run("sync")
+    check("takedown" not in [each["kind"] for each in partner.json("log")["records"]], "it left the desk")
+    cyd.run(*step(rows(cyd, "fallen")[0], "again"))
+    cyd.run("sync")
+    until(lambda: not rows(dan, "fallen"), "the row ends everywhere")
 
 
 def a_members_own_sync_signs_drafts_again(folder, start):
@@ -449,6 +469,7 @@ main([removals_and_corrections_come_first, a_check_comes_back_whole_in_its_last_
       a_new_rating_follows_its_authors_retraction, drafts_beside_published_work_stay_drafts,
       an_unapproved_correction_is_called_a_draft, a_thiefs_takedown_blocks_nobody_elses_correction,
       an_erasure_of_fallen_work_is_repeated, nobody_waits_for_fallen_records,
+      editors_on_laptops_hear_of_fallen_work,
       a_removed_earlier_version_leaves_the_last_alone, a_source_takes_no_draft_verdict_along,
       published_work_comes_back_before_a_later_draft, a_replaced_drafts_note_stays_away,
       a_claim_whose_rating_was_retracted_comes_back_as_a_draft, a_later_erasure_takes_the_fallen_original])

@@ -554,7 +554,8 @@ static void a_peer_that_always_differs_ends_the_exchange(void **state)
         liar.truth = side->view;
         liar.view = (struct assay_sync_view){
             &liar,       lie_about_logs, liar.truth->find_log,
-            tell_in_log, tell_row,       deny};
+            tell_in_log, tell_row,       deny,
+            NULL};
         side->view = &liar.view;
         exchange_begin(&desk.exchange, 3);
         enum assay_err err = exchange_run(&desk.exchange);
