@@ -3,7 +3,7 @@
 import datetime
 import urllib.request
 
-from driver import Ledger, check, free_port, main, new_ledger, same, until
+from driver import Ledger, check, free_port, main, new_ledger, same, until, web
 from driver.terminal import Session
 
 PRIVATE = "--allow-private"
@@ -85,6 +85,9 @@ def bad_links_change_nothing(folder, start):
     harbor.refuses("--allow-private", "desk", "add", link, code=3)
     harbor.add_member(harbor.new_key("ben"), "checker", name="Ben")
     harbor.refuses("root", "--as", "ben", "desk", "add", link, PRIVATE, code=3)
+    hello = web.answer(b'{"teams": []}', Content_Type="application/json")
+    harbor.refuses("too old", "desk", "add",
+                   web.Web({"/desk/api/hello": hello}).url("/desk/#code=") + link[-32:], PRIVATE, code=3)
     server.node.end()
     harbor.refuses("can't be reached", "desk", "add", link, PRIVATE)
     harbor.run("desk", "list", code=1)
