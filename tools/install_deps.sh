@@ -30,11 +30,14 @@ test="fonts-noto-core iproute2 libcmocka-dev libnss3-tools netbase
     openssl poppler-utils util-linux"
 test_optional="chromium chromium-headless-shell chromium-sandbox ffmpeg
     libheif-examples"
+# What only the build of the last release needs.
+last_release=libinih-dev
 extra="clang-22 clang-tidy-22 debootstrap dpkg-dev file firefox-esr
     git graphviz haproxy make mariadb-server-core php-cli php-mysql php-xml systemd
     systemd-container tesseract-ocr tesseract-ocr-ara tesseract-ocr-deu
     nftables webkit2gtk-driver wget xvfb zsh
-    containernetworking-plugins iptables podman restic runc"
+    containernetworking-plugins iptables podman restic runc
+    $last_release"
 wordpress="wordpress wordpress-theme-twentytwentythree libjs-underscore"
 lint="git clang-22 clang-format-22 clang-tidy-22 clang-tools-22 libclang-rt-22-dev
     llvm-22 shellcheck wrk"
