@@ -151,7 +151,8 @@ def a_takedown_and_its_undoing_pass(folder, start):
     for ledger, claim in zip(pair.ledgers, claims):
         ledger.run("check")
         ledger.run("takedown", claim, "--undo")
-    until(lambda: released.json("chain", claims[0])["standing"]["standing"] == "single", "the words")
+    until(lambda: "FALSE" in released.attempt("chain", claims[0]).stdout
+          and released.state(claims[0])["body"] == "held", "the words")
     until(lambda: not todays.json("room", "list")["taken_down"], "the undoing")
     pair.end()
 

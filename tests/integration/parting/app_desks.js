@@ -37,8 +37,8 @@ await check("the verifier agrees with a page that awaits a change", async () => 
   await harbor.ann.publish(verdict);
   await until("the check", async () => (await page(inland, ferry)).includes("ferry"));
   await harbor.ann.endPartner(inland.team);
-  await until("the refusal", () =>
-    /Harbor[^]*refused/.test(inland.ledger.attempt("peers").stdout) &&
+  await until("the parting", () =>
+    /Harbor[^]*ended the partnership/.test(inland.ledger.attempt("peers").stdout) &&
     !harbor.ledger.attempt("peers", "--json").stdout.includes('"is_synced": true'));
   await harbor.ann.edit({ claim: ferry, from: verdict, verdict: { rationale: "More is known." },
     cause: "new-facts", what: "News.", publish: true });
