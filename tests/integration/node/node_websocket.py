@@ -207,6 +207,12 @@ def only_a_permanent_redirect_to_the_same_node_is_remembered(folder, start):
         check(old.requests, f"the address had changed before {status}")
     old.requests.clear()
     check(laptop.run("sync").startswith("In step") and not old.requests, "the old address is still dialled")
+
+    reader = new_ledger(folder, "reader")
+    reader.run("sync", new, "--allow-private")
+    old.answers["/api/v1/teams.json"] = web.redirect(new + "api/v1/teams.json", "301 Moved")
+    check(reader.run("sync", old.url("/"), "--allow-private").startswith("In step"), reader.said)
+    check("will count" not in reader.said, "the old address has brought new trust")
     old.close()
 
 
