@@ -115,11 +115,11 @@ def a_node_asks_by_itself_and_at_its_start(folder, start):
 
 
 def leave(harbor, inland):
-    """Harbor ends it while Inland is away, so Inland learns of it only by the refusal."""
+    """Harbor ends it while Inland is away."""
     inland.node.end()
     harbor.by_root("partner", "remove", inland.team)
     inland.start()
-    until(lambda: "refused" in inland.ledger.attempt("peers").stdout, "the refusal")
+    until(lambda: "refused" in [peer["reason"] for peer in inland.peers()], "the refusal")
 
 
 def the_side_that_was_left_asks_too(folder, start):
