@@ -103,14 +103,14 @@ def a_reader_needs_one_action_of_the_operator(folder, start):
     desk.run("team", "profile", "--hold=yes")
     draft = desk.add_claim("Zebras wait.")
     node = start(desk, HTTP)
-    first, allow, again, look = recipe("Read another desk", node.url())
+    first, again, look = recipe("Read another desk", node.url())
     reader.refuses(PRIVATE, "sync", node.url(), code=3)
     reader.run(*first, code=1)
     asker = re.search(r"assay peer add (node1\w+)", reader.said)[1]
     (refused,) = desk.json("peers", code=(0, 1))["refused_nodes"]
     same([refused["node"], refused["at"]], [asker, "127.0.0.1"])
     check(refused["heard"] >= desk.json("show", draft)["received"], refused)
-    desk.run(*allow[:-1], asker)
+    desk.run("peer", "add", asker)
     until(lambda: reader.attempt(*again).returncode == 0, "it is let in")
     same(reader.json("chain", "bridge")["standing"], desk.json("chain", claim)["standing"])
     check("Zebras" not in reader.attempt("show", draft).stdout, "a draft came")

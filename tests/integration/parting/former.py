@@ -442,7 +442,7 @@ def the_desk_that_was_left_learns_of_a_third_desks_takedown(folder, start):
     coast.node.end()
     inland.by_root("partner", "remove", coast.team)
     coast.start()
-    until(lambda: "refused" in coast.ledger.attempt("peers").stdout, "the refusal")
+    until(lambda: "refused" in [peer["reason"] for peer in coast.peers()], "the refusal")
     inland.part_from(harbor)
     harbor.by_root("takedown", claim, "--reason", "A minor.")
     inland.sync()
