@@ -20,6 +20,7 @@
 struct outcome {
     struct cli_sync sync;
     struct cli_node_names names;
+    bool has_node;
     bool has_peers;
     bool lacks_more; /* Something is missing that no comparison shows. */
 };
@@ -189,18 +190,15 @@ static enum cli_exit sync_with(struct cli_context *context,
     struct cli_sync *sync = &outcome->sync;
     struct cli_client *client = NULL;
 
+    outcome->has_node =
+        cli_client_open(context, args, true, &client) == CLI_DONE;
     if (address != NULL) {
         cli_sync_add_text(sync, address);
     } else {
-        cli_desk_peers_add_all(context, sync);
+        cli_desk_peers_add_all(context, !outcome->has_node, sync);
     }
     const bool needs_node = sync->addresses.len == 0;
-    const enum cli_exit code =
-        cli_client_open(context, args, !needs_node, &client);
 
-    if (code != CLI_DONE && needs_node) {
-        return code;
-    }
     if (client != NULL && address == NULL) {
         (void)cli_peers_each(client, strike_peer, outcome);
     }
@@ -218,19 +216,40 @@ static bool has_compared(const struct cli_sync *sync)
            (result->progress.is_synced || result->progress.has_unfollowed);
 }
 
+/* With nobody to sync with, the rooms' answers are all that there is. */
+static enum cli_exit end_alone(struct cli_context *context,
+                               const struct cli_args *args,
+                               enum cli_former_outcome asked)
+{
+    struct cli_client *client = NULL;
+
+    if (asked != CLI_FORMER_NONE_ASKED) {
+        return asked == CLI_FORMER_BEHIND ? CLI_NO : CLI_DONE;
+    }
+    /* This time it says why no node answers. */
+    const enum cli_exit code = cli_client_open(context, args, false, &client);
+
+    cli_client_close(client);
+    return code;
+}
+
 static enum cli_exit sync_and_tell(struct cli_context *context,
                                    const struct cli_args *args,
                                    const char *address, bool is_first)
 {
     struct outcome outcome = {.sync.is_patient = true};
-    const enum cli_exit code = sync_with(context, args, address, &outcome);
+    enum cli_exit code = sync_with(context, args, address, &outcome);
+    enum cli_former_outcome asked = CLI_FORMER_NONE_ASKED;
 
     if (address != NULL && has_compared(&outcome.sync)) {
         cli_desk_peers_note_synced(context, address);
     }
     if (is_first && code != CLI_USAGE && code != CLI_INTERRUPTED) {
-        outcome.lacks_more =
-            cli_former_ask(context, address != NULL, code == CLI_DONE);
+        asked = cli_former_ask(context, address != NULL, code == CLI_DONE);
+    }
+    outcome.lacks_more = asked == CLI_FORMER_BEHIND;
+    if (!outcome.has_node && outcome.sync.addresses.len == 0) {
+        code = end_alone(context, args, asked);
     }
     if (is_first || !context->json) {
         tell(context, args, &outcome, address == NULL);
@@ -298,15 +317,16 @@ const struct cli_command cli_cmd_sync = {
         "ledger if there is none. Any other node is named as NODE@HOST:PORT or "
         "NODE@https://HOST/, and is remembered if it is part of your desk.\n\n"
         "Without an address, the command syncs with all remembered rooms and "
-        "desk nodes side by side. A running node also syncs with its peers, "
+        "desk nodes side by side, and for a desk without a server with its "
+        "partners. A running node also syncs with its peers, "
         "waits three seconds for the absent ones, and names the colleagues and "
         "partners that are not connected. "
         "The exit code is 1 if the ledgers still differ, and 4 if a node that "
         "you have named cannot be reached.\n\nIf stricter "
         "terms have made work of a key in this ledger invalid, the command "
         "signs that work again, as drafts, and sends it. It also asks the "
-        "sites of former partners for corrections of the checks that are still "
-        "in use here.",
+        "rooms for the corrections of other desks whose records no longer "
+        "come.",
     .example = "assay sync node1qxy...@desk.example.org:7117",
     .run = run,
 };

@@ -83,7 +83,19 @@ void cli_desk_peers_note_synced(const struct cli_context *context,
     store_ledger_close(ledger);
 }
 
-void cli_desk_peers_add_all(const struct cli_context *context,
+static enum assay_err add_tie(void *sync, const struct store_tie *tie)
+{
+    char place[ASSAY_ADDRESS_MAX + 1];
+
+    if (tie->sort != STORE_TIE_ALLY && assay_address_is_right(tie->address)) {
+        (void)snprintf(place, sizeof(place), "%.*s", (int)tie->address.len,
+                       (const char *)tie->address.data);
+        cli_sync_add(sync, &tie->node, place);
+    }
+    return ASSAY_OK;
+}
+
+void cli_desk_peers_add_all(const struct cli_context *context, bool with_ties,
                             struct cli_sync *sync)
 {
     struct store_ledger *ledger = cli_optional_ledger_open(context);
@@ -106,6 +118,10 @@ void cli_desk_peers_add_all(const struct cli_context *context,
 
     for (size_t i = 0; i < list.len / sizeof(*nodes); i++) {
         cli_sync_add(sync, &nodes[i].key, nodes[i].place);
+    }
+    /* A laptop leaves other desks to its server. */
+    if (with_ties && desks.count > 0 && sync->addresses.len == 0) {
+        (void)!store_ties_walk_all(view, &desks, add_tie, sync);
     }
     for (size_t i = 0; i < others.count; i++) {
         cli_sync_add(sync, &others.list[i].key, others.list[i].address);

@@ -26,8 +26,8 @@ void cli_desk_peers_note_synced(const struct cli_context *context,
                                 const char *address);
 
 /* Adds the desks' nodes that have a place, and the rooms that the ledger reads.
- */
-void cli_desk_peers_add_all(const struct cli_context *context,
+ * With ties, desks without such a node add their partners and keepers. */
+void cli_desk_peers_add_all(const struct cli_context *context, bool with_ties,
                             struct cli_sync *sync);
 
 /* Whether the ledger has an entry for a node. */

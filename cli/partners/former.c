@@ -55,8 +55,8 @@ static void tell_outcome(const struct partners_asking *asking,
     store_view_end(view);
 }
 
-bool cli_former_ask(const struct cli_context *context, bool has_named_node,
-                    bool is_in_step)
+enum cli_former_outcome cli_former_ask(const struct cli_context *context,
+                                       bool has_named_node, bool is_in_step)
 {
     struct partners_formers found = {.has_other_source =
                                          has_named_node && is_in_step,
@@ -65,10 +65,11 @@ bool cli_former_ask(const struct cli_context *context, bool has_named_node,
                                          cli_optional_ledger_write(context),
                                      .now_s = context->now_s,
                                      .found = &found};
+    bool has_asked = false;
     bool is_behind = false;
 
     if (asking.ledger == NULL) {
-        return false;
+        return CLI_FORMER_NONE_ASKED;
     }
     enum assay_err err =
         partners_former_find(asking.ledger, asking.now_s, &found);
@@ -79,6 +80,7 @@ bool cli_former_ask(const struct cli_context *context, bool has_named_node,
         err = partners_former_ask(&asking, &formers[i]);
         if (err == ASSAY_OK) {
             tell_outcome(&asking, &formers[i].team);
+            has_asked |= asking.has_asked;
             is_behind |= asking.is_behind;
         }
     }
@@ -88,5 +90,8 @@ bool cli_former_ask(const struct cli_context *context, bool has_named_node,
     }
     partners_formers_clear(&found);
     store_ledger_close(asking.ledger);
-    return is_behind;
+    if (is_behind) {
+        return CLI_FORMER_BEHIND;
+    }
+    return has_asked ? CLI_FORMER_ANSWERED : CLI_FORMER_NONE_ASKED;
 }

@@ -11,10 +11,16 @@
 /* Says, after a parting, how corrections travel from now on. */
 void cli_former_tell(const struct cli_context *context);
 
-/* Asks the rooms after a sync, and says what came of it. Returns whether any
- * desk's corrections can't be had. The context's ledger must be closed, and
- * stays so. */
-bool cli_former_ask(const struct cli_context *context, bool has_named_node,
-                    bool is_in_step);
+/* Each is worse than the one before. */
+enum cli_former_outcome {
+    CLI_FORMER_NONE_ASKED,
+    CLI_FORMER_ANSWERED,
+    CLI_FORMER_BEHIND /* Some desk's corrections can't be had. */
+};
+
+/* Asks the rooms after a sync, and says what came of it. The context's ledger
+ * must be closed, and stays so. */
+enum cli_former_outcome cli_former_ask(const struct cli_context *context,
+                                       bool has_named_node, bool is_in_step);
 
 #endif

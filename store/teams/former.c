@@ -83,15 +83,14 @@ static bool has_any_refusal(const struct store_peer_states *peers)
 static enum assay_err note_tie(void *context, const struct store_tie *tie)
 {
     struct search *search = context;
-    const struct store_partner theirs = {
-        .desk = tie->team, .sort = STORE_PARTNER, .team = *search->desk};
 
     if (!tie->counts) {
         return ASSAY_OK;
     }
-    const bool has_ended = (tie->sort == STORE_TIE_PARTNER &&
-                            store_separation_ends(search->view, &theirs)) ||
-                           refuses(search, tie);
+    const bool has_ended =
+        (tie->sort == STORE_TIE_PARTNER &&
+         store_separation_has_parted(search->view, &tie->team, search->desk)) ||
+        refuses(search, tie);
 
     SYSTEM_ARRAY_ADD(&search->counted, tie->team);
     if (!has_ended) {

@@ -67,12 +67,8 @@ static bool has_parted(struct store_view *view,
 static bool have_separated(struct store_view *view, const struct assay_id *one,
                            const struct assay_id *other)
 {
-    const struct store_partner ties[] = {
-        {.desk = *one, .sort = STORE_PARTNER, .team = *other},
-        {.desk = *other, .sort = STORE_PARTNER, .team = *one}};
-
-    return store_separation_ends(view, &ties[0]) ||
-           store_separation_ends(view, &ties[1]);
+    return store_separation_has_parted(view, one, other) ||
+           store_separation_has_parted(view, other, one);
 }
 
 /* The keeper comes first, since it is the most likely to have a server. */
@@ -92,39 +88,12 @@ static void add_allies(struct store_view *view, struct partners_paths *paths)
     }
 }
 
-/* Returns whether the ledger has parted from any of them. */
-static bool add_users(struct store_view *view, struct partners_paths *paths)
+/* The rooms that the ledger reads carry what a chosen team has or names. */
+static void add_kept(struct store_view *view, struct partners_paths *paths,
+                     const struct assay_id *chosen)
 {
     const struct partners_formers *found = paths->found;
-    const struct assay_id *users = system_array_items(paths->users);
-    const bool is_off = store_former_settings(view).is_off;
-    bool has_lost_any = false;
-
-    for (size_t i = 0; i < paths->users->len / sizeof(*users); i++) {
-        const struct store_former *user =
-            store_former_in(&found->teams, &users[i]);
-        const bool is_lost = user != nullptr && has_parted(view, user);
-
-        if (store_teams_have(&found->own, &users[i]) ||
-            (user != nullptr && !is_lost && !user->is_chosen)) {
-            continue;
-        }
-        const struct partners_path path = path_to(view, paths, &users[i]);
-
-        add(&paths->rooms, &path);
-        add(&paths->carriers, &path);
-        has_lost_any |= is_lost;
-        paths->has_had_any = true;
-        paths->has_unseen_carrier |=
-            (is_off || path.room[0] == '\0') &&
-            !have_separated(view, &users[i], &paths->former->team);
-    }
-    return has_lost_any;
-}
-
-static void add_kept(struct store_view *view, struct partners_paths *paths)
-{
-    const struct partners_formers *found = paths->found;
+    struct store_former_state state = {.team = *chosen};
     const bool is_off = store_former_settings(view).is_off;
 
     for (size_t i = 0; i < found->kept.count; i++) {
@@ -143,7 +112,43 @@ static void add_kept(struct store_view *view, struct partners_paths *paths)
         }
     }
     paths->has_unseen_carrier |=
-        found->has_other_source && !paths->state->was_read;
+        found->has_other_source &&
+        (store_former_state_get(view, &state) != ASSAY_OK || !state.was_read);
+}
+
+/* Returns whether the ledger has parted from any of them. */
+static bool add_users(struct store_view *view, struct partners_paths *paths)
+{
+    const struct partners_formers *found = paths->found;
+    const struct assay_id *users = system_array_items(paths->users);
+    const bool is_off = store_former_settings(view).is_off;
+    bool has_lost_any = false;
+
+    for (size_t i = 0; i < paths->users->len / sizeof(*users); i++) {
+        const struct store_former *user =
+            store_former_in(&found->teams, &users[i]);
+        const bool is_lost = user != nullptr && has_parted(view, user);
+        const bool is_tied =
+            user == nullptr && !store_teams_have(&found->own, &users[i]);
+
+        if (!is_lost && !is_tied && (user == nullptr || !user->is_chosen)) {
+            continue;
+        }
+        const struct partners_path path = path_to(view, paths, &users[i]);
+
+        add(&paths->rooms, &path);
+        has_lost_any |= is_lost;
+        paths->has_had_any |= is_tied;
+        if (is_tied && !is_off && path.room[0] != '\0') {
+            add(&paths->carriers, &path);
+        } else if (is_tied) {
+            paths->has_unseen_carrier |=
+                !have_separated(view, &users[i], &paths->former->team);
+        } else if (user->is_chosen) {
+            add_kept(view, paths, &users[i]);
+        }
+    }
+    return has_lost_any;
 }
 
 enum assay_err partners_paths_find(struct store_view *view,
@@ -163,7 +168,7 @@ enum assay_err partners_paths_find(struct store_view *view,
     }
     is_over |= add_users(view, paths);
     if (former->is_chosen) {
-        add_kept(view, paths);
+        add_kept(view, paths, &former->team);
     }
     paths->has_had_any |= is_over || paths->rooms.len > 0;
     if (is_over) {

@@ -84,8 +84,34 @@ def a_reader_that_stops_syncing_goes_on_asking(folder, start):
     harbor.by_root("takedown", claim, "--reason", "A minor.")
     until(lambda: reader.has_heard(claim), "the takedown")
     new, _ = harbor.check("The mill has burnt.")
-    reader.sync()
+    reader.ledger.run("sync")
     check(not reader.ledger.has_record(new) and not reader.is_behind(claim), "Records came.")
+
+
+def so_it_does_about_what_its_room_has_borrowed(folder, start):
+    harbor, inland = (Newsroom(folder, start, name) for name in ("harbor", "inland"))
+    coast = Newsroom(folder, start, "coast")
+    inland.partner(harbor)
+    coast.partner(inland)
+    claim, verdict = harbor.check(f"{NAME} stole the bell.")
+    inland.borrow(claim, verdict)
+    until(lambda: coast.is_rated(claim), "the check")
+    reader = Reader(folder, coast, claim)
+    reader.ledger.run("peer", "remove", coast.link)
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    until(lambda: reader.has_heard(claim), "the takedown")
+
+
+def a_desk_without_a_node_syncs_with_its_partners(folder, start):
+    harbor, inland = (Newsroom(folder, start, name) for name in ("harbor", "inland"))
+    inland.partner(harbor)
+    inland.node.end()
+    claim, _ = harbor.check(f"{NAME} stole the bell.")
+    until(lambda: inland.sync() is not None and inland.ledger.has_record(claim), "the check")
+    harbor.part_from(inland)
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    until(lambda: inland.sync() and "Readers don't" in inland.ledger.attempt("chain", claim).stderr,
+          "the takedown")
 
 
 def trusting_by_hand(folder, start):
@@ -171,6 +197,7 @@ def a_third_desk_hears_when_the_author_has_left_its_partner(folder, start):
 main([a_reader_asks_nobody_else_while_its_room_hears,
       a_reader_is_told_when_its_room_does_not_ask,
       a_room_that_was_left_passes_its_proofs_to_readers,
-      a_reader_that_stops_syncing_goes_on_asking, an_ended_trust_covers_the_past,
+      a_reader_that_stops_syncing_goes_on_asking, so_it_does_about_what_its_room_has_borrowed,
+      a_desk_without_a_node_syncs_with_its_partners, an_ended_trust_covers_the_past,
       a_trusted_desk_that_shuts_us_out_is_asked, only_a_lasting_move_is_remembered,
       a_third_desk_hears_when_the_author_has_left_its_partner])
