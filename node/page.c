@@ -52,8 +52,8 @@ static const struct {
      "that the node holds, but named-quota is used up for today. Raise it to "
      "get the correction now."},
     {"former-partner-away",
-     "A former partner's room could not be asked for corrections. Pages that "
-     "use its checks say so."},
+     "No room could be asked for the corrections of a desk whose records no "
+     "longer come. Pages that use its checks say so."},
     {"capture-refused, peer-sent-false-bytes",
      "A fetched page does not match its hash. There is one line for each node "
      "that sent part of it, and peer-sent-false-bytes if one peer sent all of "

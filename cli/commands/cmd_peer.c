@@ -4,12 +4,14 @@
 #include <string.h>
 
 #include "../client.h"
+#include "../optional_ledger.h"
 #include "../partners/desk_peers.h"
 #include "../partners/rooms.h"
 #include "../report.h"
 #include "formats/url/split.h"
 #include "protocol/rules/holding.h"
 #include "store/teams/desk_peers.h"
+#include "store/teams/suppliers.h"
 
 static enum cli_exit begin_batch(struct cli_context *context,
                                  struct store_batch **batch_out)
@@ -196,6 +198,12 @@ static enum cli_exit run_remove(struct cli_context *context,
     if (code != CLI_DONE) {
         return code;
     }
+    struct store_ledger *ledger = cli_optional_ledger_open(context);
+
+    if (ledger != NULL) {
+        store_suppliers_note(ledger, context->now_s, &request.as.node, NULL);
+    }
+    store_ledger_close(ledger);
     if (fmt_url_begins(assay_bytes_of(text), 0)) {
         return forget(context, &request.as.node);
     }

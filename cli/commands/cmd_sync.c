@@ -244,8 +244,8 @@ static enum cli_exit sync_and_tell(struct cli_context *context,
     if (address != NULL && has_compared(&outcome.sync)) {
         cli_desk_peers_note_synced(context, address);
     }
-    if (is_first && code != CLI_USAGE && code != CLI_INTERRUPTED) {
-        asked = cli_former_ask(context, address != NULL, code == CLI_DONE);
+    if (code != CLI_USAGE && code != CLI_INTERRUPTED) {
+        asked = cli_former_ask(context);
     }
     outcome.lacks_more = asked == CLI_FORMER_BEHIND;
     if (!outcome.has_node && outcome.sync.addresses.len == 0) {

@@ -28,6 +28,10 @@ void cli_former_tell(const struct cli_context *context)
 
 static const char *outcome_words(const struct partners_asking *asking)
 {
+    if (asking->is_behind && asking->is_off) {
+        return " is not asked for corrections. Pages that use its checks say "
+               "so.";
+    }
     if (asking->is_behind) {
         return " could not be asked for corrections. Pages that use its checks "
                "say so.";
@@ -38,29 +42,30 @@ static const char *outcome_words(const struct partners_asking *asking)
 }
 
 static void tell_outcome(const struct partners_asking *asking,
-                         const struct assay_id *team)
+                         const struct store_former *former)
 {
     struct store_view *view = NULL;
     struct cli_term term;
 
-    if (!asking->has_asked ||
+    const bool is_news = asking->is_behind || asking->change_count > 0 ||
+                         (asking->has_asked && former->was_tied);
+
+    if (!is_news ||
         store_view_begin(asking->ledger, STORE_NOW, &view) != ASSAY_OK) {
         return;
     }
     cli_term_open(&term, stderr, NULL);
-    cli_put_text(&term, CLI_PLAIN, store_team_name(view, team), CLI_LINE);
+    cli_put_text(&term, CLI_PLAIN, store_team_name(view, &former->team),
+                 CLI_LINE);
     cli_put(&term, CLI_PLAIN, outcome_words(asking));
     cli_end(&term);
     cli_term_close(&term);
     store_view_end(view);
 }
 
-enum cli_former_outcome cli_former_ask(const struct cli_context *context,
-                                       bool has_named_node, bool is_in_step)
+enum cli_former_outcome cli_former_ask(const struct cli_context *context)
 {
-    struct partners_formers found = {.has_other_source =
-                                         has_named_node && is_in_step,
-                                     .has_missed_sync = !is_in_step};
+    struct partners_formers found = {};
     struct partners_asking asking = {.ledger =
                                          cli_optional_ledger_write(context),
                                      .now_s = context->now_s,
@@ -79,7 +84,7 @@ enum cli_former_outcome cli_former_ask(const struct cli_context *context,
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
         err = partners_former_ask(&asking, &formers[i]);
         if (err == ASSAY_OK) {
-            tell_outcome(&asking, &formers[i].team);
+            tell_outcome(&asking, &formers[i]);
             has_asked |= asking.has_asked;
             is_behind |= asking.is_behind;
         }
@@ -88,6 +93,7 @@ enum cli_former_outcome cli_former_ask(const struct cli_context *context,
         cli_note("Other desks were not asked for corrections: %s.",
                  assay_err_phrase(err));
     }
+    assay_buffer_clear(&asking.dead);
     partners_formers_clear(&found);
     store_ledger_close(asking.ledger);
     if (is_behind) {

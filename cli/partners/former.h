@@ -20,7 +20,6 @@ enum cli_former_outcome {
 
 /* Asks the rooms after a sync, and says what came of it. The context's ledger
  * must be closed, and stays so. */
-enum cli_former_outcome cli_former_ask(const struct cli_context *context,
-                                       bool has_named_node, bool is_in_step);
+enum cli_former_outcome cli_former_ask(const struct cli_context *context);
 
 #endif

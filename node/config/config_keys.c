@@ -59,7 +59,7 @@ static const struct node_config_key keys[] = {
      "Whether partners, allies and webhooks may have addresses on this machine or in a private network. With yes, any editor can make the node connect to such addresses.",
      false, AT(allows_private), 0, 0, yes_words},
     {"network", "ask-former-partners", NODE_CONFIG_WORD, "no | yes", "yes",
-     "Whether to ask the public rooms of former partners and allies for corrections and removals of their checks that this node still shows. With no, those pages say since when they have not been updated.",
+     "Whether to ask the public rooms of other desks for corrections and removals, when this node still shows their checks and no longer gets their records. With no, those pages say since when they have not been updated.",
      true, AT(asks_former), 0, 0, yes_words},
     {"network", "active-view", NODE_CONFIG_NUMBER, "N", "8",
      "The most neighbours to have besides the peers above, and in each alliance (1 to 48). The node "

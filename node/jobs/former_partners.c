@@ -11,41 +11,34 @@
 /* Finding the teams gets at most a hundredth of one core. */
 #define FIND_PAUSE_FACTOR 100
 
-/* After the node's start, its peers get so long to connect. */
-#define CONNECT_MS 15000
-
 struct turn {
     bool is_behind;
     uint64_t due_ms;
     uint64_t rest_ms;
 };
 
-static void ask(const struct node_job_run *run,
-                const struct partners_formers *found,
+static void ask(const struct node_job_run *run, struct partners_asking *asking,
                 const struct store_former *former, struct turn *turn)
 {
-    struct partners_asking asking = {.ledger = run->ledger,
-                                     .now_s = node_clock_wall_s(),
-                                     .watch = run->watch,
-                                     .found = found};
-    const enum assay_err err = partners_former_ask(&asking, former);
+    asking->now_s = node_clock_wall_s();
+    const enum assay_err err = partners_former_ask(asking, former);
     char team[ASSAY_ID_TEXT_MAX];
 
     assay_id_format(ASSAY_ID_TEAM, former->team.hash, team);
     if (err != ASSAY_OK && err != ASSAY_E_STOPPED) {
         node_log_event(&run->log, NODE_LOG_ERROR, "ledger-not-writable",
                        "reason", assay_err_phrase(err));
-    } else if (asking.has_asked && asking.is_behind && !turn->is_behind) {
+    } else if (asking->has_asked && asking->is_behind && !turn->is_behind) {
         node_log_event(&run->log, NODE_LOG_WARN, "former-partner-away", "team",
                        team);
     }
-    turn->is_behind = asking.is_behind;
+    turn->is_behind = asking->is_behind;
     turn->due_ms = node_clock_ms() + turn->rest_ms;
     turn->rest_ms =
         turn->rest_ms < REST_MAX_MS / 2 ? 2 * turn->rest_ms : REST_MAX_MS;
 }
 
-/* All that can end a path: the ties, and the rooms and nodes that are synced.
+/* All that can end a path: the ties, the suppliers and the kept rooms.
  */
 static void describe(const struct partners_formers *found,
                      struct assay_buffer *text)
@@ -57,14 +50,8 @@ static void describe(const struct partners_formers *found,
         assay_buffer_add_byte(text, teams[i].refuses);
         assay_buffer_add_byte(text, teams[i].is_chosen);
     }
-    for (size_t i = 0; i < found->kept.count; i++) {
-        const struct assay_key *node = &found->kept.list[i].key;
-
-        assay_buffer_add_byte(
-            text, store_peer_refuses(
-                      store_peer_states_get(&found->peers, node).reason));
-    }
-    assay_buffer_add_byte(text, found->has_other_source);
+    SYSTEM_ARRAY_ADD(text, found->suppliers.len);
+    SYSTEM_ARRAY_ADD(text, found->kept.count);
 }
 
 /* One parting can concern all teams, so their pauses then begin anew. */
@@ -75,6 +62,8 @@ static void ask_due(struct node_job_run *run,
     const struct store_former *formers = system_array_items(&found->teams);
     const size_t count = found->teams.len / sizeof(*formers);
     const struct turn first = {.rest_ms = REST_MIN_MS};
+    struct partners_asking asking = {
+        .ledger = run->ledger, .watch = run->watch, .found = found};
     struct assay_buffer paths = {};
 
     describe(found, &paths);
@@ -90,10 +79,12 @@ static void ask_due(struct node_job_run *run,
     struct turn *turns = system_array_items(&job->turns);
 
     for (size_t i = 0; !job->turns.has_failed && i < count; i++) {
-        if (node_clock_ms() >= turns[i].due_ms && !node_job_is_stopping(run)) {
-            ask(run, found, &formers[i], &turns[i]);
+        if (node_clock_ms() >= turns[i].due_ms && !node_job_is_stopping(run) &&
+            !(formers[i].is_chosen && found->is_comparing)) {
+            ask(run, &asking, &formers[i], &turns[i]);
         }
     }
+    assay_buffer_clear(&asking.dead);
 }
 
 void node_former_partners_prepare(void *state,
@@ -121,13 +112,12 @@ void node_former_partners_run(struct node_job_run *run)
     const enum assay_err err =
         store_former_settings_put(run->ledger, now_s, &job->settings);
 
-    if (job->start_ms == 0) {
-        job->start_ms = began_ms;
+    if (!job->has_begun) {
+        job->has_begun = true;
         run->pause_ms = 1;
     } else if (err == ASSAY_OK &&
                partners_former_find(run->ledger, now_s, &found) == ASSAY_OK) {
         run->pause_ms += FIND_PAUSE_FACTOR * (node_clock_ms() - began_ms);
-        found.has_other_source |= began_ms < job->start_ms + CONNECT_MS;
         ask_due(run, &found);
     }
     partners_formers_clear(&found);

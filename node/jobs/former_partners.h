@@ -12,7 +12,7 @@
 
 struct node_former_partners {
     struct store_former_settings settings;
-    uint64_t start_ms;         /* 0 before the first run. */
+    bool has_begun;
     struct assay_buffer turns; /* For each team, when it is asked next. */
     struct assay_buffer paths; /* What the last run has found. */
 };

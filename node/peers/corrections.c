@@ -6,6 +6,8 @@
 #include "proving.h"
 #include "pump.h"
 #include "store/peers/corrections.h"
+#include "store/teams/suppliers.h"
+#include "store/teams/trust.h"
 #include "store/transfer/proofs.h"
 #include "system/array.h"
 #include "waits.h"
@@ -46,7 +48,8 @@ struct talk {
     uint64_t answer_ms; /* Until when its answer is awaited; 0: it has come. */
     uint64_t list_ms;   /* The same for the peer's first list. */
     bool has_list;      /* The peer's last list was not empty. */
-    struct assay_buffer heads; /* Of its offers since its last answer began. */
+    struct assay_buffer listed; /* That list, for the loop. */
+    struct assay_buffer heads;  /* Of its offers since its last answer began. */
 
     /* The peer's list. These belong to the pool during a turn. */
     struct assay_buffer holds;
@@ -208,6 +211,7 @@ static void free_talk(struct talk *talk)
 {
     assay_buffer_clear(&talk->holds);
     assay_buffer_clear(&talk->heads);
+    assay_buffer_clear(&talk->listed);
     store_proof_queue_clear(&talk->proving.queue);
     free(talk);
 }
@@ -290,6 +294,36 @@ static void send_holds(struct node_corrections *corrections, struct talk *talk)
                            &(struct assay_desk_message){
                                .step = ASSAY_DESK_HOLDS, .data = data});
     }
+}
+
+/* PROTOCOL 5.9: "A stranger that has dialled in is no supplier." */
+static void note_supplier(const struct node_corrections *corrections,
+                          const struct talk *talk, const struct node_link *link)
+{
+    struct store_ledger *ledger = corrections->given->ledger;
+    const struct assay_session *session = node_peer_session(link->peer);
+    struct assay_buffer teams = {};
+    struct assay_id team = {};
+    struct store_view *view = NULL;
+    uint64_t since_s = 0;
+
+    if (!talk->has_synced || talk->list_ms != 0 || session == NULL ||
+        (link->purpose == NODE_FROM_OUTSIDE && !link->is_listed) ||
+        store_view_begin(ledger, STORE_NOW, &view) != ASSAY_OK) {
+        return;
+    }
+    while (store_trust_next(view, &team, &since_s) == ASSAY_OK) {
+        if (teams.len == 0) {
+            SYSTEM_ARRAY_ADD(&teams, (struct assay_id){});
+        }
+        if (assay_session_shares_team(session, &team) &&
+            !store_corrections_peer_holds(view, &talk->listed, &team)) {
+            SYSTEM_ARRAY_ADD(&teams, team);
+        }
+    }
+    store_view_end(view);
+    store_suppliers_note(ledger, node_clock_wall_s(), link->node, &teams);
+    assay_buffer_clear(&teams);
 }
 
 /* A peer is put off only once in a row, so no liar can keep it waiting. */
@@ -448,6 +482,7 @@ void node_corrections_synced(struct node_corrections *corrections,
     if (talk != NULL) {
         talk->has_synced = true;
         send_holds(corrections, talk);
+        note_supplier(corrections, talk, link);
     }
 }
 
@@ -473,6 +508,8 @@ bool node_corrections_take(struct node_corrections *corrections,
         if (message.step == ASSAY_DESK_HOLDS) {
             talk->list_ms = 0;
             talk->has_list = message.data.len > 0;
+            store_corrections_read_holds(message.data, &talk->listed);
+            note_supplier(corrections, talk, link);
         }
         set_earlier(&corrections->search_ms, node_clock_ms());
     }

@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "in_step.h"
+#include "store/teams/suppliers.h"
 #include "system/files.h"
 #include "workflow/conditions.h"
 
@@ -158,12 +159,27 @@ static void forget_outdated(struct node_states *states)
     }
 }
 
+/* A node at a port may only be away. A room is meant to be there at all times,
+ * and whoever runs a command wants to know now. */
+static bool is_gone(const struct node_states *states,
+                    const struct node_link *link, enum node_link_state before)
+{
+    return link->reason == STORE_PEER_REFUSED ||
+           link->reason == STORE_PEER_WRONG_NODE ||
+           (before < NODE_LINK_OPEN && link->purpose != NODE_FROM_OUTSIDE &&
+            (states->given->is_alone || link->address.way != NODE_BY_TCP));
+}
+
 static void note_over(struct node_states *states, const struct node_link *link,
                       enum node_link_state before)
 {
     struct store_peer_state *entry = entry_of(states, link->node);
 
     note_dialled(states, entry);
+    if (is_gone(states, link, before)) {
+        store_suppliers_note(states->given->ledger, node_clock_wall_s(),
+                             link->node, nullptr);
+    }
     if (link->purpose != NODE_FROM_OUTSIDE &&
         strcmp(link->why, DISPLACED_WHY) == 0) {
         note_displaced(states, entry);

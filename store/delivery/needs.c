@@ -33,8 +33,8 @@ static void add_need(struct adding *adding, const struct assay_record *record)
         needs->ids[needs->count++] = record->id;
     }
     if (record->body.data != NULL &&
-        store_gate_shows(adding->view, STORE_AT_HOME, record, &is_public) ==
-            ASSAY_OK &&
+        store_gate_shows(adding->view, &(struct store_audience){}, record,
+                         &is_public) == ASSAY_OK &&
         is_public) {
         needs->with_body |= UINT32_C(1) << index;
     }

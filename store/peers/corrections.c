@@ -380,10 +380,11 @@ enum assay_err store_corrections_write_holds(struct store_view *view,
            (err = store_log_next(view, cursor, &log)) == ASSAY_OK) {
         struct store_former_state state = {.team = log.team};
 
-        /* A peer may follow a team, and yet get only proofs of its changes. */
+        /* A followed team in the list tells that its log doesn't come. */
         if (log.head_count > 0 &&
             (!is_shared(context, &log.team) ||
-             store_former_state_get(view, &state) == ASSAY_OK)) {
+             (store_former_state_get(view, &state) == ASSAY_OK &&
+              state.is_shown))) {
             assay_cbor_write_bytes(
                 holds, (struct assay_bytes){log.grant.hash, PREFIX_SIZE});
             assay_cbor_write_uint(holds, end_of(&log).seq);

@@ -52,15 +52,15 @@ void store_former_room(struct store_view *view,
 struct store_former_state {
     struct assay_id team;
     bool is_unasked;    /* The tie had ended before Assay asked rooms. */
-    bool is_shown;      /* Rooms here may have its words. */
+    bool is_shown;      /* Its words are in use, and no peer brings its log. */
     bool is_tied;       /* As above. */
-    bool was_trusted;   /* By the operator, who has ended that. */
-    bool was_read;      /* It has come from a room that the ledger read. */
-    bool is_carried;    /* A peer passes its corrections on. */
+    bool has_counted;   /* A peer has brought it, or a trust in it has ended. */
+    bool was_read;      /* That peer was the node of a kept room. */
     uint64_t cut_off_s; /* Since when its corrections are not learnt; or 0. */
     /* Where they were last learnt, or else the team's own room. */
     char room[STORE_FORMER_ROOM_SIZE];
     bool is_second_hand; /* That room is another desk's. */
+    bool is_detour;      /* It may have its knowledge from here. */
     bool allows_private;
 };
 

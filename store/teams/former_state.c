@@ -10,11 +10,11 @@ enum {
     IS_UNASKED = 1,
     IS_SHOWN = 2,
     IS_TIED = 4,
-    WAS_TRUSTED = 8,
-    IS_CARRIED = 16,
+    HAS_COUNTED = 8,
+    WAS_READ = 16,
     IS_SECOND_HAND = 32,
     IS_PRIVATE = 64,
-    WAS_READ = 128
+    IS_DETOUR = 128
 };
 enum { IS_OFF = 1, ALLOWS_PRIVATE = 2 };
 
@@ -35,9 +35,9 @@ static enum assay_err read_state(const struct store_room_note *note,
         .is_unasked = (value.data[0] & IS_UNASKED) != 0,
         .is_shown = (value.data[0] & IS_SHOWN) != 0,
         .is_tied = (value.data[0] & IS_TIED) != 0,
-        .was_trusted = (value.data[0] & WAS_TRUSTED) != 0,
+        .has_counted = (value.data[0] & HAS_COUNTED) != 0,
         .was_read = (value.data[0] & WAS_READ) != 0,
-        .is_carried = (value.data[0] & IS_CARRIED) != 0,
+        .is_detour = (value.data[0] & IS_DETOUR) != 0,
         .is_second_hand = (value.data[0] & IS_SECOND_HAND) != 0,
         .allows_private = (value.data[0] & IS_PRIVATE) != 0,
         .cut_off_s = store_get_u64(value.data + 1)};
@@ -53,9 +53,9 @@ static struct store_room_note note_of(const struct store_former_state *state,
     space[0] = (uint8_t)((state->is_unasked ? IS_UNASKED : 0) |
                          (state->is_shown ? IS_SHOWN : 0) |
                          (state->is_tied ? IS_TIED : 0) |
-                         (state->was_trusted ? WAS_TRUSTED : 0) |
+                         (state->has_counted ? HAS_COUNTED : 0) |
                          (state->was_read ? WAS_READ : 0) |
-                         (state->is_carried ? IS_CARRIED : 0) |
+                         (state->is_detour ? IS_DETOUR : 0) |
                          (state->is_second_hand ? IS_SECOND_HAND : 0) |
                          (state->allows_private ? IS_PRIVATE : 0));
     store_put_u64(space + 1, state->cut_off_s);

@@ -68,12 +68,6 @@ struct store_peer_state
 store_peer_states_get(const struct store_peer_states *states,
                       const struct assay_key *node);
 
-/* Whether trying again won't help, since the node is not let in there. */
-static inline bool store_peer_refuses(enum store_peer_reason reason)
-{
-    return reason == STORE_PEER_REFUSED || reason == STORE_PEER_WRONG_NODE;
-}
-
 /* A word that never changes, such as "name-not-found". */
 const char *store_peer_reason_word(enum store_peer_reason reason);
 

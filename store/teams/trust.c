@@ -32,7 +32,7 @@ static enum assay_err note_end(struct store_batch *batch,
     const enum assay_err err =
         assay_allow_not_found(store_former_state_get(&batch->view, &state));
 
-    state.was_trusted = true;
+    state.has_counted = true;
     return err == ASSAY_OK ? store_former_state_write(batch, &state) : err;
 }
 

@@ -407,9 +407,9 @@ static bool gives_change(struct store_visibility *room,
 
     if (record->payload.kind == ASSAY_KIND_FOUND &&
         store_visibility_is_ok(room,
-                               store_former_state_get(room->view, &state))) {
-        return state.is_shown && state.cut_off_s == 0 &&
-               (state.is_carried || !state.is_second_hand);
+                               store_former_state_get(room->view, &state)) &&
+        state.is_shown) {
+        return state.cut_off_s == 0 && !state.is_detour;
     }
     return store_visibility_may_have_shown(room, record);
 }

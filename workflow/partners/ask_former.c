@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ask_former.h"
 
+#include "../capture/fetch.h"
+#include "formats/url/split.h"
 #include "protocol/key.h"
 #include "protocol/record/envelope.h"
 #include "room_reader.h"
@@ -15,6 +17,7 @@
 #include <stdio.h>
 
 #define DAY_S 86400
+#define SLOW_MS 1000
 
 struct memo {
     uint64_t heard_s; /* When all was last known. */
@@ -31,7 +34,6 @@ struct round {
     struct store_former_settings settings;
     struct store_former_state state;
     bool has_state;
-    bool has_use;
     struct store_use use;
     struct partners_paths paths;
     uint64_t copy;
@@ -204,45 +206,53 @@ static void ask(struct round *round)
 
 /* --- Choosing the room */
 
+/* A server that fails for one team is not waited for again. */
 static bool hears(struct round *round, const struct partners_path *path)
 {
+    struct assay_buffer *dead = &round->asking->dead;
+    const struct assay_id *servers = system_array_items(dead);
+    const struct fmt_url url = fmt_url_split(assay_bytes_of(path->room));
+    struct assay_id server;
+
+    assay_hash(url.host, server.hash);
     round->reader = (struct partners_reader){
         .job = {.now_s = round->asking->now_s,
                 .allows_private =
                     round->settings.allows_private || path->allows_private,
-                .watch = round->asking->watch}};
+                .watch = round->asking->watch},
+        .has_failed =
+            system_array_has_id(servers, dead->len / sizeof(server), &server)};
     memcpy(round->reader.room, path->room, sizeof(path->room));
-    return partners_reader_hears(&round->reader, &round->state.team);
+    const uint64_t began_ms = capture_fetch_now_ms();
+    const bool is_yes =
+        !round->reader.has_failed &&
+        partners_reader_hears(&round->reader, &round->state.team);
+
+    if (round->reader.has_failed &&
+        capture_fetch_now_ms() > began_ms + SLOW_MS) {
+        SYSTEM_ARRAY_ADD(dead, server);
+    }
+    return is_yes;
 }
 
-/* Each room has a list of changes of its own. */
-static void remember(struct round *round, const struct partners_path *path)
+/* Each room has a list of changes of its own. The first room to answer knew
+ * the team before this ledger did, but a later one may be asking here. */
+static void remember(struct round *round, const struct partners_path *path,
+                     const char *room)
 {
     struct store_former_state *state = &round->state;
+    const bool is_other = strcmp(state->room, path->room) != 0;
 
-    if (strcmp(state->room, round->reader.room) != 0) {
+    state->is_detour =
+        path->is_second_hand &&
+        (state->is_detour || state->has_counted || round->former->was_tied ||
+         (is_other && state->room[0] != '\0'));
+    if (is_other) {
         round->memo = (struct memo){.heard_s = round->memo.heard_s};
-        (void)snprintf(state->room, sizeof(state->room), "%s",
-                       round->reader.room);
     }
+    (void)snprintf(state->room, sizeof(state->room), "%s", room);
     state->is_second_hand = path->is_second_hand;
     state->allows_private = path->allows_private;
-}
-
-static bool is_carried(struct round *round)
-{
-    const struct assay_buffer *carriers = &round->paths.carriers;
-    const struct partners_path *list = system_array_items(carriers);
-
-    for (size_t i = 0;
-         !round->settings.is_off && i < carriers->len / sizeof(*list); i++) {
-        if (hears(round, &list[i])) {
-            remember(round, &list[i]);
-            round->state.was_read |= round->former->is_chosen;
-            return true;
-        }
-    }
-    return round->paths.has_unseen_carrier;
 }
 
 /* Returns whether all is known now. Another desk's room that no longer hears
@@ -255,18 +265,19 @@ static bool ask_best_room(struct round *round)
 
     for (size_t i = 0; i < rooms->len / sizeof(*list); i++) {
         if (hears(round, &list[i])) {
-            remember(round, &list[i]);
+            remember(round, &list[i], round->reader.room);
+            round->paths.has_had_any = true;
             ask(round);
             return !round->reader.has_failed;
         }
-        if (spare == nullptr && list[i].is_second_hand &&
+        if (spare == nullptr && list[i].is_second_hand && !list[i].is_guess &&
             !round->reader.has_failed) {
             spare = &list[i];
         }
     }
     if (spare != nullptr) {
         (void)hears(round, spare);
-        remember(round, spare);
+        remember(round, spare, spare->room);
         ask(round);
     }
     return false;
@@ -289,84 +300,74 @@ static void load_memo(struct round *round)
     assay_buffer_clear(&stored);
 }
 
-static void find_use(struct round *round, struct store_view *view)
+/* Returns whether a peer supplies the team's log, and then reads none of its
+ * records, which may be many. */
+static bool begin(struct round *round, struct store_view *view)
 {
-    const bool has_counted = round->former->is_chosen ||
-                             round->state.was_trusted ||
-                             round->former->was_tied;
-
-    round->has_use = true;
-    round->err =
-        store_use_find(view, &round->state.team, has_counted, &round->use);
-    round->state.is_shown = round->use.records.len > 0;
-}
-
-/* A chosen team's records are many, and are read only if it has no carrier. */
-static void begin(struct round *round, struct store_view *view)
-{
-    const enum assay_err err = store_former_state_get(view, &round->state);
+    const struct store_former *former = round->former;
+    struct store_former_state *state = &round->state;
+    const enum assay_err err = store_former_state_get(view, state);
+    struct partners_path kept;
 
     round->has_state = err == ASSAY_OK;
     round->err = assay_allow_not_found(err);
     round->copy = store_restored_shift(view).by;
     round->settings = store_former_settings(view);
-    round->state.is_tied = round->former->is_tied;
-    round->state.is_shown = true;
-    if (round->err == ASSAY_OK && !round->former->is_chosen) {
-        find_use(round, view);
+    state->is_tied = former->is_tied;
+    state->is_shown = false;
+    if (partners_is_supplied(round->asking->found, former, state, &kept)) {
+        state->has_counted = true;
+        state->was_read = kept.room[0] != '\0';
+        if (state->was_read) {
+            remember(round, &kept, kept.room);
+        }
+        return true;
     }
-    if (round->state.room[0] == '\0' && round->former->was_tied) {
-        store_former_room(view, round->former, round->state.room);
-        round->state.allows_private = round->former->allows_private;
+    if (state->room[0] == '\0' && former->was_tied) {
+        store_former_room(view, former, state->room);
+        state->allows_private = former->allows_private;
     }
+    if (round->err == ASSAY_OK) {
+        round->err = store_use_find(view, &former->team,
+                                    former->is_chosen || former->was_tied ||
+                                        state->has_counted,
+                                    &round->use);
+    }
+    state->is_shown = round->use.records.len > 0;
     if (round->err == ASSAY_OK) {
         round->err = partners_paths_find(view, &round->paths);
     }
+    return false;
 }
 
-static void in_view(struct round *round,
-                    void (*step)(struct round *round, struct store_view *view))
-{
-    struct store_view *view = NULL;
-
-    round->err = store_view_begin(round->asking->ledger, STORE_NOW, &view);
-    if (round->err == ASSAY_OK) {
-        step(round, view);
-    }
-    store_view_end(view);
-}
-
-/* Returns whether the team's corrections arrive. */
+/* Returns whether the team's corrections arrive. A laptop that can't reach its
+ * server learns nothing new. */
 static bool look_after(struct round *round)
 {
-    struct store_former_state *state = &round->state;
+    struct partners_asking *asking = round->asking;
 
-    state->is_carried = !state->is_unasked && is_carried(round);
-    if (state->is_carried || !round->paths.has_had_any) {
-        return state->is_carried;
+    if (asking->found->server.room[0] != '\0') {
+        return !round->paths.has_had_any ||
+               hears(round, &asking->found->server) ||
+               (round->reader.has_failed && round->state.cut_off_s == 0);
     }
-    if (!round->has_use) {
-        in_view(round, find_use);
-    }
-    round->asking->has_asked = round->err == ASSAY_OK && state->is_shown &&
-                               !state->is_unasked && !round->settings.is_off;
-    return round->asking->has_asked && ask_best_room(round);
+    asking->is_off = round->state.is_unasked || round->settings.is_off;
+    const bool is_current = !asking->is_off && ask_best_room(round);
+
+    asking->has_asked = !asking->is_off && round->paths.has_had_any;
+    return is_current || round->paths.is_believed;
 }
 
-/* Nothing is noted of a team whose records nobody asks this ledger about. */
+/* Nothing is noted of a team that has only come in files. */
 static enum assay_err note(struct round *round, bool is_current)
 {
     struct partners_asking *asking = round->asking;
     struct store_former_state *state = &round->state;
     struct memo *memo = &round->memo;
-    const bool needs_note =
-        state->is_shown &&
-        (is_current ? !round->former->is_chosen || state->room[0] != '\0'
-                    : round->paths.has_had_any);
 
-    asking->is_behind = needs_note && !is_current;
-    if (!needs_note && !round->has_state) {
-        asking->has_asked = false;
+    state->is_shown &= round->paths.has_had_any;
+    asking->is_behind = state->is_shown && !is_current;
+    if (!state->is_shown && !state->has_counted && !round->has_state) {
         return ASSAY_OK;
     }
     if (!asking->is_behind) {
@@ -394,23 +395,27 @@ enum assay_err partners_former_ask(struct partners_asking *asking,
 {
     struct round round = {
         .asking = asking, .former = former, .state.team = former->team};
+    struct store_view *view = NULL;
 
     round.paths = (struct partners_paths){.found = asking->found,
                                           .former = former,
                                           .state = &round.state,
                                           .users = &round.use.users};
     asking->change_count = 0;
-    asking->has_asked = asking->is_behind = false;
-    in_view(&round, begin);
+    asking->is_off = asking->has_asked = asking->is_behind = false;
     load_memo(&round);
-    const bool is_current =
-        round.err == ASSAY_OK && round.state.is_shown && look_after(&round);
+    round.err = store_view_begin(asking->ledger, STORE_NOW, &view);
+    bool is_current = round.err == ASSAY_OK && begin(&round, view);
 
+    store_view_end(view);
+    if (round.err == ASSAY_OK && round.state.is_shown) {
+        is_current = look_after(&round);
+    }
     if (round.err == ASSAY_OK) {
         round.err = is_stopping(asking->watch) ? ASSAY_E_STOPPED
                                                : note(&round, is_current);
     }
     store_use_clear(&round.use);
-    partners_paths_clear(&round.paths);
+    assay_buffer_clear(&round.paths.rooms);
     return round.err;
 }

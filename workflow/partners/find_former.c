@@ -7,84 +7,97 @@
 #include "store/keys/node_key.h"
 #include "store/teams/hosted.h"
 #include "store/teams/own_teams_cache.h"
+#include "store/teams/suppliers.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 
-/* A member's laptop gets the proofs from its desk's server, whose operator
- * decides whether to ask. */
-static bool has_server_elsewhere(struct store_view *view,
-                                 const struct assay_id *desk)
+#include <stdio.h>
+
+/* The address of a desk's server, if that is another node; or none. */
+static struct assay_bytes server_elsewhere(struct store_view *view,
+                                           const struct assay_id *desk)
 {
     struct assay_desk_node node = {.cursor = 0};
     struct assay_validity *validity = NULL;
+    struct assay_bytes address = ASSAY_BYTES_NONE;
     struct store_key_info own;
     const bool has_key =
         store_node_key_find(store_view_ledger(view), &own) == ASSAY_OK;
 
-    while (store_hosted_address(view).len == 0 &&
-           store_view_validity(view, &validity) == ASSAY_OK &&
+    while (store_view_validity(view, &validity) == ASSAY_OK &&
            assay_desk_next(store_view_logs(view), validity, desk, &node) ==
                ASSAY_OK) {
         const bool is_this_node =
             has_key && assay_key_equal(&node.key, &own.key);
 
         if (!is_this_node && assay_desk_address(&node.record).len > 0) {
-            return true;
+            address = assay_desk_address(&node.record);
         }
     }
-    return false;
+    return address;
 }
 
-static bool is_laptop(struct store_view *view, const struct store_teams *own)
+/* A laptop gets the proofs from its desks' server, whose operator decides
+ * whether to ask. */
+static void find_server(struct store_view *view, struct partners_formers *found)
 {
-    size_t count = 0;
+    struct partners_path server = {.allows_private = true};
+    char id[ASSAY_ID_TEXT_MAX];
 
-    while (count < own->count && has_server_elsewhere(view, &own->ids[count])) {
-        count++;
+    for (size_t i = 0; i < found->own.count; i++) {
+        const struct assay_id *desk = &found->own.ids[i];
+        const struct assay_bytes address = server_elsewhere(view, desk);
+
+        if (address.len == 0 || store_hosted_address(view).len > 0) {
+            return;
+        }
+        assay_id_format(ASSAY_ID_TEAM, desk->hash, id);
+        (void)snprintf(server.room, sizeof(server.room),
+                       "%.*s" STORE_DESKS_FOLDER "%s/", (int)address.len,
+                       (const char *)address.data, id);
     }
-    return count > 0 && count == own->count;
+    found->server = server;
 }
 
-/* A refused node is no source. Nor is one that is away, unless it is dialled,
- * since it may have been removed. */
-static bool is_source(const struct store_peer_state *peer)
+static bool is_comparing(const struct partners_formers *found,
+                         const struct store_peer_states *peers,
+                         const struct store_known_node *node)
 {
-    return peer->reason == STORE_PEER_CONNECTED ||
-           (peer->is_dialled && !store_peer_refuses(peer->reason));
-}
+    const struct store_supplier *all = system_array_items(&found->suppliers);
+    const enum store_peer_reason reason =
+        store_peer_states_get(peers, &node->key).reason;
 
-static bool has_room(const struct store_known_nodes *kept,
-                     const struct assay_key *node)
-{
-    for (size_t i = 0; i < kept->count; i++) {
-        if (assay_key_equal(&kept->list[i].key, node)) {
-            return kept->list[i].address[0] != '\0';
+    for (size_t i = 0; i < found->suppliers.len / sizeof(*all); i++) {
+        if (assay_key_equal(&all[i].node, &node->key)) {
+            return false;
         }
     }
-    return false;
+    return node->address[0] != '\0' &&
+           (reason == STORE_PEER_NEVER_TRIED || reason == STORE_PEER_CONNECTED);
 }
 
 static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
                            struct partners_formers *found)
 {
-    const struct store_peer_states *peers = &found->peers;
+    struct store_peer_states peers = {};
     enum assay_err err = store_own_teams_cached(ledger, view, &found->own);
 
-    if (err != ASSAY_OK || is_laptop(view, &found->own)) {
-        return err;
+    if (err == ASSAY_OK) {
+        find_server(view, found);
+        err = store_peer_states_read(ledger, &peers);
     }
-    err = store_peer_states_read(ledger, &found->peers);
     if (err == ASSAY_OK) {
         err = store_known_nodes_add_kept(view, &found->kept);
     }
-    for (size_t i = 0; peers->is_running && i < peers->count; i++) {
-        found->has_other_source |=
-            is_source(&peers->list[i]) &&
-            !has_room(&found->kept, &peers->list[i].node);
+    for (size_t i = 0; i < found->kept.count; i++) {
+        found->is_comparing |=
+            is_comparing(found, &peers, &found->kept.list[i]);
     }
-    return err == ASSAY_OK
-               ? store_former_list(view, &found->own, peers, &found->teams)
-               : err;
+    if (err == ASSAY_OK) {
+        err = store_former_list(view, &found->own, &peers, &found->teams);
+    }
+    store_peer_states_clear(&peers);
+    return err;
 }
 
 enum assay_err partners_former_find(struct store_ledger *ledger, uint64_t now_s,
@@ -95,6 +108,7 @@ enum assay_err partners_former_find(struct store_ledger *ledger, uint64_t now_s,
     struct store_view *view = nullptr;
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
+    store_suppliers_load(ledger, now_s, &found->suppliers);
     if (err == ASSAY_OK) {
         err = find(ledger, view, found);
     }
@@ -120,7 +134,7 @@ void partners_formers_clear(struct partners_formers *found)
 {
     assay_buffer_clear(&found->teams);
     store_teams_clear(&found->own);
-    store_peer_states_clear(&found->peers);
+    assay_buffer_clear(&found->suppliers);
     free(found->kept.list);
     *found = (struct partners_formers){};
 }

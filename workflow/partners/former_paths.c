@@ -2,12 +2,14 @@
 #include "former_paths.h"
 
 #include "store/teams/separations.h"
+#include "store/teams/suppliers.h"
 #include "system/array.h"
 
 #include <stdio.h>
 
-static void add(struct assay_buffer *list, const struct partners_path *path)
+static void add(struct partners_paths *paths, const struct partners_path *path)
 {
+    struct assay_buffer *list = &paths->rooms;
     const struct partners_path *all = system_array_items(list);
 
     for (size_t i = 0; i < list->len / sizeof(*all); i++) {
@@ -26,6 +28,15 @@ static struct partners_path remembered(const struct store_former_state *state)
                                  .allows_private = state->allows_private};
 
     memcpy(path.room, state->room, sizeof(path.room));
+    return path;
+}
+
+static struct partners_path kept_room(const struct store_known_node *node)
+{
+    struct partners_path path = {.is_second_hand = true,
+                                 .allows_private = node->allows_private};
+
+    (void)snprintf(path.room, sizeof(path.room), "%s", node->address);
     return path;
 }
 
@@ -53,24 +64,6 @@ static struct partners_path path_to(struct store_view *view,
     return path;
 }
 
-static bool has_parted(struct store_view *view,
-                       const struct store_former *former)
-{
-    struct store_former_state state = {.team = former->team};
-
-    return former->was_tied || former->refuses ||
-           (!former->is_chosen &&
-            store_former_state_get(view, &state) == ASSAY_OK &&
-            state.was_trusted);
-}
-
-static bool have_separated(struct store_view *view, const struct assay_id *one,
-                           const struct assay_id *other)
-{
-    return store_separation_has_parted(view, one, other) ||
-           store_separation_has_parted(view, other, one);
-}
-
 /* The keeper comes first, since it is the most likely to have a server. */
 static void add_allies(struct store_view *view, struct partners_paths *paths)
 {
@@ -79,109 +72,99 @@ static void add_allies(struct store_view *view, struct partners_paths *paths)
     const struct assay_id *keeper = &paths->former->keeper;
     struct partners_path path = path_to(view, paths, keeper);
 
-    add(&paths->rooms, &path);
+    add(paths, &path);
     for (size_t i = 0; i < teams->len / sizeof(*all); i++) {
         if (assay_id_equal(&all[i].keeper, keeper)) {
             path = path_to(view, paths, &all[i].team);
-            add(&paths->rooms, &path);
+            add(paths, &path);
         }
     }
 }
 
-/* The rooms that the ledger reads carry what a chosen team has or names. */
-static void add_kept(struct store_view *view, struct partners_paths *paths,
-                     const struct assay_id *chosen)
+/* The teams that name the records have brought them, if they have counted. */
+static void add_user(struct store_view *view, struct partners_paths *paths,
+                     const struct assay_id *team)
 {
-    const struct partners_formers *found = paths->found;
-    struct store_former_state state = {.team = *chosen};
-    const bool is_off = store_former_settings(view).is_off;
+    const struct store_former *user =
+        store_former_in(&paths->found->teams, team);
+    const struct assay_id *author = &paths->former->team;
+    struct store_former_state state = {.team = *team};
+    struct partners_path supplier;
 
-    for (size_t i = 0; i < found->kept.count; i++) {
-        const struct store_known_node *node = &found->kept.list[i];
-        struct partners_path path = {.is_second_hand = true,
-                                     .allows_private = node->allows_private};
+    (void)!store_former_state_get(view, &state);
+    const bool is_live =
+        user == nullptr ||
+        partners_is_supplied(paths->found, user, &state, &supplier);
 
-        (void)snprintf(path.room, sizeof(path.room), "%s", node->address);
-        add(&paths->rooms, &path);
-        if (path.room[0] != '\0' &&
-            (found->peers.is_running || !found->has_missed_sync) &&
-            !store_peer_refuses(
-                store_peer_states_get(&found->peers, &node->key).reason)) {
-            add(&paths->carriers, &path);
-            paths->has_unseen_carrier |= is_off;
-        }
+    if (store_teams_have(&paths->found->own, team) ||
+        (!is_live && !user->was_tied && !state.has_counted)) {
+        return;
     }
-    paths->has_unseen_carrier |=
-        found->has_other_source &&
-        (store_former_state_get(view, &state) != ASSAY_OK || !state.was_read);
+    const struct partners_path path = path_to(view, paths, team);
+
+    add(paths, &path);
+    paths->has_had_any = true;
+    paths->is_believed |=
+        is_live &&
+        (path.room[0] == '\0' || store_former_settings(view).is_off) &&
+        !store_separation_has_parted(view, team, author) &&
+        !store_separation_has_parted(view, author, team);
 }
 
-/* Returns whether the ledger has parted from any of them. */
-static bool add_users(struct store_view *view, struct partners_paths *paths)
+bool partners_is_supplied(const struct partners_formers *found,
+                          const struct store_former *former,
+                          const struct store_former_state *state,
+                          struct partners_path *path_out)
 {
-    const struct partners_formers *found = paths->found;
-    const struct assay_id *users = system_array_items(paths->users);
-    const bool is_off = store_former_settings(view).is_off;
-    bool has_lost_any = false;
+    const struct store_supplier *all = system_array_items(&found->suppliers);
+    bool has_other = false;
 
-    for (size_t i = 0; i < paths->users->len / sizeof(*users); i++) {
-        const struct store_former *user =
-            store_former_in(&found->teams, &users[i]);
-        const bool is_lost = user != nullptr && has_parted(view, user);
-        const bool is_tied =
-            user == nullptr && !store_teams_have(&found->own, &users[i]);
-
-        if (!is_lost && !is_tied && (user == nullptr || !user->is_chosen)) {
+    *path_out = (struct partners_path){};
+    for (size_t i = 0; i < found->suppliers.len / sizeof(*all); i++) {
+        if (!former->is_chosen || former->refuses ||
+            !assay_id_equal(&all[i].team, &former->team)) {
             continue;
         }
-        const struct partners_path path = path_to(view, paths, &users[i]);
+        for (size_t at = 0; at < found->kept.count; at++) {
+            const struct store_known_node *node = &found->kept.list[at];
 
-        add(&paths->rooms, &path);
-        has_lost_any |= is_lost;
-        paths->has_had_any |= is_tied;
-        if (is_tied && !is_off && path.room[0] != '\0') {
-            add(&paths->carriers, &path);
-        } else if (is_tied) {
-            paths->has_unseen_carrier |=
-                !have_separated(view, &users[i], &paths->former->team);
-        } else if (user->is_chosen) {
-            add_kept(view, paths, &users[i]);
+            if (node->address[0] != '\0' &&
+                assay_key_equal(&node->key, &all[i].node)) {
+                *path_out = kept_room(node);
+                return true;
+            }
         }
+        has_other = true;
     }
-    return has_lost_any;
+    return has_other && !state->was_read;
 }
 
 enum assay_err partners_paths_find(struct store_view *view,
                                    struct partners_paths *paths)
 {
     const struct store_former *former = paths->former;
+    const struct store_known_nodes *kept = &paths->found->kept;
+    const struct assay_id *users = system_array_items(paths->users);
     const struct partners_path last = remembered(paths->state);
     struct partners_path own = path_to(view, paths, &former->team);
-    bool is_over = has_parted(view, former);
 
     /* As an alliance's keeper does, a private room vouches for its teams. */
     own.allows_private |= paths->state->was_read && last.allows_private;
-    add(&paths->rooms, last.is_second_hand ? &own : &last);
-    add(&paths->rooms, last.is_second_hand ? &last : &own);
+    add(paths, last.is_second_hand ? &own : &last);
+    add(paths, last.is_second_hand ? &last : &own);
     if (!assay_id_equal(&former->keeper, &(struct assay_id){})) {
         add_allies(view, paths);
     }
-    is_over |= add_users(view, paths);
-    if (former->is_chosen) {
-        add_kept(view, paths, &former->team);
+    for (size_t i = 0; i < paths->users->len / sizeof(*users); i++) {
+        add_user(view, paths, &users[i]);
     }
-    paths->has_had_any |= is_over || paths->rooms.len > 0;
-    if (is_over) {
-        assay_buffer_clear(&paths->carriers);
-        paths->has_unseen_carrier = false;
-    }
-    return paths->rooms.has_failed || paths->carriers.has_failed
-               ? ASSAY_E_NOMEM
-               : store_view_err(view);
-}
+    paths->has_had_any |=
+        paths->rooms.len > 0 || former->was_tied || paths->state->has_counted;
+    for (size_t i = 0; former->is_chosen && i < kept->count; i++) {
+        struct partners_path path = kept_room(&kept->list[i]);
 
-void partners_paths_clear(struct partners_paths *paths)
-{
-    assay_buffer_clear(&paths->carriers);
-    assay_buffer_clear(&paths->rooms);
+        path.is_guess = true;
+        add(paths, &path);
+    }
+    return paths->rooms.has_failed ? ASSAY_E_NOMEM : store_view_err(view);
 }

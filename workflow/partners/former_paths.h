@@ -1,13 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * former_paths.h - the ways by which a team's corrections can still come, when
- * no tie brings its log (PROTOCOL 5.9).
- *
- * A carrier is a peer from which the team's records came, and with which this
- * ledger still syncs. It passes corrections on by itself (5.7), as long as it
- * hears from the team. Only its room can tell whether it does; a carrier
- * without a room is believed. Once a tie or a trust has ended, there are no
- * carriers, since the peers may have the records only from here.
+ * no tie brings its log (PROTOCOL 5.9): a peer that supplies the log all the
+ * same, or else rooms to ask.
  */
 #ifndef ASSAY_WORKFLOW_PARTNERS_FORMER_PATHS_H
 #define ASSAY_WORKFLOW_PARTNERS_FORMER_PATHS_H
@@ -15,20 +10,21 @@
 #include "store/teams/former.h"
 #include "store/teams/known_nodes.h"
 
-/* What a ledger has, for all teams alike. Begins as zeros. */
-struct partners_formers {
-    struct assay_buffer teams; /* Of struct store_former. */
-    struct store_teams own;
-    struct store_peer_states peers;
-    struct store_known_nodes kept;
-    bool has_other_source; /* It syncs with a node that is no kept room's. */
-    bool has_missed_sync;  /* A command has not got in step with them all. */
-};
-
 struct partners_path {
     char room[STORE_FORMER_ROOM_SIZE];
     bool is_second_hand; /* It is not the team's own. */
     bool allows_private;
+    bool is_guess; /* Nothing says that it has ever had the team's records. */
+};
+
+/* What a ledger has, for all teams alike. Begins as zeros. */
+struct partners_formers {
+    struct assay_buffer teams;     /* Of struct store_former. */
+    struct assay_buffer suppliers; /* Of struct store_supplier. */
+    struct store_teams own;
+    struct store_known_nodes kept;
+    struct partners_path server; /* On a laptop; else its room is empty. */
+    bool is_comparing; /* With a kept room, which may turn out a supplier. */
 };
 
 /* Set the first group, and leave the rest as zeros. */
@@ -38,17 +34,24 @@ struct partners_paths {
     const struct store_former_state *state;
     const struct assay_buffer *users; /* As in struct store_use. */
 
-    struct assay_buffer carriers; /* Their rooms, as struct partners_path. */
-    struct assay_buffer rooms;    /* All that can be asked, the best first. */
-    bool has_unseen_carrier;      /* One whose room can't or mayn't be asked. */
+    struct assay_buffer rooms; /* Of struct partners_path, the best first. */
+    /* A peer that names the records passes corrections on (5.7), and its room
+     * can't or mayn't be asked whether it has any. */
+    bool is_believed;
     bool has_had_any; /* The team's records have not only come in files. */
 };
 
-/* The view's errors, and ASSAY_E_NOMEM. */
+/* Whether a peer brings a team's log. If that is a kept room's node, path_out
+ * gets the room. A team that has come from a room has no other suppliers, since
+ * these may be the ledger's own readers. */
+bool partners_is_supplied(const struct partners_formers *found,
+                          const struct store_former *former,
+                          const struct store_former_state *state,
+                          struct partners_path *path_out);
+
+/* The view's errors, and ASSAY_E_NOMEM. The caller clears the rooms. */
 ASSAY_MUST_CHECK
 enum assay_err partners_paths_find(struct store_view *view,
                                    struct partners_paths *paths);
-
-void partners_paths_clear(struct partners_paths *paths);
 
 #endif

@@ -12,6 +12,9 @@
 
 #define TIMEOUT_S 15
 
+/* For the first, small answer of a room that may be frozen. */
+#define FIRST_TIMEOUT_S 5
+
 /* For a room that limits its readers' requests. */
 #define PAUSE_MS 2000
 #define TRIES_MAX 30
@@ -66,7 +69,8 @@ static unsigned fetch_once(struct partners_reader *reader, const char *url,
     struct capture_visit visit = {0};
     unsigned status = 0;
 
-    reader->job.timeout_s = TIMEOUT_S;
+    reader->job.timeout_s =
+        reader->job.timeout_s == 0 ? FIRST_TIMEOUT_S : TIMEOUT_S;
     if (capture_fetch_on_terms(&reader->job, url, &terms, &visit) ==
         CAPTURE_OK) {
         status = status_of(capture_visit_page(&visit));

@@ -8,7 +8,7 @@ import threading
 
 from newsroom import CUT_OFF, NAME, Newsroom
 
-from driver import Ledger, check, free_port, main, same, until
+from driver import Ledger, check, free_port, main, new_desk, same, until
 
 
 class Reader:
@@ -140,6 +140,67 @@ def a_trusted_desk_that_shuts_us_out_is_asked(folder, start):
     until(lambda: inland.sync() is not None and not inland.shows(claim, NAME), "the takedown")
 
 
+def a_partner_is_no_supplier_of_a_team_that_it_lacks(folder, start):
+    """Harbor has signed no address, so no room is left."""
+    harbor, inland, coast = (Newsroom(folder, start, name) for name in ("harbor", "inland", "coast"))
+    inland.partner(coast)
+    harbor.run("peer", "add", inland.node.id)
+    inland.run("trust", "add", harbor.team)
+    inland.run("peer", "add", f"{harbor.node.id}@{harbor.link}")
+    claim, verdict = harbor.check(f"{NAME} stole the bell.")
+    until(lambda: inland.sync() is not None and inland.ledger.has_record(verdict), "the check")
+    check("corrections" not in inland.sync() and CUT_OFF not in inland.page(claim), "A notice.")
+    inland.run("peer", "remove", harbor.node.id)
+    until(lambda: inland.sync() and CUT_OFF in inland.page(claim), "the notice")
+
+
+def partners_dont_vouch_for_each_other(folder, start):
+    harbor, inland, coast, delta = (Newsroom(folder, start, name)
+                                    for name in ("harbor", "inland", "coast", "delta"))
+    for one, other in (inland, harbor), (coast, inland), (delta, inland), (coast, delta):
+        one.partner(other)
+    claim, verdict = harbor.check(f"{NAME} stole the bell.")
+    for room in inland, coast, delta:
+        room.borrow(claim, verdict)
+
+    def notices():
+        return [room.sync() is not None and CUT_OFF in room.page(claim)
+                for room in (inland, coast, delta)]
+    same(notices(), [False] * 3)
+    inland.part_from(harbor)
+    harbor.node.end()
+    until(lambda: all(notices()), "the notices")
+
+
+def a_file_needs_no_path(folder, start):
+    _, _, reader, _ = read_partner_of(folder, start)
+    other = new_desk(folder, "other")
+    claim = other.add_claim("The mill has burnt.")
+    other.add_verdict(claim, "false", "We looked it up.", "--publish")
+    reader.ledger.trust(other.team)
+    reader.ledger.run("import", other.export())
+    check("In step" in reader.sync() and not reader.is_behind(claim), "It has a notice.")
+
+
+def a_laptop_says_what_its_server_says(folder, start):
+    harbor, server = Newsroom(folder, start, "harbor"), Newsroom(folder, start, "server")
+    laptop = new_desk(folder, "laptop")
+    laptop.run("desk", "add", server.run("host", "invite"), "--allow-private", "--yes")
+    laptop.run("partner", "add", harbor.link, "--allow-private", "--yes")
+    until(lambda: harbor.by_root("partner", "accept", laptop.team) is not None, "the request")
+    claim, verdict = harbor.check("The ferry is free.")
+    until(lambda: laptop.attempt("sync") and laptop.has_record(verdict), "the check")
+    laptop.run("partner", "remove", harbor.team)
+
+    def is_behind():
+        server.sync()
+        laptop.attempt("sync")
+        return bool(laptop.json("chain", claim)["behind"])
+    check(not is_behind(), "The server asks.")
+    harbor.node.end()
+    until(is_behind, "the notice")
+
+
 def redirect(at, status, to):
     class Handler(http.server.BaseHTTPRequestHandler):
         def do_GET(self):
@@ -199,5 +260,7 @@ main([a_reader_asks_nobody_else_while_its_room_hears,
       a_room_that_was_left_passes_its_proofs_to_readers,
       a_reader_that_stops_syncing_goes_on_asking, so_it_does_about_what_its_room_has_borrowed,
       a_desk_without_a_node_syncs_with_its_partners, an_ended_trust_covers_the_past,
-      a_trusted_desk_that_shuts_us_out_is_asked, only_a_lasting_move_is_remembered,
+      a_trusted_desk_that_shuts_us_out_is_asked, a_partner_is_no_supplier_of_a_team_that_it_lacks,
+      partners_dont_vouch_for_each_other, a_file_needs_no_path, a_laptop_says_what_its_server_says,
+      only_a_lasting_move_is_remembered,
       a_third_desk_hears_when_the_author_has_left_its_partner])
