@@ -60,6 +60,17 @@ def a_new_partner_gets_the_words_only_when_they_are_shown_again(folder, start):
     until(lambda: held(coast.ledger) == list(WORDS) and coast.is_rated(claim), "the words")
 
 
+def a_correction_during_a_takedown_counts_as_delivered(folder, start):
+    harbor, inland = (Newsroom(folder, start, name) for name in ("harbor", "inland"))
+    inland.partner(harbor)
+    claim, verdict = harbor.check("The ferry is free.")
+    until(lambda: inland.ledger.has_record(verdict), "the check")
+    harbor.by_root("takedown", claim, "--reason", "In doubt.")
+    harbor.by_root("edit", claim, "--rating", "true", "--correction", "No.", "--publish")
+    until(lambda: harbor.run("chain", claim, "--full") and "1 of 1" in harbor.ledger.said,
+          "the delivery")
+
+
 def the_desks_own_nodes_get_them_and_a_shown_check_keeps_its_file(folder, start):
     desk = new_desk(folder)
     claim, capture = add_check(desk)
@@ -95,5 +106,6 @@ def a_ledger_without_a_node_hands_them_over_in_one_sync(folder, start):
 
 
 main([a_new_partner_gets_the_words_only_when_they_are_shown_again,
+      a_correction_during_a_takedown_counts_as_delivered,
       the_desks_own_nodes_get_them_and_a_shown_check_keeps_its_file,
       a_ledger_without_a_node_hands_them_over_in_one_sync])

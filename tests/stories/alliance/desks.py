@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Desks on machines of their own, set up as the manual says, and their alliances."""
 
+import contextlib
 import hashlib
 import os
 import re
 import signal
 import subprocess
+import sys
 import time
 
 import cbor2
@@ -28,26 +30,33 @@ def bytes_of(name):
 class Desk(Host):
     """Its checks begin as drafts, as in the desk app."""
 
-    def __init__(self, number, programs=TODAY, folder=FOLDER):
+    def __init__(self, number, programs=TODAY, folder=FOLDER, has_room=True):
+        """Without a room, it has no public address; only the test reads its pages."""
         super().__init__(number)
         self.ledger = Ledger(folder, self.name, programs)
-        self.link = f"http://{self.host}:8420/"
+        self.number, self.port = number, 8420
         self.title = f"Desk {number}"
-        self.has_room = True
+        self.has_room = has_room
         self.settings = []
         self.process = None
+        self.set_up()
+
+    def set_up(self):
         self.team = self.ledger.run("init", "--name", self.title,
                                     "--no-passphrase").split()[-1]
         self.ledger.run("team", "profile", "--hold", "yes")
-        self.start()
-        self.wait_until_ready()
+        start([self])
         self.node = self.ledger.run("status").split()[0]
+
+    @property
+    def link(self):
+        return f"http://{self.host}:{self.port}/"
 
     def __enter__(self):
         return self
 
     def __exit__(self, *_):
-        stop([self], signal.SIGKILL)
+        stop([self] if self.process else [], signal.SIGKILL)
         self.remove()
 
     def run(self, *words, code=0):
@@ -55,13 +64,13 @@ class Desk(Host):
         done = subprocess.run([*self.inside, *self.ledger.command(*words)], check=False,
                               stdin=subprocess.DEVNULL, capture_output=True, text=True)
         assert code in (None, done.returncode), f"{self}: {words}: {done.stderr}"
+        self.said = done.stderr
         return done.stdout.strip()
 
     def start(self):
-        room = ["[http]", f"listen = {self.host}:8420", f"url = {self.link}",
-                "requests-per-second = 100000"]
         config = self.ledger.configure(
-            "[metrics]", f"listen = {self.host}:9117", *(room if self.has_room else []),
+            "[metrics]", f"listen = {self.host}:9117", "[http]", f"listen = {self.host}:{self.port}",
+            "requests-per-second = 100000", *[f"url = {self.link}"] * self.has_room,
             "[network]", "listen = 0.0.0.0:7117", "private-links = yes", *self.settings)
         with open(f"{self.ledger}.log", "ab") as log:
             self.process = subprocess.Popen(
@@ -75,8 +84,8 @@ class Desk(Host):
     def is_on(self):
         return self.process.poll() is None
 
-    def get(self, path, port=8420):
-        response = http_client.request(f"{self.host}:{port}", path, source=self.router)
+    def get(self, path, port=None):
+        response = http_client.request(f"{self.host}:{port or self.port}", path, source=self.router)
         return response.data.decode() if response.status == 200 else ""
 
     def metrics(self):
@@ -108,6 +117,36 @@ class Desk(Host):
     def add_partner(self, other):
         self.run("partner", "add", other.link, "--allow-private")
         other.run("partner", "accept", self.team)
+
+    @contextlib.contextmanager
+    def moving(self):
+        """Gives the room a new address. The old one redirects until the block ends."""
+        stop([self])
+        self.port += 1
+        start([self])
+        script = os.path.join(os.path.dirname(__file__), "redirect.py")
+        with subprocess.Popen([*self.inside, sys.executable, script, str(self.port - 1), self.link],
+                              stdout=subprocess.PIPE) as old:
+            old.stdout.readline()
+            try:
+                yield
+            finally:
+                old.terminate()
+
+    def follow(self, room, address):
+        """Trusts the teams at an address of another desk's room, whose operator lets it in."""
+        self.run("trust", "add", address, "--allow-private", "--yes")
+        if not self.process:
+            self.run("sync", code=None)
+            self.node = re.search(r"peer\s+add\s+(node1\w+)", self.said)[1]
+        room.run("peer", "add", self.node)
+
+
+class Reader(Desk):
+    """A ledger without a desk or a node."""
+
+    def set_up(self):
+        self.ledger.run("init")
 
 
 def stop(desks, how=signal.SIGTERM):
