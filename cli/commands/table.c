@@ -50,6 +50,7 @@
     X(similar, FIND) \
     X(thread, FIND) \
     X(chain, FIND) \
+    X(cited, FIND) \
     X(list, FIND) \
     X(show, FIND) \
     X(log, FIND) \

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "../cited/cited.h"
+#include "../report.h"
+
+#include <string.h>
+
+/* Each job's options stand together, and the first of them is in jobs. */
+static const struct cli_option options[] = {
+    {"sites", NULL, "rank sites instead of pages", false, false},
+    {"limit", "N", "how many to show (default: 50)", false, false},
+
+    {"retracted", NULL, "sign a notice that the publisher has retracted it",
+     false, false},
+    {"corrected", NULL, "sign a notice that the publisher has corrected it",
+     false, false},
+    {"gone", NULL, "sign a notice that the page is gone", false, false},
+    {"moved", "URL", "sign a notice that the page has moved there", false,
+     false},
+    {"adopt", NULL, "sign the notice of a desk that counts as your own", false,
+     false},
+    {"reason", "TEXT", "the notice's reason (- reads standard input)", false,
+     false},
+    {"capture", "CAPTURE", "a saved copy as evidence, or its file", false,
+     false},
+    {"archive", "URL", "the address of a copy in a web archive", false, false},
+    CLI_EFFECT_OPTIONS,
+
+    {"revisit", NULL, "look again at the sources of your published checks",
+     false, false},
+    {0}};
+
+struct job {
+    const char *first_option;
+    enum cli_exit (*run)(struct cli_context *context,
+                         const struct cli_args *args);
+};
+
+static const struct job jobs[] = {{"sites", cli_cited_list},
+                                  {"retracted", cli_cited_notice},
+                                  {"revisit", cli_cited_revisit},
+                                  {"", nullptr}};
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const struct job *owner = jobs;
+    const struct job *job = jobs;
+    const char *given = nullptr;
+
+    for (const struct cli_option *at = options; at->name != nullptr; at++) {
+        owner += strcmp(at->name, owner[1].first_option) == 0;
+        if (!cli_args_has(args, at->name)) {
+            continue;
+        }
+        if (given != nullptr && owner != job) {
+            cli_report("--%s does not go with --%s. See: assay help cited",
+                       at->name, given);
+            return CLI_USAGE;
+        }
+        given = at->name;
+        job = owner;
+    }
+    if (job->run == cli_cited_notice && args->positional_count == 0) {
+        cli_report("--%s needs the address of a page. See: assay help cited",
+                   given);
+        return CLI_USAGE;
+    }
+    if (args->positional_count > 0 &&
+        (job->run == cli_cited_revisit || cli_args_has(args, "sites"))) {
+        cli_report("--%s takes no address. See: assay help cited",
+                   job->run == cli_cited_revisit ? "revisit" : "sites");
+        return CLI_USAGE;
+    }
+    return job->run(context, args);
+}
+
+const struct cli_command cli_cmd_cited = {
+    .name = "cited",
+    .lists_texts = true,
+    .team = CLI_TEAM_HEEDED,
+    .summary = "List the verdicts that rest on a page, or sign a notice on it.",
+    .arguments = "[URL|SITE|DOI]",
+    .positional_max = 1,
+    .options = options,
+    .details =
+        "Without an address, ranks the cited pages by how many current "
+        "verdicts rest on each, directly or through a trace. With a page, a "
+        "site or a DOI, lists those verdicts, your desk's first, and marks "
+        "each that has no other origin. Forms of one address count as one, as "
+        "in assay search.",
+    .example = "assay cited --sites",
+    .run = run,
+};
