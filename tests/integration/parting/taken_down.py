@@ -67,6 +67,7 @@ def a_correction_during_a_takedown_counts_as_delivered(folder, start):
     until(lambda: inland.ledger.has_record(verdict), "the check")
     harbor.by_root("takedown", claim, "--reason", "In doubt.")
     harbor.by_root("edit", claim, "--rating", "true", "--correction", "No.", "--publish")
+    harbor.sync()
     until(lambda: harbor.run("chain", claim, "--full") and "1 of 1" in harbor.ledger.said,
           "the delivery")
 
