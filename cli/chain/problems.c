@@ -234,8 +234,10 @@ static enum cli_problem_kind why_left_out(const struct survey *survey,
                                           const struct store_verdict *verdict)
 {
     if (!verdict->is_accepted) {
-        return verdict->is_published ? CLI_PROBLEM_UNCOUNTED
-                                     : CLI_PROBLEM_COUNT;
+        return verdict->is_published && !verdict->is_awaited &&
+                       verdict->verdict.rating != 0
+                   ? CLI_PROBLEM_UNCOUNTED
+                   : CLI_PROBLEM_COUNT;
     }
     if (verdict->item.is_overtaken) {
         return CLI_PROBLEM_OVERTAKEN;

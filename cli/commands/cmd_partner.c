@@ -305,6 +305,7 @@ static enum cli_exit run_remove(struct cli_context *context,
     return code;
 }
 
+static const struct cli_option accept_options[] = {CLI_YES_OPTION, {0}};
 static const struct cli_option remove_options[] = {CLI_EFFECT_OPTIONS, {0}};
 static const struct cli_option show_options[] = {CLI_LINK_OPTION, {0}};
 static const struct cli_option add_options[] = {CLI_LINK_ASK_OPTIONS, {0}};
@@ -352,6 +353,7 @@ const struct cli_command cli_cmd_partner_accept = {
     .arguments = "NAME",
     .positional_min = 1,
     .positional_max = 1,
+    .options = accept_options,
     .details =
         "NAME is the desk's name or id. Anybody can send a request under "
         "any name, so accept only one that you expect, or check the "

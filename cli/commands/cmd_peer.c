@@ -33,7 +33,7 @@ static enum cli_exit allow(struct cli_context *context,
     code = cli_context_batch_end(context, batch, code);
     if (code == CLI_DONE) {
         cli_note("That node may now connect and copy all that was published, "
-                 "even if it is hidden or taken down. This lasts until: assay "
+                 "even if it is hidden here. This lasts until: assay "
                  "peer remove NODE");
     }
     return code;

@@ -44,6 +44,7 @@ static const char *outcome_words(const struct partners_asking *asking)
 static void tell_outcome(const struct partners_asking *asking,
                          const struct store_former *former)
 {
+    struct store_former_state state = {.team = former->team};
     struct store_view *view = NULL;
     struct cli_term term;
 
@@ -58,6 +59,12 @@ static void tell_outcome(const struct partners_asking *asking,
     cli_put_text(&term, CLI_PLAIN, store_team_name(view, &former->team),
                  CLI_LINE);
     cli_put(&term, CLI_PLAIN, outcome_words(asking));
+    if (asking->is_behind && asking->has_asked &&
+        store_former_state_get(view, &state) == ASSAY_OK &&
+        state.room[0] != '\0') {
+        cli_put(&term, CLI_PLAIN, " The next sync tries again at ");
+        cli_put_text(&term, CLI_PLAIN, assay_bytes_of(state.room), CLI_LINE);
+    }
     cli_end(&term);
     cli_term_close(&term);
     store_view_end(view);

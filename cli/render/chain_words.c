@@ -387,7 +387,7 @@ void cli_check_state_words(struct cli_term *term, enum cli_style style,
     const char *reason = store_state_reason(check->state);
 
     if (check->finding.lacks_text) {
-        cli_put(term, style, "the verdict's text is missing here");
+        cli_put(term, style, "the verdict is not available here");
     } else if (joint->standing == ASSAY_STANDING_NONE && reason != NULL) {
         cli_put(term, style, reason);
     } else if (check->is_lost && joint->standing == ASSAY_STANDING_SINGLE) {

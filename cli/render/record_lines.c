@@ -12,6 +12,7 @@
 #include "store/chain/takedown.h"
 #include "store/chain/wordings.h"
 #include "store/fact_check/date.h"
+#include "store/teams/awaited.h"
 
 /* Columns of a team's name, so that the time and a reason fit beside it. */
 #define TEAM_WIDTH 24
@@ -243,6 +244,12 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
     if (store_takedown_of_own(view, record) == ASSAY_OK) {
         cli_put(term, CLI_WARN, "! ");
         cli_put(term, CLI_PLAIN, "taken down by its team");
+        cli_end(term);
+    } else if (store_awaited_reaches(view, &item->id, ASSAY_PROVED_AMENDED) ==
+               ASSAY_OK) {
+        cli_put(term, CLI_WARN, "! ");
+        cli_put(term, CLI_PLAIN,
+                "changed or removed by its team; the new version is not here");
         cli_end(term);
     }
     cli_node_end(term);

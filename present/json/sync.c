@@ -33,8 +33,8 @@ void present_sync_line(const struct assay_control_progress *progress,
                        bool is_json, bool lacks_more,
                        char line_out[PRESENT_SYNC_LINE_SIZE])
 {
-    const bool is_in_step =
-        progress->is_synced && !progress->shares_no_team && !lacks_more;
+    const bool is_in_step = progress->is_synced && !progress->shares_no_team;
+    const char *good = lacks_more ? "Synced" : "In step";
     char node[ASSAY_ID_TEXT_MAX];
     char in[FMT_NUMBER_MAX];
     char out[FMT_NUMBER_MAX];
@@ -48,5 +48,5 @@ void present_sync_line(const struct assay_control_progress *progress,
     fmt_number(progress->records_out, out);
     (void)snprintf(line_out, PRESENT_SYNC_LINE_SIZE,
                    "%s with %s: %s new records received, %s sent.",
-                   is_in_step ? "In step" : "Not in step", node, in, out);
+                   is_in_step ? good : "Not in step", node, in, out);
 }

@@ -135,7 +135,8 @@ struct store_verdict {
     struct assay_verdict verdict;
     bool is_accepted;
     bool is_published;
-    bool is_latest; /* Of its desk on its own wording, whatever came later. */
+    bool is_latest;  /* Of its desk on its own wording, whatever came later. */
+    bool is_awaited; /* Whole: its team has changed it, as a proof shows. */
     bool is_superseded;
     struct assay_id superseded_by;
     uint32_t signoffs_needed;

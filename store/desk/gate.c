@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "gate.h"
 
+#include "../chain/borrowed_words.h"
 #include "../chain/takedown.h"
 #include "../chain/withheld.h"
 #include "../internal.h"
 #include "../lists.h"
 #include "../refs.h"
 #include "../teams/awaited.h"
+#include "../view_memo.h"
 #include "../view_rules.h"
 #include "move.h"
 #include "protocol/kinds/capture.h"
@@ -123,6 +125,13 @@ static enum assay_err find_taken_back(struct store_view *view,
 
     if (!store_awaited_fits(kind) && kind != ASSAY_KIND_RETRACT) {
         return ASSAY_E_NOT_FOUND;
+    }
+    struct store_borrowing copy = {.view = store_view_lowest(view)};
+    struct assay_id basis;
+
+    if (store_borrows_removed_words(&copy, record, &basis) ||
+        copy.err != ASSAY_OK) {
+        return copy.err;
     }
     const enum assay_err err = store_takedown_may_exist(view);
 

@@ -5,7 +5,9 @@
  * here. Errors are the view's and ASSAY_E_NOMEM; send nothing after one.
  *
  * Only the nodes of a record's own desk get a draft, or what that desk has
- * taken down. Nobody gets words of whose removal the ledger has a proof
+ * taken down, or its copy of words that another desk has taken back
+ * (../chain/borrowed_words.h). Nobody gets words of whose removal the ledger
+ * has a proof
  * (../teams/awaited.h). Takedowns are read from envelopes, so a node that
  * lacks a body can tell that asking for it would be in vain.
  */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The desks in a check whose corrections no longer arrive. */
+/* What a check lacks: the new versions of verdicts, and the corrections of
+ * desks from which none arrive any more. */
 #include "../public/visibility.h"
+#include "../teams/awaited.h"
 #include "../teams/former.h"
 #include "presenting.h"
 #include "system/array.h"
@@ -48,6 +50,20 @@ static void look_at_basis(struct search *search, const struct assay_id *id)
     }
 }
 
+/* Readers don't get such verdicts at all. */
+static void mark_awaited(struct store_presenting *it,
+                         const struct store_statement *statement)
+{
+    for (size_t i = 0;
+         it->viewer->room == nullptr && i < statement->verdict_count; i++) {
+        struct store_verdict *verdict = &statement->verdicts[i];
+
+        verdict->is_awaited = store_presenting_is_ok(
+            it, store_awaited_reaches(it->viewer->view, &verdict->item.id,
+                                      ASSAY_PROVED_AMENDED));
+    }
+}
+
 void store_present_behind(struct store_presenting *it)
 {
     struct store_check *check = it->check;
@@ -55,6 +71,9 @@ void store_present_behind(struct store_presenting *it)
 
     if (it->viewer->view == nullptr || it->options->is_for_list) {
         return;
+    }
+    for (size_t i = 0; i < check->statement_count; i++) {
+        mark_awaited(it, &check->statements[i]);
     }
     look_at(&search, check->item);
     for (size_t i = 0; i < check->verdicts.count; i++) {

@@ -10,6 +10,7 @@
  */
 #include "cover.h"
 
+#include "../chain/borrowed_words.h"
 #include "../chain/stale_copy.h"
 #include "../chain/version.h"
 #include "../chain/wordings.h"
@@ -21,7 +22,6 @@
 #include "../order_terms.h"
 #include "../teams/awaited.h"
 #include "../view_memo.h"
-#include "borrowed_words.h"
 #include "late.h"
 #include "originals.h"
 #include "protocol/id_table.h"
@@ -301,15 +301,29 @@ static void look_for_missed_erasure(struct question *question,
     }
 }
 
+/* An operator's order counts only in the room of the desk whose words they are.
+ */
+static bool is_ordered_away(void *visibility, const struct store_item *basis)
+{
+    return (basis->body == STORE_BODY_ERASED ||
+            store_visibility_has(visibility, STORE_CHOICE_HIDDEN,
+                                 &basis->id)) &&
+           store_visibility_is_room_of(visibility, store_item_team(basis));
+}
+
 static void look_at_basis(struct question *question,
                           const struct assay_record *record)
 {
+    struct store_borrowing search = {.view = question->visibility->view,
+                                     .is_ordered_away = is_ordered_away,
+                                     .context = question->visibility};
     struct assay_id basis;
 
-    if (store_borrows_removed_words(question->visibility, record, &basis)) {
+    if (store_borrows_removed_words(&search, record, &basis)) {
         set_hidden(&question->cover, &basis, record->payload.time_s);
         question->cover.is_borrowed = true;
     }
+    (void)store_visibility_is_ok(question->visibility, search.err);
 }
 
 static void note_lateness(struct store_cover *cover, struct store_late late)

@@ -341,13 +341,13 @@ static bool begin(struct round *round, struct store_view *view)
 }
 
 /* Returns whether the team's corrections arrive. A laptop that can't reach its
- * server learns nothing new. */
+ * server learns nothing new, and after a parting the server needs a moment. */
 static bool look_after(struct round *round)
 {
     struct partners_asking *asking = round->asking;
 
     if (asking->found->server.room[0] != '\0') {
-        return !round->paths.has_had_any ||
+        return !round->paths.has_had_any || !round->has_state ||
                hears(round, &asking->found->server) ||
                (round->reader.has_failed && round->state.cut_off_s == 0);
     }

@@ -198,7 +198,7 @@ def a_lost_verdict_is_not_called_unchecked(folder, start):
     file = database(it.desk)
     file.write_bytes(file.read_bytes().replace(it.words[0].encode(), b"damaged"))
     it.desk.run("check", "--repair", code=1)
-    check("the verdict's text is missing here" in it.desk.run("chain", it.claim), "the terminal")
+    check("the verdict is not available here" in it.desk.run("chain", it.claim), "the terminal")
     story.serve(it.desk)
     for page in it.page(), it.hits():
         check("Verdict not available here" in page and "No desk here has" not in page, page)

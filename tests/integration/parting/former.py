@@ -248,6 +248,9 @@ def an_update_with_the_same_rating_keeps_ours(folder, start):
     harbor.by_root("edit", claim, "--rating", "true", "--correction", "No.", "--publish")
     inland.sync()
     check(not inland.is_rated(claim), "The later correction is lost.")
+    check("changed or removed by its team" in inland.run("list", "verdicts", "--team", harbor.team),
+          "The list doesn't tell.")
+    check("found it" not in inland.ledger.attempt("chain", claim, "--brief").stdout, "The old rating.")
 
 
 def copied_reasons_and_cited_sources_go_with_their_original(folder, start):
@@ -268,6 +271,7 @@ def copied_reasons_and_cited_sources_go_with_their_original(folder, start):
     inland.sync()
     check(not inland.shows(claim, NAME) and inland.is_rated(claim), "The source stays.")
     check(not inland.shows(copied, "Ulmar"), "The copy stays.")
+    check(not files_with(inland.ledger.export(), "Ulmar"), "The copy is handed on.")
 
 
 def a_sources_minor_edit_is_no_change(folder, start):

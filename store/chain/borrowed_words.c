@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "borrowed_words.h"
 
-#include "../chain/chain.h"
-#include "../chain/stale_copy.h"
-#include "../chain/takedown.h"
 #include "../teams/awaited.h"
 #include "../view_memo.h"
+#include "chain.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
 #include "protocol/rules/basis.h"
 #include "protocol/rules/review.h"
+#include "stale_copy.h"
+#include "takedown.h"
 
 /*
  * Nobody else knows which words a desk has removed, so this goes by what is
@@ -159,9 +159,15 @@ static bool repeats(const struct assay_verdict *ours,
            test(ours->headline, theirs->headline);
 }
 
-/* An operator's order counts only in the room of the desk whose words they are.
- */
-static bool is_removed(struct store_visibility *visibility,
+static bool is_ok(struct store_borrowing *search, enum assay_err err)
+{
+    if (search->err == ASSAY_OK) {
+        search->err = assay_allow_not_found(err);
+    }
+    return err == ASSAY_OK;
+}
+
+static bool is_removed(struct store_borrowing *search,
                        const struct store_item *basis)
 {
     const struct assay_id *team = &basis->validity.authority->team;
@@ -169,48 +175,41 @@ static bool is_removed(struct store_visibility *visibility,
 
     return basis->validity.state != ASSAY_STANDS ||
            (is_erased && basis->erasure.has_by) ||
-           store_visibility_is_ok(
-               visibility, store_awaited_reaches(visibility->view, &basis->id,
-                                                 ASSAY_PROVED_REMOVED)) ||
-           store_visibility_is_ok(
-               visibility, store_takedown_covers(visibility->view,
-                                                 &basis->row->record, team)) ||
-           ((is_erased || store_visibility_has(visibility, STORE_CHOICE_HIDDEN,
-                                               &basis->id)) &&
-            store_visibility_is_room_of(visibility, team));
+           is_ok(search, store_awaited_reaches(search->view, &basis->id,
+                                               ASSAY_PROVED_REMOVED)) ||
+           is_ok(search, store_takedown_covers(search->view,
+                                               &basis->row->record, team)) ||
+           (search->is_ordered_away != nullptr &&
+            search->is_ordered_away(search->context, basis));
 }
 
-static bool find_basis(struct store_visibility *visibility,
+static bool find_basis(struct store_borrowing *search,
                        const struct assay_id *id, struct store_row *row_out,
                        struct store_item *item_out)
 {
-    return store_visibility_is_ok(
-               visibility,
-               store_item_find(visibility->view, id, row_out, item_out)) &&
+    return is_ok(search,
+                 store_item_find(search->view, id, row_out, item_out)) &&
            row_out->record.payload.kind == ASSAY_KIND_VERDICT &&
            item_out->validity.authority != NULL;
 }
 
 /* Its newest blacked-out copy, or its newest version with the verdict's rating.
  */
-static bool find_newest(struct store_visibility *visibility,
+static bool find_newest(struct store_borrowing *search,
                         const struct store_item *basis,
                         enum assay_rating rating, struct store_row *row_out,
                         struct store_item *item_out)
 {
-    const struct assay_log_view *logs = store_view_logs(visibility->view);
+    const struct assay_log_view *logs = store_view_logs(search->view);
     struct assay_record newest = basis->row->record;
     struct assay_validity *validity = NULL;
 
-    return store_visibility_is_ok(
-               visibility, store_view_validity(visibility->view, &validity)) &&
-           store_visibility_is_ok(
-               visibility, assay_publication_follow(logs, validity, &newest)) &&
-           store_visibility_is_ok(
-               visibility, assay_review_follow_rating(logs, validity,
-                                                      basis->validity.authority,
-                                                      rating, &newest)) &&
-           find_basis(visibility, &newest.id, row_out, item_out);
+    return is_ok(search, store_view_validity(search->view, &validity)) &&
+           is_ok(search, assay_publication_follow(logs, validity, &newest)) &&
+           is_ok(search, assay_review_follow_rating(logs, validity,
+                                                    basis->validity.authority,
+                                                    rating, &newest)) &&
+           find_basis(search, &newest.id, row_out, item_out);
 }
 
 /* The verdict that may be a copy. */
@@ -219,7 +218,7 @@ struct borrower {
     bool names_basis; /* Otherwise only an earlier version does. */
 };
 
-static bool repeats_removed(struct store_visibility *visibility,
+static bool repeats_removed(struct store_borrowing *search,
                             const struct borrower *ours,
                             const struct store_item *basis)
 {
@@ -227,12 +226,12 @@ static bool repeats_removed(struct store_visibility *visibility,
     struct store_item newest;
     struct store_row row;
 
-    if (!find_newest(visibility, basis, ours->verdict.rating, &row, &newest)) {
+    if (!find_newest(search, basis, ours->verdict.rating, &row, &newest)) {
         return false;
     }
     const bool is_gone =
-        (!basis->is_blacked_out && is_removed(visibility, basis)) ||
-        is_removed(visibility, &newest);
+        (!basis->is_blacked_out && is_removed(search, basis)) ||
+        is_removed(search, &newest);
 
     if (!read_verdict(&basis->row->record, &theirs) &&
         !read_verdict(&row.record, &theirs)) {
@@ -243,7 +242,7 @@ static bool repeats_removed(struct store_visibility *visibility,
             repeats(&ours->verdict, &theirs, fills_bar));
 }
 
-static bool follow_bases(struct store_visibility *visibility,
+static bool follow_bases(struct store_borrowing *search,
                          const struct borrower *ours,
                          const struct assay_record *version,
                          struct assay_id *basis_out)
@@ -255,10 +254,10 @@ static bool follow_bases(struct store_visibility *visibility,
 
     for (int step = 0; named != NULL && step < ASSAY_BASIS_STEPS_MAX; step++) {
         *basis_out = *named;
-        if (!find_basis(visibility, basis_out, &row, &basis)) {
+        if (!find_basis(search, basis_out, &row, &basis)) {
             return false;
         }
-        if (repeats_removed(visibility, ours, &basis)) {
+        if (repeats_removed(search, ours, &basis)) {
             return true;
         }
         named = assay_record_about(&row.record, ASSAY_REL_RESTS_ON);
@@ -268,18 +267,17 @@ static bool follow_bases(struct store_visibility *visibility,
 
 /* Finds an earlier version that names a basis. Each version of a check asks
  * about the same ones, so the view keeps those that have none. */
-static bool find_version(struct store_visibility *visibility,
+static bool find_version(struct store_borrowing *search,
                          const struct assay_record *record,
                          struct store_row *row_out)
 {
-    struct store_view *view = visibility->view;
+    struct store_view *view = search->view;
     const struct assay_id *id;
     struct assay_bytes memo;
 
     for (size_t at = 0; (id = assay_next_earlier(record, &at)) != NULL;) {
         if (store_view_memo_get(view, STORE_MEMO_NO_BASIS, id, &memo) ||
-            !store_visibility_is_ok(visibility,
-                                    store_view_by_id(view, id, row_out))) {
+            !is_ok(search, store_view_by_id(view, id, row_out))) {
             continue;
         }
         if (assay_record_about(&row_out->record, ASSAY_REL_RESTS_ON) != NULL) {
@@ -290,7 +288,7 @@ static bool find_version(struct store_visibility *visibility,
     return false;
 }
 
-bool store_borrows_removed_words(struct store_visibility *visibility,
+bool store_borrows_removed_words(struct store_borrowing *search,
                                  const struct assay_record *record,
                                  struct assay_id *basis_out)
 {
@@ -300,11 +298,10 @@ bool store_borrows_removed_words(struct store_visibility *visibility,
     struct store_row verdict;
 
     return record->payload.kind == ASSAY_KIND_VERDICT &&
-           (ours.names_basis || find_version(visibility, record, &earlier)) &&
-           store_visibility_is_ok(
-               visibility,
-               store_view_by_id(visibility->view, &record->id, &verdict)) &&
+           (ours.names_basis || find_version(search, record, &earlier)) &&
+           is_ok(search,
+                 store_view_by_id(search->view, &record->id, &verdict)) &&
            read_verdict(&verdict.record, &ours.verdict) &&
-           follow_bases(visibility, &ours,
+           follow_bases(search, &ours,
                         ours.names_basis ? record : &earlier.record, basis_out);
 }
