@@ -2,9 +2,9 @@
 #include "subfolder.h"
 
 #include "formats/text/shell.h"
-#include "formats/url/split.h"
 #include "report.h"
 #include "store/teams/hosted.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 

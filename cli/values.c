@@ -10,9 +10,9 @@
 #include "options.h"
 #include "report.h"
 
-#include "formats/url/senders.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/senders.h"
+#include "store/url/split.h"
 
 #include <langinfo.h>
 #include <stdio.h>

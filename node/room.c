@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "room.h"
 
-#include "formats/url/split.h"
 #include "http/hosts.h"
 #include "node.h"
 #include "overview.h"
@@ -10,6 +9,7 @@
 #include "store/teams/dialled.h"
 #include "store/teams/hosted.h"
 #include "store/transfer/upgrade.h"
+#include "store/url/split.h"
 #include "system/files.h"
 #include "system/sandbox.h"
 #include "web/desk/desk.h"

@@ -3,7 +3,6 @@
 
 #include "formats/feeds/listing.h"
 #include "formats/tables/detect_format.h"
-#include "formats/url/compare.h"
 #include "formats/warc/http_exchange.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
@@ -12,6 +11,7 @@
 #include "store/captures/captures.h"
 #include "store/handle.h"
 #include "store/refs.h"
+#include "store/url/compare.h"
 
 static bool find(struct store_view *view, const struct assay_id *id,
                  enum assay_kind kind, struct store_row *row_out)

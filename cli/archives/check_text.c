@@ -2,8 +2,8 @@
 #include "check_text.h"
 
 #include "formats/input/date_words.h"
-#include "formats/url/archives.h"
-#include "formats/url/split.h"
+#include "store/url/archives.h"
+#include "store/url/split.h"
 #include "workflow/import/cells.h"
 #include "workflow/import/last_signed.h"
 #include "workflow/import/reasons.h"

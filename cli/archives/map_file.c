@@ -5,9 +5,9 @@
 #include "files.h"
 #include "formats/text/characters.h"
 #include "formats/text/encoding.h"
-#include "formats/url/split.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "workflow/import/cells.h"
 
 #include <errno.h>

@@ -5,9 +5,9 @@
 #include "../write/confirm.h"
 #include "check_text.h"
 #include "formats/text/shell.h"
-#include "formats/url/split.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "workflow/import/articles.h"
 
 #include <stdlib.h>

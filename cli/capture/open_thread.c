@@ -3,10 +3,10 @@
 
 #include "../report.h"
 #include "formats/input/media_type.h"
-#include "formats/url/split.h"
 #include "formats/warc/limited_buffer.h"
 #include "messages.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "system/files.h"
 #include "workflow/capture/live_thread.h"
 #include "workflow/capture/saved_thread.h"

@@ -7,7 +7,7 @@
 #include "../render/brief_words.h"
 #include "../render/chain_words.h"
 #include "formats/text/display.h"
-#include "formats/url/split.h"
+#include "store/url/split.h"
 
 #define TEXT_LINES_MAX 2
 #define NOTE_LINES_MAX 4

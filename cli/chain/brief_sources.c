@@ -6,10 +6,10 @@
 #include "../render/post_notes.h"
 #include "formats/input/date_words.h"
 #include "formats/text/display.h"
-#include "formats/url/split.h"
 #include "present/item_id.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 /* Of " \u00b7 ". */
 #define DOT_WIDTH 3

@@ -6,9 +6,9 @@
 #include "../render/state.h"
 #include "../terminal/term.h"
 #include "formats/quote/cut.h"
-#include "formats/url/split.h"
 #include "present/item_id.h"
 #include "store/chain/original.h"
+#include "store/url/split.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

@@ -6,7 +6,7 @@
 #include "../write/input.h"
 #include "../write/originals.h"
 #include "../write/record_builder.h"
-#include "formats/url/split.h"
+#include "store/url/split.h"
 #include "workflow/capture/fetch.h"
 
 #include <errno.h>

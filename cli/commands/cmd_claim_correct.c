@@ -7,7 +7,7 @@
 #include "../write/verdict_options.h"
 #include "formats/text/display.h"
 #include "formats/url/clean.h"
-#include "formats/url/senders.h"
+#include "store/url/senders.h"
 
 static const struct cli_option options[] = {
     {"text", "TEXT", "the better wording (- reads standard input)", false,

@@ -12,13 +12,13 @@
 #include "../write/retractions.h"
 #include "../write/statement.h"
 #include "formats/text/display.h"
-#include "formats/url/split.h"
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
 #include "store/acts/admit.h"
 #include "store/keys/node_key.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/grants.h"
+#include "store/url/split.h"
 #include "store/write/batch_end.h"
 
 #include <stdlib.h>

@@ -3,9 +3,9 @@
 #include "../query/vectors.h"
 #include "../render/json.h"
 #include "../report.h"
-#include "formats/url/split.h"
 #include "search/model/install.h"
 #include "search/model/rest.h"
+#include "store/url/split.h"
 #include "system/files.h"
 
 #include <errno.h>

@@ -8,10 +8,10 @@
 #include "../partners/desk_peers.h"
 #include "../partners/rooms.h"
 #include "../report.h"
-#include "formats/url/split.h"
 #include "protocol/rules/holding.h"
 #include "store/teams/desk_peers.h"
 #include "store/teams/suppliers.h"
+#include "store/url/split.h"
 
 static enum cli_exit begin_batch(struct cli_context *context,
                                  struct store_batch **batch_out)

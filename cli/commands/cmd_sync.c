@@ -12,8 +12,8 @@
 #include "../sync.h"
 #include "../terminal/term.h"
 #include "formats/text/shell.h"
-#include "formats/url/split.h"
 #include "present/json/sync.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 /* One sync with a node, or with all. */

@@ -8,12 +8,12 @@
 #include "../terminal/lines.h"
 #include "../write/admission.h"
 #include "../write/confirm.h"
-#include "formats/url/split.h"
 #include "protocol/kinds/roster.h"
 #include "protocol/reading/ascii.h"
 #include "store/teams/dialled.h"
 #include "store/teams/grants.h"
 #include "store/teams/hosted.h"
+#include "store/url/split.h"
 #include "workflow/conditions.h"
 #include "workflow/partners/joining.h"
 

@@ -8,7 +8,6 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
-#include "formats/url/split.h"
 #include "store/chain/item.h"
 #include "store/desk/reports.h"
 #include "store/teams/drop.h"
@@ -16,6 +15,7 @@
 #include "store/teams/follows.h"
 #include "store/teams/hosted.h"
 #include "store/teams/trust.h"
+#include "store/url/split.h"
 #include "store/write/batch_end.h"
 #include "workflow/notices/channels.h"
 

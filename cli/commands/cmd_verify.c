@@ -6,7 +6,7 @@
 #include "../verify/verify.h"
 #include "../verify/verify_proof.h"
 #include "../write/covers.h"
-#include "formats/url/split.h"
+#include "store/url/split.h"
 
 #include <strings.h>
 #include <sys/stat.h>

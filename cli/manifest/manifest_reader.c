@@ -4,8 +4,8 @@
 #include "../options.h"
 #include "formats/fields/body_values.h"
 #include "formats/text/characters.h"
-#include "formats/url/senders.h"
 #include "protocol/check.h"
+#include "store/url/senders.h"
 #include "system/message.h"
 
 #include <stdarg.h>

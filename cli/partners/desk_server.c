@@ -3,11 +3,11 @@
 
 #include "../report.h"
 #include "first_sync.h"
-#include "formats/url/split.h"
 #include "join_link.h"
 #include "own_node.h"
 #include "store/acts/servers.h"
 #include "store/teams/known_nodes.h"
+#include "store/url/split.h"
 #include "system/array.h"
 #include "workflow/partners/request.h"
 

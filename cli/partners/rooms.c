@@ -12,8 +12,8 @@
 #include "../write/confirm.h"
 #include "formats/text/shell.h"
 #include "formats/url/claim_page.h"
-#include "formats/url/split.h"
 #include "store/teams/trust.h"
+#include "store/url/split.h"
 
 #include <stdlib.h>
 

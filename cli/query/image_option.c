@@ -7,11 +7,11 @@
 #include "../terminal/term.h"
 #include "formats/image/ocr.h"
 #include "formats/image/picture.h"
-#include "formats/url/split.h"
 #include "present/json/hits.h"
 #include "search/similar/image_search.h"
 #include "search/words/image_words.h"
 #include "store/chain/picture.h"
+#include "store/url/split.h"
 #include "system/files.h"
 #include "system/library.h"
 

@@ -10,11 +10,11 @@
 #include "../report.h"
 #include "formats/input/media_type.h"
 #include "formats/quote/cut.h"
-#include "formats/url/split.h"
 #include "post.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "protocol/utf8.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 #include <stdio.h>

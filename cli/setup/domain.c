@@ -4,8 +4,8 @@
 #include "../report.h"
 #include "../subfolder.h"
 #include "formats/url/clean.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 

@@ -7,8 +7,8 @@
 
 #include "spelling.h"
 
-#include "formats/url/split.h"
 #include "protocol/text.h"
+#include "store/url/split.h"
 
 #include <inttypes.h>
 #include <stdio.h>

@@ -2,9 +2,9 @@
 #include "ask.h"
 
 #include "../report.h"
-#include "formats/url/split.h"
 #include "protocol/proof/proof_form.h"
 #include "protocol/text.h"
+#include "store/url/split.h"
 #include "system/array.h"
 #include "system/http.h"
 #include "system/library.h"

@@ -2,11 +2,11 @@
 #include "listing.h"
 
 #include "../input/date.h"
-#include "../url/split.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/declaration.h"
 #include "repair.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 

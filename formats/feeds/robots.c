@@ -2,8 +2,8 @@
 #include "robots.h"
 
 #include "../url/clean.h"
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #define DELAY_MAX_MS (UINT64_C(86400) * 1000)
 

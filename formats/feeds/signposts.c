@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "signposts.h"
 
-#include "../url/split.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/tokenizer.h"
+#include "store/url/split.h"
 
 #define WORDPRESS "https://api.w.org/"
 

@@ -2,8 +2,8 @@
 #include "wordpress.h"
 
 #include "../text/json_writer.h"
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #define ROUTE_SIZE 128
 #define ROUTE_LETTERS "abcdefghijklmnopqrstuvwxyz0123456789-_/"

@@ -2,9 +2,9 @@
 #include "phone.h"
 
 #include "../text/characters.h"
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/url/split.h"
 
 #include <regex.h>
 #include <unictype.h>

@@ -3,9 +3,9 @@
 
 #include "../input/date.h"
 #include "../text/characters.h"
-#include "../url/split.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 

@@ -3,10 +3,10 @@
 
 #include "../feeds/listing.h"
 #include "../fields/fact_check.h"
-#include "../url/split.h"
 #include "cell_kinds.h"
 #include "posts.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "vocabulary.h"
 
 #define PATHS_MAX 4

@@ -15,8 +15,8 @@
 
 #include "../input/date.h"
 #include "../text/characters.h"
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 #include <stdlib.h>

@@ -12,8 +12,8 @@
 #include "formulas.h"
 
 #include "../text/characters.h"
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #define GUARD "\xe2\x81\xa0\xe2\x80\x8b"
 #define GUARD_LEN (sizeof(GUARD) - 1)

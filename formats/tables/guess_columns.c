@@ -12,10 +12,10 @@
  */
 #include "guess_columns.h"
 
-#include "../url/split.h"
 #include "cell_kinds.h"
 #include "known_exports.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 /* Rows that show what a column has. */
 #define SAMPLE_ROWS 200

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "language.h"
 
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/url/split.h"
 
 #include <unictype.h>
 

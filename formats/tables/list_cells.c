@@ -3,11 +3,11 @@
 
 #include "../text/characters.h"
 #include "../url/clean.h"
-#include "../url/split.h"
 #include "lenient_json_text.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "protocol/utf8.h"
+#include "store/url/split.h"
 
 /* Also the Arabic, Chinese, Japanese and Ethiopic ones. */
 #define SEPARATORS ",;|\u060c\u061b\u3001\uff0c\uff1b\uff5c\u1363\u1364"

@@ -2,11 +2,11 @@
 #include "page_facts.h"
 
 #include "../feeds/listing.h"
-#include "../url/compare.h"
 #include "../warc/http_exchange.h"
 #include "microdata.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/compare.h"
 
 /* Of the facts of one kind, the best comes first. */
 enum fact {

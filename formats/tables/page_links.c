@@ -8,12 +8,12 @@
 #include "page_links.h"
 
 #include "../url/clean.h"
-#include "../url/compare.h"
 #include "page_outline.h"
 #include "posts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
 #include "protocol/text.h"
+#include "store/url/compare.h"
 #include "system/array.h"
 
 /* Bytes beside a block's links that make it running text. */

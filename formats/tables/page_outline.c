@@ -13,11 +13,11 @@
  */
 #include "page_outline.h"
 
-#include "../url/split.h"
 #include "microdata.h"
 #include "posts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 /* Deeper and further elements count as part of the one around them. */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "posts.h"
 
-#include "../url/archives.h"
-#include "../url/compare.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/archives.h"
+#include "store/url/compare.h"
 
 /* On these sites, every address with a path is a post or a copy. */
 static const char short_sites[] =

@@ -11,11 +11,11 @@
  */
 #include "web_page.h"
 
-#include "../url/compare.h"
 #include "join.h"
 #include "microdata.h"
 #include "page_links.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/compare.h"
 
 #define FORMAT "web page"
 

@@ -6,7 +6,6 @@
 #include "workbook_rows.h"
 
 #include "../text/characters.h"
-#include "../url/split.h"
 #include "continued.h"
 #include "guess_columns.h"
 #include "header_row.h"
@@ -14,6 +13,7 @@
 #include "merged_rows.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #include <stdlib.h>
 

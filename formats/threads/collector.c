@@ -4,10 +4,10 @@
 #include "../text/characters.h"
 #include "../text/display.h"
 #include "../url/clean.h"
-#include "../url/senders.h"
 #include "protocol/date.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/url/senders.h"
 #include "system/array.h"
 
 #include <stdarg.h>

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "tree.h"
 
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 #include <strings.h>

@@ -2,8 +2,8 @@
 /* Mastodon: a status, its context, or any list of statuses. */
 #include "services.h"
 
-#include "../url/compare.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/compare.h"
 
 /* Related servers have long ids with letters. */
 #define LONG_ID_LEN_MIN 16

@@ -2,7 +2,7 @@
 #include "origin.h"
 
 #include "../input/date.h"
-#include "../url/split.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 #include <strings.h>

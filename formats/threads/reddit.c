@@ -2,8 +2,8 @@
 /* Reddit: its JSON, and the pages of its old and new site. */
 #include "services.h"
 
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #include <cmark.h>
 #include <stdlib.h>

@@ -37,8 +37,6 @@
 
 #include "../input/sniff.h"
 #include "../text/encoding.h"
-#include "../url/posts.h"
-#include "../url/split.h"
 #include "../warc/http_exchange.h"
 #include "protocol/key.h"
 #include "protocol/reading/ascii.h"
@@ -47,6 +45,8 @@
 #include "protocol/reading/headers.h"
 #include "protocol/reading/markup.h"
 #include "protocol/text.h"
+#include "store/url/posts.h"
+#include "store/url/split.h"
 
 #include <stdlib.h>
 

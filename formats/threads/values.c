@@ -2,13 +2,13 @@
 #include "values.h"
 
 #include "../text/characters.h"
-#include "../url/compare.h"
-#include "../url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/html.h"
 #include "protocol/reading/markup.h"
 #include "protocol/reading/tokenizer.h"
 #include "protocol/rules/quote.h"
+#include "store/url/compare.h"
+#include "store/url/split.h"
 
 #include <stdlib.h>
 

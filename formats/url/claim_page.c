@@ -2,7 +2,7 @@
 #include "claim_page.h"
 
 #include "protocol/text.h"
-#include "split.h"
+#include "store/url/split.h"
 
 static bool read_id(struct assay_bytes path, struct fmt_claim_page *page)
 {

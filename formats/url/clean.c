@@ -5,8 +5,8 @@
 
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
-#include "senders.h"
-#include "split.h"
+#include "store/url/senders.h"
+#include "store/url/split.h"
 
 #include <idn2.h>
 #include <stdio.h>

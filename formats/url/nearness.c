@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "nearness.h"
 
-#include "compare.h"
 #include "protocol/reading/ascii.h"
-#include "split.h"
+#include "store/url/compare.h"
+#include "store/url/split.h"
 
 bool fmt_url_is_platform(struct assay_bytes url)
 {

@@ -6,11 +6,11 @@
 #include "warc_read.h"
 
 #include "../url/clean.h"
-#include "../url/senders.h"
-#include "../url/split.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/url/senders.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 #include <stdlib.h>

@@ -3,9 +3,9 @@
 
 #include "../text/characters.h"
 #include "../url/clean.h"
-#include "../url/senders.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
+#include "store/url/senders.h"
 
 #include <ctype.h>
 #include <stdlib.h>

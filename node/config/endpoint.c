@@ -2,8 +2,8 @@
 #include "endpoint.h"
 
 #include "formats/text/characters.h"
-#include "formats/url/split.h"
 #include "protocol/check.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "hosts.h"
 
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #include <strings.h>
 

@@ -2,9 +2,9 @@
 #include "request.h"
 
 #include "../process/clock.h"
-#include "formats/url/split.h"
 #include "hosts.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "web/site/answer.h"
 
 #include <microhttpd.h>

@@ -2,9 +2,9 @@
 #include "target.h"
 
 #include "formats/text/characters.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/charset.h"
+#include "store/url/split.h"
 
 /* As in browsers, a percent sign without two digits stands for itself. */
 static bool decode(char *text, char plus)

@@ -3,8 +3,8 @@
 
 #include "../process/clock.h"
 #include "formats/text/display.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "system/files.h"
 
 #include <netdb.h>

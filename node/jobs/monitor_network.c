@@ -2,7 +2,6 @@
 #include "monitor_network.h"
 
 #include "formats/text/shell.h"
-#include "formats/url/split.h"
 #include "present/desk/follows.h"
 #include "store/chain/item.h"
 #include "store/teams/dialled.h"
@@ -10,6 +9,7 @@
 #include "store/teams/known_nodes.h"
 #include "store/teams/peer_state.h"
 #include "store/teams/separations.h"
+#include "store/url/split.h"
 #include "system/array.h"
 #include "workflow/website/website.h"
 

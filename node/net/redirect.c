@@ -10,8 +10,8 @@
 
 #include "formats/tables/page_facts.h"
 #include "formats/url/clean.h"
-#include "formats/url/split.h"
 #include "formats/warc/http_exchange.h"
+#include "store/url/split.h"
 #include "websocket.h"
 
 #include <stdio.h>

@@ -3,9 +3,9 @@
 
 #include "../process/clock.h"
 #include "formats/text/characters.h"
-#include "formats/url/split.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #include <openssl/sha.h>
 #include <sodium.h>

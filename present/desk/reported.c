@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reported.h"
 
-#include "formats/url/archives.h"
-#include "formats/url/compare.h"
 #include "formats/url/nearness.h"
 #include "protocol/kinds/erased_article.h"
 #include "protocol/rules/same_words.h"
@@ -11,6 +9,8 @@
 #include "store/lists.h"
 #include "store/public/cover.h"
 #include "store/teams/profile.h"
+#include "store/url/archives.h"
+#include "store/url/compare.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "workflow/import/erasure_marks.h"

@@ -7,10 +7,10 @@
 #include "formats/quote/lost_markup.h"
 #include "formats/quote/matches.h"
 #include "formats/quote/signed_words.h"
-#include "formats/url/posts.h"
 #include "protocol/reading/ascii.h"
 #include "store/captures/remote_marks.h"
 #include "store/handle.h"
+#include "store/url/posts.h"
 #include "surroundings.h"
 #include "system/array.h"
 

@@ -14,11 +14,11 @@
 #include "../words/url_terms.h"
 #include "../words/words.h"
 #include "by_text.h"
-#include "formats/url/split.h"
 #include "keywords.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "store/handle.h"
+#include "store/url/split.h"
 
 #include <unictype.h>
 

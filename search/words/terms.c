@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "terms.h"
 
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/url/split.h"
 #include "system/array.h"
 #include "url_terms.h"
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "url_terms.h"
 
-#include "formats/url/compare.h"
-#include "formats/url/posts.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/compare.h"
+#include "store/url/posts.h"
 #include "words.h"
 
 #include <sodium.h>

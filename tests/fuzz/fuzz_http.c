@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What the HTTP server reads of a request itself, behind libmicrohttpd. */
-#include "formats/url/split.h"
 #include "node/http/headers.h"
 #include "node/http/hosts.h"
 #include "node/http/target.h"
 #include "protocol/check.h"
+#include "store/url/split.h"
 
 #include <stdlib.h>
 

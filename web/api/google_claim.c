@@ -3,12 +3,12 @@
 
 #include "../html/rater.h"
 #include "formats/text/display.h"
-#include "formats/url/split.h"
 #include "present/json/chain.h"
 #include "protocol/date.h"
 #include "store/chain/original.h"
 #include "store/fact_check/date.h"
 #include "store/presented/read.h"
+#include "store/url/split.h"
 #include "workflow/export/claimreview.h"
 
 #include <strings.h>

@@ -13,9 +13,9 @@
 #include "../room/search.h"
 #include "formats/text/characters.h"
 #include "formats/text/json_dump.h"
-#include "formats/url/split.h"
 #include "google_claim.h"
 #include "present/json/hits.h"
+#include "store/url/split.h"
 
 #include <inttypes.h>
 

@@ -13,8 +13,8 @@
 #include "../html/look.h"
 #include "../problem.h"
 #include "../query.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 /* In pixels. The height fits a long claim with two verdicts. */
 #define WIDTH 640

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "notice_calls.h"
 
-#include "formats/url/split.h"
 #include "present/desk/notes.h"
 #include "protocol/text.h"
+#include "store/url/split.h"
 #include "system/array.h"
 #include "system/smtp.h"
 #include "workflow/notices/channels.h"

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "session.h"
 
-#include "formats/url/split.h"
 #include "move.h"
 #include "present/json/team.h"
 #include "protocol/key.h"
 #include "protocol/kinds/roster.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/hosted.h"
+#include "store/url/split.h"
 #include "workflow/partners/joining.h"
 
 #include <sodium.h>

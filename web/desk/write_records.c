@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "write_records.h"
 
-#include "formats/url/split.h"
 #include "invitations.h"
 #include "present/desk/notes.h"
 #include "protocol/kinds/body.h"
@@ -16,6 +15,7 @@
 #include "store/teams/desk_peers.h"
 #include "store/teams/invitation.h"
 #include "store/teams/profile.h"
+#include "store/url/split.h"
 #include "store/write/trial.h"
 #include "workflow/import/erasure_marks.h"
 #include "workflow/publish/articles.h"

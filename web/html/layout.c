@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "layout.h"
 
-#include "formats/url/split.h"
 #include "look.h"
 #include "preview.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "workflow/export/claimreview.h"
 
 #include <strings.h>

@@ -5,10 +5,10 @@
 #include "../room/page_picture.h"
 #include "evidence.h"
 #include "formats/input/moment.h"
-#include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
 #include "quote.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 

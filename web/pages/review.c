@@ -2,9 +2,9 @@
 #include "review.h"
 
 #include "formats/fields/fact_check.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/wordings.h"
+#include "store/url/split.h"
 #include "workflow/export/claimreview.h"
 
 /* A room of several desks at home has no lead, but each of them owns it. */

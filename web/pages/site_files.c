@@ -9,13 +9,13 @@
 #include "../html/look.h"
 #include "../html/preview.h"
 #include "formats/text/characters.h"
-#include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/wordings.h"
 #include "store/damaged.h"
 #include "store/inputs.h"
 #include "store/presented/read.h"
+#include "store/url/split.h"
 
 /* A sitemap has the claims among so many records, in the order of arrival. So
  * none costs more as the ledger grows, and a new claim changes only the last.

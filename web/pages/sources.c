@@ -14,13 +14,13 @@
 #include "sources.h"
 
 #include "evidence.h"
-#include "formats/url/split.h"
 #include "objections.h"
 #include "parts.h"
 #include "places.h"
 #include "present/json/chain.h"
 #include "quote.h"
 #include "store/presented/read.h"
+#include "store/url/split.h"
 
 /* About a phone's screen. Fewer further sources are not worth a fold. */
 #define UNFOLDED_MAX 6

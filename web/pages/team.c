@@ -4,12 +4,12 @@
 #include "../html/finding.h"
 #include "../html/rater.h"
 #include "../room/domain.h"
-#include "formats/url/split.h"
 #include "lists.h"
 #include "parts.h"
 #include "store/teams/grants.h"
 #include "store/teams/profile.h"
 #include "store/teams/texts.h"
+#include "store/url/split.h"
 #include "team_texts.h"
 
 /* More than a newsroom has had. The API lists all. */

@@ -6,11 +6,11 @@
 #include "byline.h"
 #include "changes.h"
 #include "citations.h"
-#include "formats/url/split.h"
 #include "objections.h"
 #include "parts.h"
 #include "reasons.h"
 #include "store/presented/read.h"
+#include "store/url/split.h"
 #include "witnesses.h"
 
 #define WORDING_LEN_MAX 240

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "domain.h"
 
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "store/chain/names.h"
 #include "store/teams/choices.h"
+#include "store/url/split.h"
 
 static struct assay_bytes url_of(struct store_view *view,
                                  const struct assay_id *team)

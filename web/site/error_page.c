@@ -7,7 +7,7 @@
 
 #include "../html/layout.h"
 #include "../room/desk_room.h"
-#include "formats/url/split.h"
+#include "store/url/split.h"
 
 static const char *key_of(unsigned status)
 {

@@ -16,12 +16,12 @@
 #include "../problem.h"
 #include "../query.h"
 #include "contacts.h"
-#include "formats/url/split.h"
 #include "store/log.h"
 #include "store/refs.h"
 #include "store/teams/hosted.h"
 #include "store/teams/moves.h"
 #include "store/teams/own_teams_cache.h"
+#include "store/url/split.h"
 #include "workflow/partners/request.h"
 
 #include <stdio.h>

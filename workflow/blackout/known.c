@@ -2,12 +2,12 @@
 #include "known.h"
 
 #include "../capture/file_kind.h"
-#include "formats/url/split.h"
 #include "notes.h"
 #include "store/chain/stale_copy.h"
 #include "store/chain/withheld.h"
 #include "store/lists.h"
 #include "store/refs.h"
+#include "store/url/split.h"
 
 /* An answer to an objection to a verdict on a claim is three steps deep. */
 #define DEPTH_MAX 4

@@ -3,13 +3,13 @@
 #include "parts.h"
 
 #include "../capture/sender.h"
-#include "formats/url/compare.h"
-#include "formats/url/senders.h"
-#include "formats/url/split.h"
 #include "notes.h"
 #include "protocol/kinds/plan.h"
 #include "protocol/utf8.h"
 #include "store/chain/stale_copy.h"
+#include "store/url/compare.h"
+#include "store/url/senders.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 #define BARRED_SITE "https://blacked-out.invalid"

@@ -2,9 +2,9 @@
 #include "senders.h"
 
 #include "../capture/sender.h"
-#include "formats/url/senders.h"
 #include "outgoing.h"
 #include "store/handle.h"
+#include "store/url/senders.h"
 
 #include <stdio.h>
 

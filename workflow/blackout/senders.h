@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * senders.h - keeps a link that identifies its sender from being published.
- * What a member types is cleaned as it is read (formats/url/senders.h). That
+ * What a member types is cleaned as it is read (store/url/senders.h). That
  * leaves quotes, the copies of private texts, older drafts, and short links.
  */
 #ifndef ASSAY_WORKFLOW_BLACKOUT_SENDERS_H

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "owner.h"
 
-#include "formats/url/split.h"
 #include "store/contents.h"
 #include "store/handle.h"
 #include "store/keys/node_key.h"
+#include "store/url/split.h"
 
 #include <sodium.h>
 #include <stdio.h>

@@ -7,9 +7,9 @@
 
 #include "assay_features.h"
 #include "formats/url/clean.h"
-#include "formats/url/split.h"
 #include "protocol/check.h"
 #include "protocol/text.h"
+#include "store/url/split.h"
 
 #include <netdb.h>
 #include <stdio.h>

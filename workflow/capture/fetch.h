@@ -8,7 +8,7 @@
  * A proxy would connect for us, so $https_proxy is ignored; only a proxy that
  * was named for Assay is used (system/proxy.h). With one, the addresses that a
  * name has here are judged. No address is asked for with its sender
- * (formats/url/senders.h).
+ * (store/url/senders.h).
  */
 #ifndef ASSAY_WORKFLOW_CAPTURE_FETCH_H
 #define ASSAY_WORKFLOW_CAPTURE_FETCH_H

@@ -20,11 +20,11 @@
 #include "formats/tables/microdata.h"
 #include "formats/tables/page_facts.h"
 #include "formats/threads/services.h"
-#include "formats/url/split.h"
 #include "formats/warc/content_coding.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "store/captures/page.h"
+#include "store/url/split.h"
 
 /* Bytes of text: "If nothing happens, click here" with an address, and
  * "Loading". */

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "pace.h"
 
-#include "formats/url/compare.h"
+#include "store/url/compare.h"
 
 #include <poll.h>
 

@@ -2,12 +2,12 @@
 #include "sender.h"
 
 #include "fetch.h"
-#include "formats/url/compare.h"
-#include "formats/url/senders.h"
 #include "formats/warc/content_coding.h"
 #include "protocol/reading/ascii.h"
 #include "store/captures/captures.h"
 #include "store/memo.h"
+#include "store/url/compare.h"
+#include "store/url/senders.h"
 #include "system/array.h"
 
 #include <sodium.h>

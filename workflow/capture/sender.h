@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * sender.h - keeps the person who has shared a link (formats/url/senders.h) out
+ * sender.h - keeps the person who has shared a link (store/url/senders.h) out
  * of a saved page. A short link that has led to a sender would lead anybody
  * there, so the ledger remembers its hash.
  */

@@ -4,10 +4,10 @@
 #include "cells.h"
 #include "formats/quote/phrases.h"
 #include "formats/url/clean.h"
-#include "formats/url/compare.h"
-#include "formats/url/senders.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/url/compare.h"
+#include "store/url/senders.h"
 
 static struct assay_bytes said_of(const struct import_job *job,
                                   const char *kind,

@@ -18,14 +18,14 @@
 #include "formats/tables/language.h"
 #include "formats/tables/list_cells.h"
 #include "formats/text/characters.h"
-#include "formats/url/archives.h"
 #include "formats/url/clean.h"
-#include "formats/url/senders.h"
-#include "formats/url/split.h"
 #include "identity.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "protocol/utf8.h"
+#include "store/url/archives.h"
+#include "store/url/senders.h"
+#include "store/url/split.h"
 
 #include <stdlib.h>
 

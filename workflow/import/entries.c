@@ -4,12 +4,12 @@
 #include "articles.h"
 #include "cells.h"
 #include "doubts.h"
-#include "formats/url/archives.h"
 #include "identity.h"
 #include "own_checks.h"
 #include "protocol/reading/ascii.h"
 #include "rating_words.h"
 #include "reasons.h"
+#include "store/url/archives.h"
 
 /* What a record needs beside the texts that are counted here. */
 #define CLAIM_ROOM (ASSAY_RECORD_MAX - 2048)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "erasure_marks.h"
 
-#include "formats/url/senders.h"
 #include "identity.h"
 #include "protocol/hash.h"
 #include "protocol/kinds/erased_article.h"
@@ -9,6 +8,7 @@
 #include "store/desk/gate.h"
 #include "store/log.h"
 #include "store/refs.h"
+#include "store/url/senders.h"
 #include "system/array.h"
 
 _Static_assert(ASSAY_ARTICLE_HASH_SIZE == STORE_MARK_KEY_SIZE,

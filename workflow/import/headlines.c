@@ -12,9 +12,9 @@
  */
 #include "headlines.h"
 
-#include "formats/url/compare.h"
 #include "protocol/reading/ascii.h"
 #include "rating_words.h"
+#include "store/url/compare.h"
 
 #include <unistr.h>
 

@@ -8,10 +8,10 @@
  */
 #include "identity.h"
 
-#include "formats/url/senders.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/references.h"
+#include "store/url/senders.h"
 
 /* Buckets for the pieces of three bytes that two texts are compared by. */
 #define PIECES 4096

@@ -8,8 +8,8 @@
 #ifndef ASSAY_WORKFLOW_IMPORT_IDENTITY_H
 #define ASSAY_WORKFLOW_IMPORT_IDENTITY_H
 
-#include "formats/url/compare.h"
 #include "job.h"
+#include "store/url/compare.h"
 
 /* How a key has its address. Version 0.1 wrote its marks in the old form, and
  * they can't be converted, so a mark is looked up in each form. */

@@ -19,10 +19,10 @@
 #include "own_checks.h"
 
 #include "cells.h"
-#include "formats/url/archives.h"
 #include "formats/url/nearness.h"
 #include "identity.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/archives.h"
 
 /* What shows that a file given with --own is a collection. No single row does.
  */

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "questions.h"
 
-#include "formats/url/split.h"
 #include "identity.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 

@@ -2,9 +2,9 @@
 #include "telltale_words.h"
 
 #include "formats/quote/fold.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/url/split.h"
 
 #include <unictype.h>
 

@@ -2,7 +2,6 @@
 #include "ask_former.h"
 
 #include "../capture/fetch.h"
-#include "formats/url/split.h"
 #include "protocol/key.h"
 #include "protocol/record/envelope.h"
 #include "room_reader.h"
@@ -11,6 +10,7 @@
 #include "store/teams/awaited.h"
 #include "store/teams/restored.h"
 #include "store/transfer/proofs.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 #include <poll.h>

@@ -4,13 +4,13 @@
 #include "../capture/fetch.h"
 #include "formats/url/claim_page.h"
 #include "formats/url/clean.h"
-#include "formats/url/split.h"
 #include "formats/warc/content_coding.h"
 #include "protocol/reading/ascii.h"
 #include "request.h"
 #include "store/keys/node_key.h"
 #include "store/teams/counted.h"
 #include "store/teams/hosted.h"
+#include "store/url/split.h"
 
 #include <stdlib.h>
 

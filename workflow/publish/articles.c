@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "articles.h"
 
-#include "formats/url/compare.h"
-#include "formats/url/split.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/record/earlier.h"
 #include "protocol/rules/holding.h"
@@ -11,6 +9,8 @@
 #include "store/desk/stage.h"
 #include "store/log.h"
 #include "store/refs.h"
+#include "store/url/compare.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 /* Of the whole page, whatever part of it the address points to. */

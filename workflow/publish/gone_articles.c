@@ -5,9 +5,9 @@
 #include "../stored_check.h"
 #include "../waiting_changes.h"
 #include "../website/tidy.h"
-#include "formats/url/compare.h"
 #include "store/desk/imports.h"
 #include "store/desk/stage.h"
+#include "store/url/compare.h"
 #include "system/array.h"
 
 static int compare_ids(const void *a, const void *b)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "authority.h"
 
-#include "formats/url/split.h"
+#include "store/url/split.h"
 #include "system/http.h"
 
 #include <poll.h>

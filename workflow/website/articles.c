@@ -20,9 +20,9 @@
 
 #include "backlog.h"
 #include "catch_up.h"
-#include "formats/url/split.h"
 #include "read_article.h"
 #include "signed_checks.h"
+#include "store/url/split.h"
 
 /* Many sites don't tell when an article has changed. So each visit reads some
  * again: signed ones and those with markup, recent ones, and others, which may

@@ -8,10 +8,10 @@
 
 #include "formats/feeds/listing.h"
 #include "formats/url/clean.h"
-#include "formats/url/compare.h"
 #include "formats/warc/content_coding.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/url/compare.h"
 #include "system/message.h"
 
 #include <poll.h>

@@ -4,9 +4,9 @@
 #include "../signed_article.h"
 #include "articles.h"
 #include "formats/feeds/signposts.h"
-#include "formats/url/split.h"
 #include "protocol/key.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "system/aside.h"
 #include "system/files.h"
 

@@ -2,8 +2,8 @@
 #include "list_table.h"
 
 #include "articles.h"
-#include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "store/url/split.h"
 #include "system/array.h"
 
 #include <stdlib.h>

@@ -2,8 +2,8 @@
 #include "lists.h"
 
 #include "formats/feeds/wordpress.h"
-#include "formats/url/split.h"
 #include "home.h"
+#include "store/url/split.h"
 
 #include <inttypes.h>
 #include <stdio.h>

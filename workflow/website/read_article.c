@@ -6,11 +6,11 @@
 #include "articles.h"
 #include "backlog.h"
 #include "catch_up.h"
-#include "formats/url/compare.h"
 #include "protocol/reading/ascii.h"
 #include "refusals.h"
 #include "reopen.h"
 #include "signed_checks.h"
+#include "store/url/compare.h"
 
 /* An article's first failure is retried at the next visit, and the second after
  * this time, which then doubles up to a week. */

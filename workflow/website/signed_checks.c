@@ -5,12 +5,12 @@
 #include "../stored_check.h"
 #include "articles.h"
 #include "catch_up.h"
-#include "formats/url/split.h"
 #include "protocol/record/earlier.h"
 #include "reopen.h"
 #include "store/lists.h"
 #include "store/log.h"
 #include "store/public/cover.h"
+#include "store/url/split.h"
 
 #include <stdio.h>
 #include <stdlib.h>

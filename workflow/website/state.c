@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "state.h"
 
-#include "formats/url/compare.h"
 #include "store/captures/captures.h"
 #include "store/contents.h"
 #include "store/lists.h"
+#include "store/url/compare.h"
 #include "system/files.h"
 #include "system/lock.h"
 

@@ -7,7 +7,6 @@
  */
 #include "tidy.h"
 
-#include "formats/url/compare.h"
 #include "protocol/kinds/verdict.h"
 #include "signed_checks.h"
 #include "state.h"
@@ -17,6 +16,7 @@
 #include "store/handle.h"
 #include "store/lists.h"
 #include "store/teams/follows.h"
+#include "store/url/compare.h"
 #include "store/view_rules.h"
 #include "system/listing.h"
 #include "system/tree.h"

@@ -5,7 +5,7 @@
 #include "formats/tables/language.h"
 #include "formats/tables/list_cells.h"
 #include "formats/tables/page_facts.h"
-#include "formats/url/split.h"
+#include "store/url/split.h"
 #include "testing.h"
 
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "formats/url/split.h"
+#include "store/url/split.h"
 #include "testing.h"
 #include "web/assets.h"
 #include "web/html/html.h"

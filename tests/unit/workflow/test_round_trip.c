@@ -8,12 +8,12 @@
 #include "assay_features.h"
 #include "cli/write/record_builder.h"
 #include "formats/fields/body_values.h"
-#include "formats/url/split.h"
 #include "full_check.h"
 #include "present/json/chain.h"
 #include "present/json/record.h"
 #include "store/chain/chain.h"
 #include "store/presented/read.h"
+#include "store/url/split.h"
 #include "workflow/export/claimreview.h"
 
 #include <sodium.h>

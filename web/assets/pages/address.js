@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// When two web addresses name the same page, as in formats/url/compare.c.
+// When two web addresses name the same page, as in store/url/compare.c.
 import { dropSenders } from "../desk/core/senders.js";
 
 const WAYBACK = /^https?:\/\/web\.archive\.org\/web\/[^/]*\//i;
@@ -12,13 +12,13 @@ const VIDEO =
 const TRACKING = new RegExp(
   "^($|utm_|igsh|__cft__|__xts__|(fbclid|gclid|mibextid|ref_src|__tn__|" +
     "mc_[ce]id|is_from_webapp|sender_device)=)", "i");
-// As in formats/url/posts.c.
+// As in store/url/posts.c.
 const IDLE = new RegExp(
   "^(_bhlid|_hsenc|_hsmi|__hs(tc|sc|fp)|mkt_tok|ck_subscriber_id|vero_id|" +
     "oly_(anon|enc)_id|_g[al]|[gw]braid|(d|tw|tt|y)clid|gad_source|srsltid|" +
     "msclkid|li_fat_id|xtor|wt_mc|" +
     "at_(medium|campaign)|guccounter|guce_referrer(_sig)?)=", "i");
-// As in formats/url/posts.c. A short number alone is a footnote.
+// As in store/url/posts.c. A short number alone is a footnote.
 const ANCHOR = new RegExp(
   "^(?:p|m|c|r|pid|posts?|postid|msg|message|comment|commentid|entry|reply|" +
     "answer|issuecomment|elcomment|jspost|postmessage|postcount|(?=\\d{3}))" +

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// An address keeps only what names the page, as in formats/url/senders.h. The
-// rows are those of formats/url/services.c.
+// An address keeps only what names the page, as in store/url/senders.h. The
+// rows are those of store/url/services.c.
 
 const INSTAGRAM = ".instagram.com instagr.am";
 const THREADS = ".threads.net .threads.com";

@@ -5,8 +5,8 @@
  * Sites change their addresses, and this table follows them. So only the search
  * index may store these keys; those of compare.h stay as they are.
  */
-#ifndef ASSAY_FORMATS_URL_POSTS_H
-#define ASSAY_FORMATS_URL_POSTS_H
+#ifndef ASSAY_STORE_URL_POSTS_H
+#define ASSAY_STORE_URL_POSTS_H
 
 #include "protocol/bytes.h"
 #include "protocol/id.h"

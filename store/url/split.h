@@ -4,8 +4,8 @@
  * assay_text_is_url says whether a record may hold it. Results borrow from the
  * arguments.
  */
-#ifndef ASSAY_FORMATS_URL_SPLIT_H
-#define ASSAY_FORMATS_URL_SPLIT_H
+#ifndef ASSAY_STORE_URL_SPLIT_H
+#define ASSAY_STORE_URL_SPLIT_H
 
 #include "protocol/buffer.h"
 

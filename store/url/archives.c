@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "archives.h"
 
-#include "../text/characters.h"
 #include "protocol/reading/ascii.h"
 #include "split.h"
 
@@ -29,7 +28,8 @@ static bool is_date(struct assay_bytes part)
 {
     size_t len = 0;
 
-    while (fmt_chars_is_one_of(assay_ascii_at(part, len), "0123456789.-*")) {
+    while (len < part.len && part.data[len] != 0 &&
+           strchr("0123456789.-*", part.data[len]) != nullptr) {
         len++;
     }
     return len > 0 && (len == part.len || part.data[part.len - 1] == '_');

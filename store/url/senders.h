@@ -8,8 +8,8 @@
  * encoded inside another is judged by itself. web/assets/desk/core/senders.js
  * has the same rules, and tests/vectors/urls.json the examples for both.
  */
-#ifndef ASSAY_FORMATS_URL_SENDERS_H
-#define ASSAY_FORMATS_URL_SENDERS_H
+#ifndef ASSAY_STORE_URL_SENDERS_H
+#define ASSAY_STORE_URL_SENDERS_H
 
 #include "protocol/buffer.h"
 #include "protocol/limits.h"

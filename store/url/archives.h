@@ -2,8 +2,8 @@
 /*
  * archives.h - web archives, and whose page an archived copy is.
  */
-#ifndef ASSAY_FORMATS_URL_ARCHIVES_H
-#define ASSAY_FORMATS_URL_ARCHIVES_H
+#ifndef ASSAY_STORE_URL_ARCHIVES_H
+#define ASSAY_STORE_URL_ARCHIVES_H
 
 #include "protocol/bytes.h"
 

@@ -7,8 +7,8 @@
  * The marks of imports store these keys, so they must not change.
  * tests/vectors/urls.json has the examples, also for pages/address.js.
  */
-#ifndef ASSAY_FORMATS_URL_COMPARE_H
-#define ASSAY_FORMATS_URL_COMPARE_H
+#ifndef ASSAY_STORE_URL_COMPARE_H
+#define ASSAY_STORE_URL_COMPARE_H
 
 #include "protocol/id.h"
 #include "split.h"

@@ -3,8 +3,8 @@
  * services.h - what the parameters of an address mean on the services that
  * Assay knows. docs/reference/formats.md has the source of each row.
  */
-#ifndef ASSAY_FORMATS_URL_SERVICES_H
-#define ASSAY_FORMATS_URL_SERVICES_H
+#ifndef ASSAY_STORE_URL_SERVICES_H
+#define ASSAY_STORE_URL_SERVICES_H
 
 #include "protocol/bytes.h"
 
