@@ -133,6 +133,9 @@ static const struct assay_kind_row rows[] = {
                          .text = "note",
                          .about_one = ON,
                          .about_any = SUPERSEDES},
+    [ASSAY_KIND_PAGE_NOTICE] = {.name = "page-notice",
+                                .body = ASSAY_BODY_PAGE_NOTICE,
+                                .waiting_rank = 10},
 };
 
 struct relation_word {

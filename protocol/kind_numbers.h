@@ -39,7 +39,9 @@ enum assay_kind {
     ASSAY_KIND_TAKEDOWN = 32,
     ASSAY_KIND_SEPARATION = 33,
     ASSAY_KIND_MOVE = 34,
-    ASSAY_KIND_SITE = 35
+    ASSAY_KIND_SITE = 35,
+    /* What has become of a cited page. */
+    ASSAY_KIND_PAGE_NOTICE = 36
 };
 
 /* How a record speaks about another one. */
@@ -72,7 +74,7 @@ enum assay_relation {
     ASSAY_REL_DESPITE = 35, /* A removal that its signer knows of. */
     ASSAY_REL_ADMITS = 36,  /* A late record that it lets out. */
     ASSAY_REL_STILL_REPLACES = 37, /* The wording or link that it retracts. */
-    ASSAY_REL_EDIT_OF = 38,        /* An earlier version of the source. */
+    ASSAY_REL_EDIT_OF = 38,        /* An earlier version of the record. */
     ASSAY_REL_MINOR_EDIT_OF = 39,  /* The wording or verdict that it mends. */
     ASSAY_REL_CANCELS = 40,        /* A planned publish record that it stops. */
     ASSAY_REL_SUCCEEDS = 41,       /* The grant whose terms it replaces. */

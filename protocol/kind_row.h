@@ -17,7 +17,8 @@ enum assay_body_form {
     ASSAY_BODY_CAPTURE,
     ASSAY_BODY_CLAIM,
     ASSAY_BODY_SOURCE,
-    ASSAY_BODY_VERDICT
+    ASSAY_BODY_VERDICT,
+    ASSAY_BODY_PAGE_NOTICE
 };
 
 struct assay_kind_row {

@@ -3,8 +3,10 @@
 
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
+#include "protocol/kinds/page_notice.h"
 #include "rows.h"
 #include "system/array.h"
+#include "url/posts.h"
 
 typedef enum assay_err (*visit_fn)(void *context,
                                    const struct store_entry *entry);
@@ -97,6 +99,21 @@ static enum assay_err each_of_capture(const struct store_row *row,
     return err;
 }
 
+static enum assay_err each_of_page_notice(const struct store_row *row,
+                                          visit_fn visit, void *context)
+{
+    struct assay_page_notice notice;
+    struct store_entry entry;
+
+    if (!assay_page_notice_of(&row->record, &notice)) {
+        return ASSAY_OK;
+    }
+    const struct assay_id key = fmt_url_post_key(notice.url);
+
+    store_entry_of_hash(STORE_TAG_PAGE, key.hash, row->lsn, &entry);
+    return visit(context, &entry);
+}
+
 enum assay_err store_index_each_of_body(const struct store_row *row,
                                         visit_fn visit, void *context)
 {
@@ -112,7 +129,7 @@ enum assay_err store_index_each_of_body(const struct store_row *row,
     if (row->record.payload.kind == ASSAY_KIND_CAPTURE) {
         return each_of_capture(row, visit, context);
     }
-    return ASSAY_OK;
+    return each_of_page_notice(row, visit, context);
 }
 
 static enum assay_err each_named(struct store_view *view,

@@ -5,8 +5,10 @@
 #include "inputs.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
+#include "protocol/kinds/page_notice.h"
 #include "reads.h"
 #include "rows.h"
+#include "url/posts.h"
 
 /* The list's entry with an LSN; ASSAY_E_NOT_FOUND where the team is not held,
  * and so has nothing. */
@@ -33,6 +35,9 @@ static enum assay_err make_entry(struct store_view *view,
         break;
     case STORE_LIST_URL:
         store_entry_of_text(STORE_TAG_URL, query->text, lsn, entry_out);
+        break;
+    case STORE_LIST_PAGE_NOTICES:
+        store_entry_of_hash(STORE_TAG_PAGE, query->id.hash, lsn, entry_out);
         break;
     case STORE_LIST_BODILESS:
         store_entry_of_bodiless(lsn, entry_out);
@@ -80,6 +85,19 @@ static bool has_topic(const struct store_row *row, struct assay_bytes topic)
     return false;
 }
 
+static bool is_about_page(const struct store_row *row,
+                          const struct assay_id *page)
+{
+    struct assay_page_notice notice;
+
+    if (!assay_page_notice_of(&row->record, &notice)) {
+        return false;
+    }
+    const struct assay_id key = fmt_url_post_key(notice.url);
+
+    return assay_id_equal(&key, page);
+}
+
 /* Keys hold parts of hashes: the record itself decides. */
 static bool is_meant(const struct store_list_query *query,
                      const struct store_row *row)
@@ -95,6 +113,8 @@ static bool is_meant(const struct store_list_query *query,
         return true;
     case STORE_LIST_TOPIC:
         return has_topic(row, query->text);
+    case STORE_LIST_PAGE_NOTICES:
+        return is_about_page(row, &query->id);
     case STORE_LIST_SHA256:
     case STORE_LIST_URL:
         break;

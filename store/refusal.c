@@ -155,6 +155,9 @@ static const struct {
     [STORE_REFUSAL_SENDER] =
         {"sender", "A link in this may identify the person who shared "
                    "it. Leave it out, or black it out."},
+    [STORE_REFUSAL_NO_PAGE_NOTICE] = {"already",
+                                      "No desk that you count has a notice "
+                                      "about this page which your desk lacks."},
     [STORE_REFUSAL_NO_MEMBER] = {"already", "This key is not a member."},
     [STORE_REFUSAL_IS_ROOT] = {"invalid", "This is the team's root key."},
     [STORE_REFUSAL_NEEDS_LAST] = {"invalid", "Name the last good record."},

@@ -115,7 +115,8 @@ enum store_refusal {
     STORE_REFUSAL_SERVER_AWAY,
 
     STORE_REFUSAL_BARRED_WORDS,
-    STORE_REFUSAL_SENDER
+    STORE_REFUSAL_SENDER,
+    STORE_REFUSAL_NO_PAGE_NOTICE
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

@@ -1,10 +1,106 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cited.h"
 
+#include "../capture/save_option.h"
+#include "../report.h"
+#include "store/acts/page_notice.h"
+#include "store/url/split.h"
+
+/* The event stays 0 for --adopt. */
+static enum cli_exit read_event(const struct cli_args *args,
+                                struct assay_page_notice *notice)
+{
+    size_t count = cli_args_has(args, "adopt");
+
+    for (enum assay_page_event event = ASSAY_PAGE_RETRACTED;
+         event <= ASSAY_PAGE_MOVED; event++) {
+        if (cli_args_has(args, assay_page_event_name(event))) {
+            notice->event = event;
+            count++;
+        }
+    }
+    if (count != 1) {
+        cli_report("give one of --retracted, --corrected, --gone, --moved and "
+                   "--adopt. See: assay help cited");
+        return CLI_USAGE;
+    }
+    if (notice->event == 0 &&
+        (cli_args_has(args, "reason") || cli_args_has(args, "capture") ||
+         cli_args_has(args, "archive"))) {
+        cli_report("--adopt takes the other desk's words. To give your own, "
+                   "use --retracted, --corrected, --gone or --moved.");
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
+
+static enum cli_exit read_addresses(const struct cli_args *args,
+                                    struct assay_page_notice *notice)
+{
+    const char *typed = cli_args_positional(args, 0);
+
+    notice->url = assay_bytes_of(typed);
+    if (fmt_url_host(notice->url).len == 0) {
+        cli_report("a notice is about one page, and %s is not the address of "
+                   "one. Give it as your sources have it, with https://.",
+                   typed);
+        return CLI_USAGE;
+    }
+    const enum cli_exit code =
+        cli_builder_option(args, "moved", FMT_TEXT_URL, &notice->new_url);
+
+    if (code == CLI_DONE && assay_bytes_equal(notice->url, notice->new_url)) {
+        cli_report("--moved needs the page's new address, not its old one.");
+        return CLI_USAGE;
+    }
+    return code == CLI_DONE ? cli_builder_option(args, "archive", FMT_TEXT_URL,
+                                                 &notice->archive)
+                            : code;
+}
+
+static enum cli_exit read_capture(struct cli_statement *statement)
+{
+    struct assay_page_notice *notice = statement->request;
+    const char *typed = cli_args_value(statement->args, "capture");
+
+    notice->has_capture = typed != nullptr;
+    notice->capture = statement->saved;
+    return typed == nullptr || statement->has_saved
+               ? CLI_DONE
+               : cli_context_record(statement->view, typed, ASSAY_KIND_CAPTURE,
+                                    &notice->capture);
+}
+
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes reason)
+{
+    struct assay_page_notice *notice = statement->request;
+
+    notice->reason = reason;
+    if (notice->event == 0) {
+        store_act_adopt_page_notice(act, notice->url);
+    } else {
+        store_act_page_notice(act, notice);
+    }
+}
+
 enum cli_exit cli_cited_notice(struct cli_context *context,
                                const struct cli_args *args)
 {
-    (void)context;
-    (void)args;
-    return CLI_NO;
+    const struct cli_statement_form form = {
+        .option = "reason",
+        .hint = cli_args_has(args, "adopt")
+                    ? nullptr
+                    : "Tell your readers what has happened to the page.",
+        .prepare = cli_save_option_run,
+        .read = read_capture,
+        .plan = plan};
+    struct assay_page_notice notice = {};
+    enum cli_exit code = read_event(args, &notice);
+
+    if (code == CLI_DONE) {
+        code = read_addresses(args, &notice);
+    }
+    return code == CLI_DONE ? cli_statement_make(context, args, &form, &notice)
+                            : code;
 }

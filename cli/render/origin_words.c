@@ -10,6 +10,9 @@ static void put_doubt(struct cli_term *term, const struct store_source *source)
         cli_put(term, CLI_PLAIN,
                 "the saved page was withdrawn from another check: ");
         cli_put_id(term, CLI_DIM, ASSAY_ID_RECORD, source->doubt_by.hash, 0);
+    } else if (source->doubt == STORE_DOUBT_PAGE_RETRACTED) {
+        cli_put(term, CLI_PLAIN, "its publisher has retracted the page: ");
+        cli_put_id(term, CLI_DIM, ASSAY_ID_RECORD, source->doubt_by.hash, 0);
     } else if (source->item.validity.state != ASSAY_STANDS) {
         cli_put(term, CLI_PLAIN, "that source is no longer valid");
     } else if (source->item.is_retracted) {

@@ -6,6 +6,7 @@
 #include "protocol/check.h"
 #include "record.h"
 #include "store/chain/original.h"
+#include "store/chain/page_notices.h"
 #include "store/fact_check/event_kind.h"
 #include "store/presented/read.h"
 
@@ -455,6 +456,27 @@ static void put_traces(struct fmt_stream *out, const char *key,
     fmt_stream_end(out);
 }
 
+static void put_page_notices(struct fmt_stream *out,
+                             const struct store_page_notice *notice)
+{
+    fmt_stream_list(out, "page_notices");
+    for (; notice != nullptr; notice = notice->next) {
+        const struct assay_page_notice *said = &notice->said;
+
+        fmt_stream_object(out, nullptr);
+        present_record_stream_brief(out, "record", &notice->item);
+        fmt_stream_text(out, "url", said->url);
+        fmt_stream_word(out, "event", assay_page_event_name(said->event));
+        fmt_stream_text(out, "reason", said->reason);
+        fmt_stream_text(out, "new_url", said->new_url);
+        fmt_stream_text(out, "archive", said->archive);
+        fmt_stream_id(out, "capture", ASSAY_ID_CAPTURE,
+                      said->has_capture ? said->capture.hash : nullptr);
+        fmt_stream_end(out);
+    }
+    fmt_stream_end(out);
+}
+
 static void put_source(struct fmt_stream *out, const char *key,
                        const struct store_source *source)
 {
@@ -471,6 +493,7 @@ static void put_source(struct fmt_stream *out, const char *key,
     fmt_stream_bool(out, "is_cited", source->is_cited);
     put_traces(out, "traces", source->traces);
     put_doubt(out, "doubt", source);
+    put_page_notices(out, source->page_notices);
     put_replies(out, "challenges", &source->challenges);
     fmt_stream_end(out);
 }

@@ -6,6 +6,7 @@
 #include "protocol/kind_row.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
+#include "protocol/kinds/page_notice.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "protocol/kinds/team_texts.h"
@@ -276,6 +277,25 @@ static enum assay_err read_note(const struct assay_record *record,
     return err;
 }
 
+static enum assay_err read_page_notice(const struct assay_record *record,
+                                       struct present_fields *fields)
+{
+    const struct place_in in = {fields, NULL, 0};
+    struct assay_page_notice notice;
+
+    if (!assay_page_notice_of(record, &notice)) {
+        return ASSAY_E_MALFORMED;
+    }
+    add_text(&in, "url", notice.url);
+    add_word(&in, "event", assay_page_event_name(notice.event));
+    add_text(&in, "reason", notice.reason);
+    add_text(&in, "new_url", notice.new_url);
+    add_text(&in, "archive", notice.archive);
+    add_id(&in, "capture", ASSAY_ID_CAPTURE, notice.capture.hash);
+    last_added(&in)->is_absent = !notice.has_capture;
+    return ASSAY_OK;
+}
+
 enum assay_err present_fields_of_body(const struct assay_record *record,
                                       struct present_fields *fields_out)
 {
@@ -299,6 +319,8 @@ enum assay_err present_fields_of_body(const struct assay_record *record,
         return read_source(record, fields_out);
     case ASSAY_BODY_VERDICT:
         return read_verdict(record, fields_out);
+    case ASSAY_BODY_PAGE_NOTICE:
+        return read_page_notice(record, fields_out);
     }
     return ASSAY_E_MALFORMED;
 }

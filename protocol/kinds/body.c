@@ -5,6 +5,7 @@
 #include "../kind_row.h"
 #include "capture.h"
 #include "claim.h"
+#include "page_notice.h"
 #include "source.h"
 #include "team.h"
 #include "verdict.h"
@@ -119,6 +120,7 @@ static enum assay_err check_fields(const struct assay_record *record,
     struct assay_capture capture;
     struct assay_verdict verdict;
     struct assay_note note;
+    struct assay_page_notice notice;
 
     switch (form) {
     case ASSAY_BODY_NOTE:
@@ -134,6 +136,8 @@ static enum assay_err check_fields(const struct assay_record *record,
         return check_source(record, fault_out);
     case ASSAY_BODY_VERDICT:
         return assay_verdict_read(record->body, &verdict, fault_out);
+    case ASSAY_BODY_PAGE_NOTICE:
+        return assay_page_notice_read(record->body, &notice, fault_out);
     }
     return ASSAY_E_MALFORMED;
 }

@@ -19,7 +19,8 @@ static bool names_as_earlier(const struct assay_record *record,
 {
     const bool is_copy = about->relation == ASSAY_REL_EDITED_FROM;
 
-    if (record->payload.kind == ASSAY_KIND_SOURCE) {
+    if (record->payload.kind == ASSAY_KIND_SOURCE ||
+        record->payload.kind == ASSAY_KIND_PAGE_NOTICE) {
         return is_copy || about->relation == ASSAY_REL_EDIT_OF;
     }
     return record->payload.kind == ASSAY_KIND_VERDICT &&

@@ -3,6 +3,7 @@
 #include "../refs.h"
 #include "chain_walk.h"
 #include "copies.h"
+#include "page_notices.h"
 #include "protocol/rules/trace.h"
 #include "version.h"
 
@@ -195,7 +196,7 @@ static enum assay_err compare_with_siblings(struct store_chain_walk *walk,
 }
 
 /* The record from which a verdict's desk could know of a cause: the cause
- * itself, or the publication of another desk's draft. */
+ * itself, or the publication of another desk's draft or of a page notice. */
 static enum assay_err find_disclosure(struct store_chain_walk *walk,
                                       const struct assay_id *cause,
                                       const struct store_item *verdict,
@@ -205,7 +206,9 @@ static enum assay_err find_disclosure(struct store_chain_walk *walk,
     struct store_item item;
     enum assay_err err = store_item_find(walk->view, cause, row_out, &item);
 
-    if (err != ASSAY_OK || is_same_team(&item, verdict)) {
+    if (err != ASSAY_OK ||
+        (is_same_team(&item, verdict) &&
+         row_out->record.payload.kind != ASSAY_KIND_PAGE_NOTICE)) {
         return err;
     }
     if (item.is_waiting) {
@@ -216,6 +219,44 @@ static enum assay_err find_disclosure(struct store_chain_walk *walk,
     return err == ASSAY_OK
                ? store_view_by_id(walk->view, &publication.by, row_out)
                : err;
+}
+
+static enum assay_err keep_page_notice(struct store_chain_walk *walk,
+                                       const struct store_page_notices *search,
+                                       struct store_source *source)
+{
+    struct store_page_notice notice = {.said = search->found.said,
+                                       .next = source->page_notices};
+    const enum assay_err err =
+        store_chain_keep(walk, &search->row, &notice.item);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    source->page_notices =
+        system_arena_copy(walk->arena, &notice, sizeof(notice));
+    return source->page_notices != nullptr ? ASSAY_OK : ASSAY_E_NOMEM;
+}
+
+static enum assay_err take_page_notices(struct store_chain_walk *walk,
+                                        struct store_source *source)
+{
+    if (!store_item_is_live(&source->item) ||
+        !store_page_notices_exist(walk->view)) {
+        return ASSAY_OK;
+    }
+    struct store_page_notices search = store_page_notices_of(
+        walk->view, source->place.place.url, source->place.about.url);
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_page_notices_next(&search)) == ASSAY_OK) {
+        if (store_chain_has_say(walk, &search.found.item, &source->item) &&
+            store_chain_has_room(walk)) {
+            err = keep_page_notice(walk, &search, source);
+        }
+    }
+    return assay_allow_not_found(err);
 }
 
 bool store_chain_has_say(const struct store_chain_walk *walk,
@@ -259,9 +300,10 @@ enum assay_err store_chain_doubt(struct store_chain_walk *walk,
 {
     const struct store_item *item = &source->item;
     const struct store_item *capture = source->place.capture;
+    enum assay_err err = take_page_notices(walk, source);
 
-    if (item->validity.authority == NULL) {
-        return ASSAY_OK;
+    if (err != ASSAY_OK || item->validity.authority == NULL) {
+        return err;
     }
     if (store_item_is_withdrawn(item) || item->validity.state != ASSAY_STANDS) {
         source->doubt = STORE_DOUBT_WITHDRAWN;
@@ -281,8 +323,9 @@ enum assay_err store_chain_doubt(struct store_chain_walk *walk,
         return ASSAY_OK;
     }
     uint64_t user_count = 0;
-    enum assay_err err = store_refs_count(walk->view, &capture->id,
-                                          ASSAY_KIND_SOURCE, 0, 2, &user_count);
+
+    err = store_refs_count(walk->view, &capture->id, ASSAY_KIND_SOURCE, 0, 2,
+                           &user_count);
 
     if (err == ASSAY_OK && user_count > 1) {
         err = compare_with_siblings(walk, source);
@@ -301,26 +344,71 @@ static void add_doubt(const struct store_source *source,
     }
 }
 
+/* A desk answers the lesser doubts by judging again; a black-out won't do.
+ * ASSAY_E_NOT_FOUND unless the cause is later than the verdict. */
+static enum assay_err find_unanswered(struct store_chain_walk *walk,
+                                      const struct assay_id *cause,
+                                      const struct store_item *verdict)
+{
+    enum assay_err err =
+        store_view_by_id(walk->view, &verdict->publication.origin, &walk->row);
+
+    if (err == ASSAY_OK) {
+        err = find_disclosure(walk, cause, verdict, &walk->named);
+    }
+    return err == ASSAY_OK && !is_signed_later(&walk->named, &walk->row)
+               ? ASSAY_E_NOT_FOUND
+               : err;
+}
+
+/* The doubt is only that of the notice's own desk, so the verdict gets a copy
+ * of the source. */
+static enum assay_err weigh_retraction(struct store_chain_walk *walk,
+                                       const struct store_source *source,
+                                       const struct store_page_notice *notice,
+                                       struct store_verdict *verdict)
+{
+    const struct assay_id first = store_page_notice_first(walk->view, notice);
+    const enum assay_err err = find_unanswered(walk, &first, &verdict->item);
+
+    if (err != ASSAY_OK) {
+        return assay_allow_not_found(err);
+    }
+    struct store_source *doubted =
+        system_arena_copy(walk->arena, source, sizeof(*source));
+
+    if (doubted == nullptr) {
+        return ASSAY_E_NOMEM;
+    }
+    doubted->doubt = STORE_DOUBT_PAGE_RETRACTED;
+    doubted->doubt_by = notice->item.id;
+    add_doubt(doubted, verdict);
+    verdict->retracted_page_count++;
+    return ASSAY_OK;
+}
+
 enum assay_err store_chain_weigh_doubt(struct store_chain_walk *walk,
                                        const struct store_source *source,
                                        struct store_verdict *verdict)
 {
-    if (source->doubt == STORE_DOUBT_NONE) {
-        return ASSAY_OK;
+    enum assay_err err = ASSAY_OK;
+
+    for (const struct store_page_notice *notice = source->page_notices;
+         err == ASSAY_OK && notice != nullptr; notice = notice->next) {
+        /* RECORDS 9.8: "A page notice MUST make no verdict of another team
+         * stale." */
+        if (notice->said.event == ASSAY_PAGE_RETRACTED &&
+            is_same_team(&notice->item, &verdict->item)) {
+            err = weigh_retraction(walk, source, notice, verdict);
+        }
     }
-    if (source->doubt == STORE_DOUBT_WITHDRAWN) {
-        add_doubt(source, verdict);
-        return ASSAY_OK;
+    if (err != ASSAY_OK || source->doubt == STORE_DOUBT_NONE) {
+        return err;
     }
-    /* A desk answers the lesser doubts by judging again; a black-out won't do.
-     */
-    enum assay_err err = store_view_by_id(
-        walk->view, &verdict->item.publication.origin, &walk->row);
+    if (source->doubt != STORE_DOUBT_WITHDRAWN) {
+        err = find_unanswered(walk, &source->doubt_by, &verdict->item);
+    }
     if (err == ASSAY_OK) {
-        err = find_disclosure(walk, &source->doubt_by, &verdict->item,
-                              &walk->named);
-    }
-    if (err == ASSAY_OK && is_signed_later(&walk->named, &walk->row)) {
         add_doubt(source, verdict);
     }
     return assay_allow_not_found(err);
@@ -329,7 +417,8 @@ enum assay_err store_chain_weigh_doubt(struct store_chain_walk *walk,
 const char *store_doubt_name(enum store_doubt doubt)
 {
     static const char *const names[] = {NULL, "withdrawn-elsewhere",
-                                        "quote-gone", "withdrawn"};
+                                        "quote-gone", "page-retracted",
+                                        "withdrawn"};
 
     return names[doubt];
 }

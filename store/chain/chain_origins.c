@@ -169,7 +169,8 @@ static enum assay_err visit(struct graph *graph, struct store_source *source)
     if (err == ASSAY_E_NOT_FOUND) {
         err = store_chain_doubt(graph->walk, source);
     }
-    graph->has_doubts |= source->doubt != STORE_DOUBT_NONE;
+    graph->has_doubts |=
+        source->doubt != STORE_DOUBT_NONE || source->page_notices != nullptr;
     while (err == ASSAY_OK && store_item_is_live(&source->item)) {
         err = store_refs_next(graph->walk->view, id, ASSAY_KIND_CARRY, &lsn,
                               &row);

@@ -215,7 +215,7 @@ enum assay_err store_chain_successor(struct store_chain_walk *walk,
                                      const struct store_item *source,
                                      struct assay_id *id_out);
 
-/* Sets the doubt of a source that has no successor. */
+/* Sets the doubt and the page notices of a source that has no successor. */
 ASSAY_MUST_CHECK
 enum assay_err store_chain_doubt(struct store_chain_walk *walk,
                                  struct store_source *source);

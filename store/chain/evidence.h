@@ -53,6 +53,7 @@ enum store_doubt {
     STORE_DOUBT_NONE,
     STORE_DOUBT_WITHDRAWN_ELSEWHERE, /* Its saved page, from another check. */
     STORE_DOUBT_QUOTE_GONE,          /* From the newest copy of its page. */
+    STORE_DOUBT_PAGE_RETRACTED,      /* Only in a verdict's stale_source. */
     STORE_DOUBT_WITHDRAWN            /* Itself, or its saved page. */
 };
 
@@ -71,6 +72,8 @@ struct store_origin {
     size_t resting_count;
 };
 
+struct store_page_notice;
+
 struct store_source {
     struct store_item item;
     struct assay_source source;
@@ -80,7 +83,8 @@ struct store_source {
     /* Another desk's check of this claim that stands, is not retracted, and was
      * brought in by an accepted team. Not once a verdict has its address. */
     bool is_check;
-    const struct store_trace *traces; /* The first; or NULL. */
+    const struct store_trace *traces;             /* The first; or NULL. */
+    const struct store_page_notice *page_notices; /* The newest; or NULL. */
     enum store_doubt doubt;
     struct assay_id doubt_by; /* The retraction or the newer copy; the source
                                  itself if it fell. */
@@ -153,6 +157,7 @@ struct store_verdict {
     /* Of a current verdict: the source whose doubt makes it stale; or NULL. */
     const struct store_source *stale_source;
     size_t doubt_count; /* Of all such doubts; that source has the worst. */
+    size_t retracted_page_count; /* Of them. */
     /* Its publication's origin, if that is another verdict; else NULL. Only the
      * item, the sign-offs and the endorsements are filled. */
     const struct store_verdict *origin;
@@ -231,7 +236,7 @@ struct store_corrected {
     struct assay_bytes text; /* None if it is empty now, or may not be read. */
 };
 
-/* "withdrawn", "quote-gone", "withdrawn-elsewhere"; NULL for none. */
+/* Such as "withdrawn" or "quote-gone"; NULL for none. */
 const char *store_doubt_name(enum store_doubt doubt);
 
 #endif

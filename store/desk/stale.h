@@ -22,6 +22,9 @@ struct store_stale_search {
      * basis has changed. */
     const struct store_source *source;
     size_t doubt_count; /* Its sources in doubt, and 1 for a changed basis. */
+    size_t retracted_page_count; /* Of those sources. */
+    /* Optional: verdicts that may rest on a retracted page, by their LSNs. */
+    const struct store_lsn_set *noticed;
     struct store_chain *chain;
     bool has_suspects;
     struct store_lsn_set suspects;

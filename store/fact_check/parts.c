@@ -341,7 +341,8 @@ void store_parts_clear(struct store_parts *parts)
 static bool mends(const struct assay_record *record,
                   const struct assay_about *about)
 {
-    if (record->payload.kind == ASSAY_KIND_SOURCE) {
+    if (record->payload.kind == ASSAY_KIND_SOURCE ||
+        record->payload.kind == ASSAY_KIND_PAGE_NOTICE) {
         return about->relation == ASSAY_REL_EDIT_OF;
     }
     return about->relation == ASSAY_REL_MINOR_EDIT_OF &&

@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "upgrade.h"
 
+#include "../damaged.h"
 #include "../erasure/tidy.h"
+#include "../index.h"
 #include "../internal.h"
+#include "../lists.h"
 #include "../mirror/start.h"
 #include "../teams/dialled.h"
 #include "../teams/former.h"
@@ -117,6 +120,30 @@ static enum assay_err spare_former_partners(struct store_ledger *ledger,
     return err == ASSAY_OK ? store_room_note_put(batch, &asking) : err;
 }
 
+static enum assay_err put_if_lacking(void *view,
+                                     const struct store_entry *entry)
+{
+    const enum assay_err err = store_index_has(view, entry);
+
+    return err == ASSAY_E_NOT_FOUND ? store_index_put(view, entry) : err;
+}
+
+/* 0.6.0 has kept page notices as records of an unknown kind. */
+static enum assay_err index_page_notices(struct store_view *view)
+{
+    const struct store_list_query all = {.list = STORE_LIST_KIND,
+                                         .kind = ASSAY_KIND_PAGE_NOTICE};
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && (err = store_readable_list_next(
+                                   view, &all, &lsn, &row)) == ASSAY_OK) {
+        err = store_index_each_of_body(&row, put_if_lacking, view);
+    }
+    return assay_allow_not_found(err);
+}
+
 bool store_upgrade_is_due(struct store_ledger *ledger)
 {
     MDB_val key = store_val(MARK, strlen(MARK));
@@ -160,6 +187,9 @@ enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s)
         /* 0.6.0 kept the reasons that an erasure names, so all are met anew. */
         batch->has_ending = true;
         err = spare_former_partners(ledger, batch);
+    }
+    if (err == ASSAY_OK) {
+        err = index_page_notices(store_batch_view(batch));
     }
     if (err == ASSAY_OK && !is_damaged) {
         err = put_mark(ledger, batch);

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "page_notices.h"
+
+#include "../entry.h"
+#include "../inputs.h"
+#include "../refs.h"
+#include "../url/posts.h"
+
+/* A correction ends the notice for good, even if it is withdrawn later.
+ * ASSAY_E_NOT_FOUND if there is none. */
+static enum assay_err find_correction(struct store_view *view,
+                                      const struct store_item *notice)
+{
+    struct store_item next;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err;
+
+    while ((err = store_refs_next(view, &notice->id, ASSAY_KIND_PAGE_NOTICE,
+                                  &lsn, &row)) == ASSAY_OK &&
+           (err = store_item_fill(view, &row, false, &next)) == ASSAY_OK) {
+        if (assay_record_names(&row.record, ASSAY_REL_EDIT_OF, &notice->id) &&
+            next.validity.state == ASSAY_STANDS && !next.is_waiting &&
+            store_items_share_team(&next, notice)) {
+            break;
+        }
+    }
+    return err;
+}
+
+/* ASSAY_E_NOT_FOUND unless the search's row is in force. */
+static enum assay_err read_found(struct store_page_notices *search)
+{
+    struct store_item *item = &search->found.item;
+    enum assay_err err =
+        store_item_fill(search->view, &search->row, false, item);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (!store_item_is_live(item) ||
+        (item->is_waiting && !search->takes_drafts) ||
+        !assay_page_notice_of(&search->row.record, &search->found.said)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    err = find_correction(search->view, item);
+    return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : assay_allow_not_found(err);
+}
+
+struct store_page_notices store_page_notices_of(struct store_view *view,
+                                                struct assay_bytes url,
+                                                struct assay_bytes other_url)
+{
+    struct store_page_notices search = {.view = view};
+
+    if (url.len > 0) {
+        search.keys[search.key_count++] = fmt_url_post_key(url);
+    }
+    if (other_url.len > 0 && !assay_bytes_equal(url, other_url)) {
+        search.keys[search.key_count] = fmt_url_post_key(other_url);
+        search.key_count += !assay_id_equal(&search.keys[0], &search.keys[1]);
+    }
+    return search;
+}
+
+enum assay_err store_page_notices_next(struct store_page_notices *search)
+{
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    while (err == ASSAY_E_NOT_FOUND && search->key_count > 0) {
+        const struct store_list_query query = {
+            .list = STORE_LIST_PAGE_NOTICES,
+            .id = search->keys[search->key_count - 1]};
+
+        err = store_list_next(search->view, &query, &search->lsn, &search->row);
+        if (err == ASSAY_OK) {
+            err = read_found(search);
+        } else {
+            search->key_count--;
+            search->lsn = 0;
+        }
+    }
+    return err;
+}
+
+bool store_page_notices_exist(struct store_view *view)
+{
+    struct store_entry entry;
+
+    store_entry_of_kind(ASSAY_KIND_PAGE_NOTICE, 0, &entry);
+    if (store_index_seek(view, &entry) == ASSAY_E_NOT_FOUND) {
+        store_entry_of_kind(ASSAY_KIND_PAGE_NOTICE, 0, &entry);
+        store_inputs_note(store_entry_input(&entry));
+        return false;
+    }
+    return true;
+}
+
+struct assay_id store_page_notice_first(struct store_view *view,
+                                        const struct store_page_notice *notice)
+{
+    const struct assay_id *earlier =
+        assay_record_about(&notice->item.row->record, ASSAY_REL_EDIT_OF);
+    struct assay_id first = notice->item.id;
+    struct assay_page_notice said;
+    struct store_item item;
+    struct store_row row;
+
+    for (size_t step = 0; earlier != nullptr && step < ASSAY_ORIGINALS_MAX;
+         step++) {
+        const struct assay_id id = *earlier;
+
+        if (store_item_find(view, &id, &row, &item) != ASSAY_OK ||
+            item.is_waiting || !store_items_share_team(&item, &notice->item) ||
+            (assay_page_notice_of(&row.record, &said) &&
+             said.event != notice->said.event)) {
+            break;
+        }
+        first = id;
+        earlier = assay_record_about(&row.record, ASSAY_REL_EDIT_OF);
+    }
+    return first;
+}
