@@ -3,6 +3,7 @@
 
 #include "../render/brief_words.h"
 #include "../render/chain_words.h"
+#include "../render/origin_words.h"
 #include "../render/post_notes.h"
 #include "formats/input/date_words.h"
 #include "formats/text/display.h"
@@ -233,6 +234,7 @@ static void write_source(struct cli_term *term,
         put_evidence(term, source);
     }
     cli_end(term);
+    cli_page_notice_words(term, source);
 }
 
 /* The sources that are shown before the quotes have used up their lines. */

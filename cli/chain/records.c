@@ -420,6 +420,7 @@ void cli_tree_source(struct cli_tree *tree, const struct store_source *source,
     }
     write_source(tree, source);
     cli_doubt_words(tree->term, source);
+    cli_page_notice_words(tree->term, source);
     cli_render_state(tree->term, item);
     write_traces(tree, source->traces);
     if (item->is_held && item->row != NULL) {

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "origin_words.h"
 
+#include "store/chain/page_notices.h"
+
 static void put_doubt(struct cli_term *term, const struct store_source *source)
 {
     if (source->doubt == STORE_DOUBT_QUOTE_GONE) {
@@ -23,6 +25,39 @@ static void put_doubt(struct cli_term *term, const struct store_source *source)
     cli_end(term);
 }
 
+static void put_address(struct cli_term *term, const char *label,
+                        struct assay_bytes url)
+{
+    if (url.len > 0) {
+        cli_next_line(term);
+        cli_put(term, CLI_PLAIN, label);
+        cli_put_text(term, CLI_PLAIN, url, CLI_LINE);
+    }
+}
+
+void cli_page_notice_words(struct cli_term *term,
+                           const struct store_source *source)
+{
+    static const char *const events[] = {
+        nullptr, "the publisher has retracted this page",
+        "the publisher has corrected this page", "this page is gone",
+        "this page has moved"};
+
+    for (const struct store_page_notice *notice = source->page_notices;
+         notice != nullptr; notice = notice->next) {
+        cli_put(term, CLI_WARN, "! ");
+        cli_put_text(term, CLI_PLAIN, notice->item.team_name, CLI_LINE);
+        cli_putf(term, CLI_PLAIN,
+                 " reports that %s: ", events[notice->said.event]);
+        cli_put_text(term, CLI_PLAIN, notice->said.reason, CLI_LINE);
+        cli_dot(term);
+        cli_put_id(term, CLI_DIM, ASSAY_ID_RECORD, notice->item.id.hash, 0);
+        put_address(term, "new address: ", notice->said.new_url);
+        put_address(term, "archived copy: ", notice->said.archive);
+        cli_end(term);
+    }
+}
+
 void cli_doubt_words(struct cli_term *term, const struct store_source *source)
 {
     if (source->doubt != STORE_DOUBT_NONE &&
@@ -42,7 +77,10 @@ void cli_stale_words(struct cli_term *term, const struct store_source *source)
         const bool is_sure = !source->has_later_version;
 
         cli_put(term, CLI_WARN, is_sure ? "! stale: " : "! perhaps stale: ");
-        cli_putf(term, CLI_PLAIN, "it rests on a source that was withdrawn%s",
+        cli_putf(term, CLI_PLAIN, "it rests on a source that was %s%s",
+                 source->doubt == STORE_DOUBT_PAGE_RETRACTED
+                     ? "retracted by its publisher"
+                     : "withdrawn",
                  is_sure ? "" : " or edited");
         cli_end(term);
         return;

@@ -11,6 +11,10 @@
 /* Writes a line if a source is in doubt, unless its own state says so. */
 void cli_doubt_words(struct cli_term *term, const struct store_source *source);
 
+/* Writes the notices about a source's page. */
+void cli_page_notice_words(struct cli_term *term,
+                           const struct store_source *source);
+
 /* Writes why a verdict is stale; nothing for NULL. */
 void cli_stale_words(struct cli_term *term, const struct store_source *source);
 

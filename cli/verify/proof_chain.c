@@ -18,6 +18,7 @@
 static const struct store_source doubted[] = {
     [CLI_PROOF_WITHDRAWN_OR_EDITED] = {.doubt = STORE_DOUBT_WITHDRAWN,
                                        .has_later_version = true},
+    [CLI_PROOF_PAGE_RETRACTED] = {.doubt = STORE_DOUBT_PAGE_RETRACTED},
     [CLI_PROOF_WITHDRAWN] = {.doubt = STORE_DOUBT_WITHDRAWN}};
 
 /* One claim with those that are joined to it. */

@@ -6,6 +6,7 @@
 #include "protocol/kind_row.h"
 #include "protocol/rules/overtaken.h"
 #include "protocol/rules/retraction.h"
+#include "store/chain/page_notices.h"
 
 /* Room for some 10,000 sources. Parts that are joined share their records, so a
  * small proof could otherwise take gigabytes. */
@@ -103,6 +104,26 @@ static void take_answer(struct cli_proof_reader *reader,
             reply->answer = item.row;
             reply->answer_text = cli_proof_note(carry);
         }
+    }
+}
+
+static void take_page_notices(struct cli_proof_reader *reader,
+                              const struct assay_record *record,
+                              struct store_source *source)
+{
+    const struct assay_record *found;
+    struct store_page_notice *notice;
+    struct assay_page_notice said;
+    size_t index = 0;
+
+    while (reader->err == ASSAY_OK &&
+           (found = cli_proof_next_page_notice(reader->proof, record, &index,
+                                               &said)) != nullptr &&
+           (notice = cli_proof_alloc(reader, 1, sizeof(*notice))) != nullptr) {
+        cli_proof_item(reader, found, &notice->item);
+        notice->said = said;
+        notice->next = source->page_notices;
+        source->page_notices = notice;
     }
 }
 
@@ -306,6 +327,7 @@ void cli_proof_source(struct cli_proof_reader *reader,
     source->is_check =
         source->source.check.desk.len > 0 && store_item_is_live(&source->item);
     cli_proof_challenges(reader, &source->item, &source->challenges);
+    take_page_notices(reader, record, source);
     if (reader->err == ASSAY_OK) {
         find_doubt(reader, record, source);
     }

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "proof_roots.h"
 
+#include "protocol/kinds/capture.h"
 #include "protocol/rules/publication.h"
 #include "protocol/rules/retraction.h"
+#include "store/url/posts.h"
 
 static bool has(const struct cli_proof_roots *roots,
                 const struct assay_record *record)
@@ -268,6 +270,117 @@ static bool has_withdrawn_page(const struct assay_proof *proof,
            item.is_retracted && !item.is_blacked_out;
 }
 
+static bool is_same_page(struct assay_bytes a, struct assay_bytes b)
+{
+    const struct assay_id keys[] = {fmt_url_post_key(a), fmt_url_post_key(b)};
+
+    return a.len > 0 && assay_id_equal(&keys[0], &keys[1]);
+}
+
+static bool has_page(const struct assay_proof *proof,
+                     const struct assay_record *source, struct assay_bytes url)
+{
+    const struct assay_record *copy =
+        find_named(proof, source, ASSAY_REL_CAPTURE);
+    struct assay_source said;
+    struct assay_capture about;
+
+    return is_live(proof, source) &&
+           assay_source_read(source->body, &said, nullptr) == ASSAY_OK &&
+           (is_same_page(said.place.url, url) ||
+            (copy != nullptr && copy->body.data != nullptr &&
+             assay_capture_read(copy->body, &about, nullptr) == ASSAY_OK &&
+             is_same_page(about.url, url)));
+}
+
+static bool is_corrected(const struct assay_proof *proof,
+                         const struct assay_record *notice)
+{
+    const struct assay_log_view *view = assay_proof_view(proof);
+    struct assay_record next;
+    uint64_t cursor = 0;
+
+    while (view->next_naming(view->context, &notice->id, ASSAY_KIND_PAGE_NOTICE,
+                             &cursor, &next) == ASSAY_OK) {
+        if (assay_record_names(&next, ASSAY_REL_EDIT_OF, &notice->id) &&
+            is_same_team(proof, &next, notice)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct assay_record *
+cli_proof_next_page_notice(const struct assay_proof *proof,
+                           const struct assay_record *source, size_t *index,
+                           struct assay_page_notice *said_out)
+{
+    while (*index < assay_proof_record_count(proof)) {
+        const struct assay_record *notice =
+            assay_proof_record(proof, (*index)++);
+
+        if (assay_page_notice_of(notice, said_out) && is_live(proof, notice) &&
+            has_page(proof, source, said_out->url) &&
+            !is_corrected(proof, notice)) {
+            return notice;
+        }
+    }
+    return nullptr;
+}
+
+/* The record that has published a notice's event for the first time. */
+static const struct assay_record *first_told(const struct assay_proof *proof,
+                                             const struct assay_record *notice)
+{
+    const struct assay_record *earlier;
+    struct assay_publication publication;
+    struct assay_page_notice said;
+
+    while ((earlier = find_named(proof, notice, ASSAY_REL_EDIT_OF)) !=
+               nullptr &&
+           (!assay_page_notice_of(earlier, &said) ||
+            said.event == ASSAY_PAGE_RETRACTED)) {
+        notice = earlier;
+    }
+    const struct assay_record *by =
+        assay_publication_find(assay_proof_view(proof),
+                               assay_proof_validity(proof), notice,
+                               &publication) == ASSAY_OK
+            ? assay_proof_find(proof, &publication.by)
+            : nullptr;
+
+    return by != nullptr ? by : notice;
+}
+
+static bool is_retracted_since(const struct assay_proof *proof,
+                               const struct assay_record *source,
+                               const struct assay_record *verdict)
+{
+    const struct assay_record *notice;
+    struct assay_publication publication;
+    struct assay_page_notice said;
+    size_t index = 0;
+
+    while ((notice = cli_proof_next_page_notice(proof, source, &index,
+                                                &said)) != nullptr) {
+        if (said.event != ASSAY_PAGE_RETRACTED ||
+            !is_same_team(proof, notice, verdict) ||
+            assay_publication_find(assay_proof_view(proof),
+                                   assay_proof_validity(proof), verdict,
+                                   &publication) != ASSAY_OK) {
+            continue;
+        }
+        const struct assay_record *origin =
+            assay_proof_find(proof, &publication.origin);
+
+        if (is_later(first_told(proof, notice),
+                     origin != nullptr ? origin : verdict)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* For a source without a successor in the proof. */
 static enum cli_proof_doubt doubt_of(const struct assay_proof *proof,
                                      const struct assay_joined *joined,
@@ -308,7 +421,12 @@ enum cli_proof_doubt cli_proof_doubt(const struct assay_proof *proof,
             add(&sources, successor, ASSAY_KIND_SOURCE, NULL);
             continue;
         }
-        const enum cli_proof_doubt doubt = doubt_of(proof, joined, &item);
+        enum cli_proof_doubt doubt = doubt_of(proof, joined, &item);
+
+        if (doubt == CLI_PROOF_NO_DOUBT &&
+            is_retracted_since(proof, item.record, verdict)) {
+            doubt = CLI_PROOF_PAGE_RETRACTED;
+        }
         worst = doubt > worst ? doubt : worst;
         if (is_live(proof, item.record)) {
             add_traced(proof, item.record, verdict, &sources);

@@ -6,6 +6,7 @@
 #ifndef ASSAY_CLI_VERIFY_PROOF_ROOTS_H
 #define ASSAY_CLI_VERIFY_PROOF_ROOTS_H
 
+#include "protocol/kinds/page_notice.h"
 #include "protocol/proof/proof.h"
 #include "protocol/rules/trace.h"
 
@@ -25,6 +26,7 @@ enum cli_proof_doubt {
     CLI_PROOF_NO_DOUBT,
     /* A source of another claim, whose successor the proof would lack. */
     CLI_PROOF_WITHDRAWN_OR_EDITED,
+    CLI_PROOF_PAGE_RETRACTED,
     CLI_PROOF_WITHDRAWN
 };
 
@@ -62,5 +64,12 @@ enum assay_err cli_proof_joined(const struct assay_proof *proof,
 bool cli_proof_has_later_version(const struct assay_proof *proof,
                                  const struct assay_record *record,
                                  const struct assay_source *source);
+
+/* Moves to the next notice in force about a source's page; begin with an index
+ * of 0. NULL at the end. */
+const struct assay_record *
+cli_proof_next_page_notice(const struct assay_proof *proof,
+                           const struct assay_record *source, size_t *index,
+                           struct assay_page_notice *said_out);
 
 #endif

@@ -16,7 +16,7 @@ static bool is_listed(const struct present_inbox *inbox,
                       const struct present_inbox_item *item)
 {
     const bool is_part =
-        item->kind == PRESENT_INBOX_PUBLISH && !item->is_import;
+        item->kind == PRESENT_INBOX_PUBLISH && present_inbox_has_claim(item);
 
     for (size_t i = 0; i < inbox->count; i++) {
         const struct present_inbox_item *other = &inbox->items[i];
@@ -146,6 +146,7 @@ static void add_draft(void *context, const struct present_waiting *waiting)
 
     if (inbox->count >= PRESENT_INBOX_KIND_MAX ||
         (!item.is_import &&
+         row->record.payload.kind != ASSAY_KIND_PAGE_NOTICE &&
          !present_desk_find_wording(inbox->desk, row, &wording))) {
         return;
     }

@@ -408,6 +408,8 @@ void store_act_approve(struct store_act *act, const struct assay_id *id,
 
     if (kind == ASSAY_KIND_CLAIM) {
         approve_whole(act, id, note);
+    } else if (kind == ASSAY_KIND_PAGE_NOTICE) {
+        act->outcome.id = release_with(act, id, true);
     } else if (store_act_need(act, kind == ASSAY_KIND_VERDICT,
                               STORE_REFUSAL_WRONG_KIND, id)) {
         approve(act, &target.item, note);

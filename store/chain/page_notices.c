@@ -5,6 +5,8 @@
 #include "../inputs.h"
 #include "../refs.h"
 #include "../url/posts.h"
+#include "../url/split.h"
+#include "stale_copy.h"
 
 /* A correction ends the notice for good, even if it is withdrawn later.
  * ASSAY_E_NOT_FOUND if there is none. */
@@ -28,7 +30,14 @@ static enum assay_err find_correction(struct store_view *view,
     return err;
 }
 
-/* ASSAY_E_NOT_FOUND unless the search's row is in force. */
+/* All blacked-out addresses of a site look alike. */
+static bool names_page(struct assay_bytes url)
+{
+    return url.len > 0 && !assay_bytes_equal(fmt_url_split(url).rest,
+                                             assay_bytes_of(STORE_BARRED_PATH));
+}
+
+/* ASSAY_E_NOT_FOUND unless the search takes its row. */
 static enum assay_err read_found(struct store_page_notices *search)
 {
     struct store_item *item = &search->found.item;
@@ -38,13 +47,16 @@ static enum assay_err read_found(struct store_page_notices *search)
     if (err != ASSAY_OK) {
         return err;
     }
-    if (!store_item_is_live(item) ||
-        (item->is_waiting && !search->takes_drafts) ||
+    if ((item->is_waiting && !search->takes_drafts) ||
         !assay_page_notice_of(&search->row.record, &search->found.said)) {
         return ASSAY_E_NOT_FOUND;
     }
     err = find_correction(search->view, item);
-    return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : assay_allow_not_found(err);
+    search->is_past = err == ASSAY_OK || !store_item_is_live(item);
+    err = assay_allow_not_found(err);
+    return err == ASSAY_OK && search->is_past && !search->takes_past
+               ? ASSAY_E_NOT_FOUND
+               : err;
 }
 
 struct store_page_notices store_page_notices_of(struct store_view *view,
@@ -53,14 +65,38 @@ struct store_page_notices store_page_notices_of(struct store_view *view,
 {
     struct store_page_notices search = {.view = view};
 
-    if (url.len > 0) {
+    if (names_page(url)) {
         search.keys[search.key_count++] = fmt_url_post_key(url);
     }
-    if (other_url.len > 0 && !assay_bytes_equal(url, other_url)) {
+    if (names_page(other_url) && !assay_bytes_equal(url, other_url)) {
         search.keys[search.key_count] = fmt_url_post_key(other_url);
         search.key_count += !assay_id_equal(&search.keys[0], &search.keys[1]);
     }
     return search;
+}
+
+struct store_page_notices
+store_page_notices_on(struct store_view *view,
+                      const struct assay_record *source)
+{
+    struct assay_source said;
+    struct assay_capture copy = {};
+    struct store_row row;
+
+    if (source->payload.kind != ASSAY_KIND_SOURCE ||
+        source->body.data == nullptr || !store_page_notices_exist(view) ||
+        assay_source_read(source->body, &said, nullptr) != ASSAY_OK) {
+        return (struct store_page_notices){.view = view};
+    }
+    const bool has_copy =
+        said.place.has_capture &&
+        store_view_by_id(view, &said.place.capture, &row) == ASSAY_OK &&
+        row.record.payload.kind == ASSAY_KIND_CAPTURE &&
+        row.record.body.data != nullptr &&
+        assay_capture_read(row.record.body, &copy, nullptr) == ASSAY_OK;
+
+    return store_page_notices_of(view, said.place.url,
+                                 has_copy ? copy.url : ASSAY_BYTES_NONE);
 }
 
 enum assay_err store_page_notices_next(struct store_page_notices *search)

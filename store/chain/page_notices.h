@@ -27,11 +27,14 @@ struct store_page_notices {
     struct assay_id keys[2];
     size_t key_count;
     uint64_t lsn;
-    bool takes_drafts; /* The caller may set it. */
+    /* The caller may set these. */
+    bool takes_drafts;
+    bool takes_past; /* Those that are not in force, and still have words. */
 
     /* The last that was found: */
     struct store_row row;
     struct store_page_notice found;
+    bool is_past;
 };
 
 /* A source may give one address, and its saved copy another. Either may be
@@ -39,6 +42,11 @@ struct store_page_notices {
 struct store_page_notices store_page_notices_of(struct store_view *view,
                                                 struct assay_bytes url,
                                                 struct assay_bytes other_url);
+
+/* The same for a record. It finds none unless that is a source. */
+struct store_page_notices
+store_page_notices_on(struct store_view *view,
+                      const struct assay_record *source);
 
 /* Moves to the next notice, of any team, that is in force. ASSAY_E_NOT_FOUND at
  * the end. */

@@ -372,6 +372,7 @@ static bool is_open(struct store_view *view,
     case ASSAY_KIND_SEPARATION:
     case ASSAY_KIND_MOVE:
     case ASSAY_KIND_SITE:
+    case ASSAY_KIND_PAGE_NOTICE:
         return true;
     default:
         return false;

@@ -2,6 +2,7 @@
 #include "evidence.h"
 
 #include "../chain/links.h"
+#include "../chain/page_notices.h"
 #include "../chain/picture.h"
 #include "../chain/withheld.h"
 #include "../fact_check/belonging.h"
@@ -89,7 +90,7 @@ static bool may_be_left_out(const struct store_walk *walk,
     const struct gathering *all = walk->context;
     const uint64_t kind = record->payload.kind;
     const bool is_extra =
-        kind == ASSAY_KIND_SOURCE ||
+        kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_PAGE_NOTICE ||
         (assay_kind_is_objection(kind) &&
          assay_record_about(record, ASSAY_REL_REVIEWS) == NULL) ||
         (kind == ASSAY_KIND_LINK && !store_links_gives_shape(record)) ||
@@ -220,6 +221,22 @@ static void find_successors(struct store_walk *walk,
     }
 }
 
+static void take_page_notices(struct store_walk *walk,
+                              const struct assay_record *source)
+{
+    const struct gathering *all = walk->context;
+    struct store_page_notices search =
+        store_page_notices_on(walk->view, source);
+    size_t others_count = 0;
+
+    while (store_walk_ok(walk, store_page_notices_next(&search))) {
+        if (!may_be_left_out(walk, &search.row.record) ||
+            others_count++ < all->choice.others_max) {
+            take_if_picked(walk, &search.row.record.id);
+        }
+    }
+}
+
 static bool is_followed(void *context, const struct assay_record *link,
                         const struct assay_authority *by)
 {
@@ -336,6 +353,7 @@ enum assay_err store_evidence_gather(struct store_view *view,
         if (store_walk_ok(&walk,
                           store_view_by_lsn(view, evidence->list[at], &row))) {
             store_walk_step(&walk, &row.record, bonds_of(&walk, &row));
+            take_page_notices(&walk, &row.record);
         }
     }
     return walk.err;

@@ -240,7 +240,8 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
     if (err == ASSAY_OK) {
         err = add_admissions(maker, record);
     }
-    if (err == ASSAY_OK && (record->body.data == NULL || maker->is_wordless)) {
+    if (err == ASSAY_OK && (record->body.data == NULL || maker->is_wordless ||
+                            record->payload.kind == ASSAY_KIND_PAGE_NOTICE)) {
         err = store_evidence_release(maker->view, record, &maker->records);
     }
     return err == ASSAY_OK ? add_history(maker, record) : err;

@@ -10,7 +10,7 @@ import os
 import subprocess
 import sys
 
-from driver import RELEASED, check, main, new_ledger
+from driver import RELEASED, check, main, new_ledger, until
 from releases import records
 
 
@@ -114,6 +114,27 @@ def the_released_program_passes_on_an_emptied_detail(folder, _start):
             check((value in shown) == (taker is between), f"{value}: {shown}")
 
 
+def the_released_program_passes_on_a_page_notice(folder, start):
+    ledger = new_ledger(folder, "first")
+    harbor = Team(ledger, "Harbor")
+    claim = harbor.write("harbor", "claim", "add", "--text", "It is safe.", "--url", "https://a.example/")
+    study = "https://journal.example/study"
+    harbor.write("harbor", "source", "add", claim, "--stance", "refutes", "--url", study)
+    harbor.write("harbor", "cited", study, "--retracted", "--reason", "Invented.")
+    between, last = new_ledger(folder, "between", RELEASED), new_ledger(folder, "last")
+    between.trust(harbor.team), last.trust(harbor.team)
+    middle = start(between, "--allow", "open")
+    ends = [start(each, "--peer", middle.address()) for each in (ledger, last)]
+    until(lambda: "Invented." in last.attempt("chain", claim).stdout, "the notice has come through")
+    for node in middle, *ends:
+        node.end()
+    RELEASED.run("verify", ledger.export("prove", claim))
+    # The upgrade lists the notices that the release has kept.
+    between.programs = ledger.programs
+    check("Invented." in between.run("chain", claim), "the upgraded ledger lacks the notice")
+    between.run("check")
+
+
 def both_versions_read_added_keys_alike(folder, _start):
     """These records have keys and relations with right and with wrong values."""
     file = os.path.join(folder, "added.assay")
@@ -124,4 +145,5 @@ def both_versions_read_added_keys_alike(folder, _start):
 if __name__ == "__main__":
     main([the_released_program_takes_a_story,
           the_released_program_passes_on_an_emptied_detail,
+          the_released_program_passes_on_a_page_notice,
           both_versions_read_added_keys_alike])

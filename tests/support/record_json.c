@@ -4,6 +4,7 @@
 #include "protocol/check.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
+#include "protocol/kinds/page_notice.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "protocol/kinds/verdict.h"
@@ -253,6 +254,21 @@ static void set_verdict(json_t *object, struct assay_bytes body)
              assay_bytes_of(verdict.is_commonmark ? "commonmark" : NULL));
 }
 
+static void set_page_notice(json_t *object, const struct assay_record *record)
+{
+    struct assay_page_notice notice;
+
+    ASSAY_CHECK(assay_page_notice_of(record, &notice));
+    set_text(object, "reason", notice.reason);
+    set_text(object, "url", notice.url);
+    set(object, "event", json_string(assay_page_event_name(notice.event)));
+    set_text(object, "new-url", notice.new_url);
+    set_text(object, "archive", notice.archive);
+    if (notice.has_capture) {
+        set(object, "capture", hash_of(notice.capture.hash));
+    }
+}
+
 static void set_note(json_t *object, uint64_t kind, struct assay_bytes body)
 {
     struct assay_note note;
@@ -281,6 +297,9 @@ json_t *record_json_body(const struct assay_record *record)
         break;
     case ASSAY_KIND_VERDICT:
         set_verdict(object, record->body);
+        break;
+    case ASSAY_KIND_PAGE_NOTICE:
+        set_page_notice(object, record);
         break;
     default:
         set_note(object, record->payload.kind, record->body);

@@ -2,6 +2,7 @@
 #include "samples.h"
 
 #include "protocol/check.h"
+#include "protocol/kinds/page_notice.h"
 #include "seal.h"
 
 #include <string.h>
@@ -298,6 +299,24 @@ static void fill_verdict(struct drawer *drawer, struct assay_payload *payload,
     assay_verdict_write(&verdict, salt, writer);
 }
 
+static void fill_page_notice(struct drawer *drawer,
+                             struct assay_cbor_writer *writer,
+                             const uint8_t *salt)
+{
+    struct assay_page_notice notice = {};
+
+    notice.reason = text(drawer, "The journal has retracted it.");
+    notice.url = ONE_OF(drawer, urls);
+    notice.new_url = MAYBE_ONE_OF(drawer, urls);
+    notice.event = notice.new_url.len > 0
+                       ? ASSAY_PAGE_MOVED
+                       : (enum assay_page_event)(1 + draw(drawer, 3));
+    notice.archive = MAYBE_ONE_OF(drawer, urls);
+    notice.has_capture = has(drawer);
+    notice.capture = some_id(drawer, 0xca);
+    assay_page_notice_write(&notice, salt, writer);
+}
+
 static void fill_note(struct drawer *drawer, struct assay_payload *payload,
                       struct assay_cbor_writer *writer, const uint8_t *salt)
 {
@@ -355,6 +374,9 @@ static void fill_body(struct drawer *drawer, struct sample *sample)
         break;
     case ASSAY_KIND_VERDICT:
         fill_verdict(drawer, &sample->payload, &writer, salt);
+        break;
+    case ASSAY_KIND_PAGE_NOTICE:
+        fill_page_notice(drawer, &writer, salt);
         break;
     default:
         fill_note(drawer, &sample->payload, &writer, salt);

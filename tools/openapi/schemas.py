@@ -11,7 +11,7 @@ IDS = ("(origin|trace|doubt)/source|resting|"
        "id|other_history|key|log|team|cut_by|by|auth|prev|last|ends|node|capture|picture|"
        "missing|cites|superseded_by|replaced_by|replaced_in|root_key|grant|claims|"
        "(takedown|mark)/claim")
-LISTS = ("behind|unsettled|origins|resting|traces|traced_sources|"
+LISTS = ("behind|unsettled|origins|resting|traces|page_notices|traced_sources|"
          "records|witnesses|about|prev|last|langs|words|topics|places|verdicts|sources|"
          "quotes|links|challenges|endorsements|missing|cites|cited|joined|teams|replaced_in|"
          "grants|claims|hits|parts|differences|other_checks|other_forms|posts|marks|assay-thread/1/checks|takedowns")

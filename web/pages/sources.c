@@ -19,6 +19,7 @@
 #include "places.h"
 #include "present/json/chain.h"
 #include "quote.h"
+#include "store/chain/page_notices.h"
 #include "store/presented/read.h"
 #include "store/url/split.h"
 
@@ -176,6 +177,43 @@ static bool write_traces(struct web_page *page,
     return is_open;
 }
 
+static void write_address(struct web_page *page, const char *label,
+                          struct assay_bytes url)
+{
+    if (url.len > 0) {
+        WEB_HTML(&page->html,
+                 "<p class='small'>{} <a href='{}' rel='nofollow noreferrer' "
+                 "dir='ltr'>{}</a></p>",
+                 web_word("page-notice", label), web_url(url), web_text(url));
+    }
+}
+
+/* A reader can't test that two addresses are one page, and so gets both. */
+static void write_page_notices(struct web_page *page,
+                               const struct store_source *source)
+{
+    for (const struct store_page_notice *notice = source->page_notices;
+         notice != nullptr; notice = notice->next) {
+        const struct store_item *item = &notice->item;
+        const struct assay_page_notice *said = &notice->said;
+        struct web_value words =
+            WEB_SAY("page-notice", web_item_desk(page, item),
+                    web_day(item->row->record.payload.time_s));
+
+        words.variant = assay_page_event_name(said->event);
+        WEB_HTML(&page->html,
+                 "<div data-record='{}' class='notice'><p><b>{}</b></p>",
+                 web_item_address(item), words);
+        web_part_prose(page, said->reason);
+        if (!assay_bytes_equal(said->url, store_place_url(&source->place))) {
+            write_address(page, "about", said->url);
+        }
+        write_address(page, "new-url", said->new_url);
+        write_address(page, "archive", said->archive);
+        WEB_HTML(&page->html, "</div>");
+    }
+}
+
 static bool is_bare_link(const struct store_place *place)
 {
     return place->place.url.len > 0 && !place->place.has_capture &&
@@ -189,10 +227,11 @@ static bool begin_source(struct web_page *page, const struct store_check *check,
 {
     const struct store_source *source = entry->source;
     const struct web_value id = web_item_address(&source->item);
-    bool is_notable = false;
+    bool is_notable = source->page_notices != nullptr;
 
     WEB_HTML(&page->html, "<li id='{}' data-record='{}'>", id, id);
     write_title(page, entry);
+    write_page_notices(page, source);
     if (!entry->is_traced) {
         web_part_prose(page, source->source.note);
         is_notable |= !web_quote_write(page, &source->place, ASSAY_BYTES_NONE);

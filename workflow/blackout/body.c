@@ -55,6 +55,8 @@ bool blackout_body_read(const struct assay_record *record,
         return assay_source_read(bytes, &body_out->source, NULL) == ASSAY_OK;
     case ASSAY_KIND_VERDICT:
         return assay_verdict_read(bytes, &body_out->verdict, NULL) == ASSAY_OK;
+    case ASSAY_KIND_PAGE_NOTICE:
+        return assay_page_notice_of(record, &body_out->page_notice);
     default:
         return row->body == ASSAY_BODY_NOTE &&
                assay_note_read(body_out->kind, bytes, &body_out->note, NULL) ==
@@ -80,6 +82,9 @@ void blackout_body_write(const struct blackout_body *body,
         break;
     case ASSAY_KIND_VERDICT:
         assay_verdict_write(&body->verdict, salt, writer);
+        break;
+    case ASSAY_KIND_PAGE_NOTICE:
+        assay_page_notice_write(&body->page_notice, salt, writer);
         break;
     default:
         assay_note_write(&body->note, salt, writer);
@@ -117,6 +122,12 @@ void blackout_body_each(struct blackout_body *body, blackout_text_fn visit,
         break;
     case ASSAY_KIND_VERDICT:
         visit_fields(&walk, fmt_verdict_fields, &body->verdict);
+        break;
+    case ASSAY_KIND_PAGE_NOTICE:
+        visit_text(&walk, &body->page_notice.reason, FMT_TEXT_LONG);
+        visit_text(&walk, &body->page_notice.url, FMT_TEXT_URL);
+        visit_text(&walk, &body->page_notice.new_url, FMT_TEXT_URL);
+        visit_text(&walk, &body->page_notice.archive, FMT_TEXT_URL);
         break;
     default:
         visit_text(&walk, &body->note.text, FMT_TEXT_LONG);

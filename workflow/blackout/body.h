@@ -8,6 +8,7 @@
 #include "formats/fields/body_fields.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
+#include "protocol/kinds/page_notice.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 
@@ -19,6 +20,7 @@ struct blackout_body {
         struct assay_source source;
         struct assay_verdict verdict;
         struct assay_note note;
+        struct assay_page_notice page_notice;
     };
 };
 

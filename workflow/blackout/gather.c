@@ -3,6 +3,7 @@
 #include "parts.h"
 
 #include "store/chain/claim_copy.h"
+#include "store/chain/page_notices.h"
 #include "store/desk/files.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/parts.h"
@@ -168,6 +169,25 @@ static void find_newer_copies(struct store_walk *walk,
     }
 }
 
+/* A copy of a corrected notice would be in force again. */
+static void add_page_notices(struct gathering *gathering,
+                             const struct assay_record *source)
+{
+    struct blackout *blackout = gathering->blackout;
+    struct store_page_notices search =
+        store_page_notices_on(gathering->view, source);
+
+    search.takes_drafts = search.takes_past = true;
+    while (blackout_is_ok(blackout, store_page_notices_next(&search))) {
+        const size_t index = blackout->part_count;
+
+        add(gathering, search.row.lsn);
+        if (blackout->part_count > index && search.is_past) {
+            blackout->parts[index].is_live = false;
+        }
+    }
+}
+
 static void take(struct store_walk *walk, struct store_row *row)
 {
     add(walk->context, row->lsn);
@@ -200,6 +220,7 @@ static void add_rest(struct gathering *gathering, size_t first)
         walk.err = store_view_by_lsn(gathering->view, part.lsn, &row);
         store_walk_step(&walk, &row.record, STORE_BONDS_AROUND);
         blackout_is_ok(blackout, walk.err);
+        add_page_notices(gathering, &row.record);
     }
 }
 

@@ -25,7 +25,8 @@ static bool is_for_readers(uint64_t kind)
 {
     const struct assay_kind_row *row = assay_kind_row(kind);
 
-    return row != NULL && (row->is_searched || row->replies_to != 0);
+    return row != NULL && (row->is_searched || row->replies_to != 0 ||
+                           kind == ASSAY_KIND_PAGE_NOTICE);
 }
 
 static void offer(struct visiting *visiting, const struct store_row *row)

@@ -45,7 +45,7 @@ KINDS = {
     20: "endorse", 21: "link", 22: "challenge", 23: "carry", 24: "retract",
     25: "publish", 26: "schedule", 27: "desk", 28: "byline", 29: "import",
     30: "note", 31: "draft", 32: "takedown", 33: "separation", 34: "move",
-    35: "site",
+    35: "site", 36: "page-notice",
 }
 RELATIONS = {
     1: "on", 2: "capture", 3: "cites", 4: "supersedes", 5: "erases",
@@ -75,6 +75,7 @@ PROFILE = {
 }
 NOTE = {1: "text"}
 FIELDS = {
+    36: {1: "reason", 2: "url", 3: "event", 4: "new-url", 5: "archive", 6: "capture"},
     1: PROFILE,
     2: PROFILE,
     3: {1: "name"},
@@ -221,6 +222,8 @@ def body_fields(kind, body):
         }
     if "places" in fields:
         fields["places"] = [place_fields(each) for each in fields["places"]]
+    if "event" in fields:
+        fields["event"] = ("retracted", "corrected", "gone", "moved")[fields["event"] - 1]
     if "stance" in fields:
         fields["stance"] = STANCES[fields["stance"]]
     if "rating" in fields:
@@ -431,6 +434,11 @@ class Author:
             )
         if kind == 19:
             return self.verdict()
+        if kind == 36:
+            event = self.random.randrange(1, 5)
+            return {1: self.text(), 2: self.random.choice(self.URLS), 3: event} | self.some({
+                5: self.random.choice(self.URLS), 6: self.bytes(32),
+            }) | ({4: self.random.choice(self.URLS)} if event == 4 else {})
         if kind in (3, 7, 22, 24, 27, 28, 30, 31):
             return {1: self.text()}
         return self.some({1: self.text()})

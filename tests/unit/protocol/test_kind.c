@@ -6,15 +6,16 @@
 
 /* By number. They are signed into records and fixed for ever. */
 static const char *const kinds[] = {
-    [1] = "found",       [2] = "profile",    [3] = "member",
-    [4] = "revoke",      [5] = "rotate",     [6] = "vouch",
-    [7] = "roster",      [16] = "capture",   [17] = "claim",
-    [18] = "source",     [19] = "verdict",   [20] = "endorse",
-    [21] = "link",       [22] = "challenge", [23] = "carry",
-    [24] = "retract",    [25] = "publish",   [26] = "schedule",
-    [27] = "desk",       [28] = "byline",    [29] = "import",
-    [30] = "note",       [31] = "draft",     [32] = "takedown",
-    [33] = "separation", [34] = "move",      [35] = "site",
+    [1] = "found",        [2] = "profile",    [3] = "member",
+    [4] = "revoke",       [5] = "rotate",     [6] = "vouch",
+    [7] = "roster",       [16] = "capture",   [17] = "claim",
+    [18] = "source",      [19] = "verdict",   [20] = "endorse",
+    [21] = "link",        [22] = "challenge", [23] = "carry",
+    [24] = "retract",     [25] = "publish",   [26] = "schedule",
+    [27] = "desk",        [28] = "byline",    [29] = "import",
+    [30] = "note",        [31] = "draft",     [32] = "takedown",
+    [33] = "separation",  [34] = "move",      [35] = "site",
+    [36] = "page-notice",
 };
 
 static const struct {

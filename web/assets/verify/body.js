@@ -137,6 +137,17 @@ const VERDICT = {
   9: ["format", added((value) => asWord(value, FORMATS))],
 };
 
+/** @type {Table} */
+const PAGE_NOTICE = {
+  1: ["reason!", longText],
+  2: ["url!", url],
+  3: ["event!", (value) =>
+    asWord(value, ["retracted", "corrected", "gone", "moved"])],
+  4: ["newUrl", url],
+  5: ["archive", url],
+  6: ["capture", asHex],
+};
+
 /** @type {(label: string) => Table} */
 const oneText = (label) => ({ 1: [label, longText] });
 const NOTE = oneText("note");
@@ -175,6 +186,7 @@ const FORMS = {
   separation: [NOTE, [on]],
   move: [NOTE, [on], [supersedes]],
   site: [NOTE, [on], [supersedes]],
+  "page-notice": [PAGE_NOTICE],
 };
 
 /**
@@ -203,6 +215,7 @@ function readFields(table, bytes) {
   }
   const { topics = [] } = body;
   insist(new Set(topics).size === topics.length, "topics are unique");
+  insist((body.event === "moved") === !!body.newUrl, "a move has a new url");
   placesOf(body).forEach(finishPlace);
   return body;
 }

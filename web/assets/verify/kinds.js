@@ -30,6 +30,7 @@ export const KIND = {
   separation: 33,
   move: 34,
   site: 35,
+  "page-notice": 36,
 };
 
 export const RELATION = {

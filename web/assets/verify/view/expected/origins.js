@@ -7,12 +7,14 @@ import { named } from "../../payload.js";
 import { subjectOf } from "../../rules/counting.js";
 import { newestCopyOf, wasPublic } from "../../rules/publication.js";
 import { signed } from "./page.js";
+import { retractionsOf } from "./page-notices.js";
 import { placeLink } from "./places.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, List, Page } from "./page.js" */
 
-const DOUBTS = ["withdrawn", "quote-gone", "withdrawn-elsewhere"];
+const DOUBTS =
+  ["withdrawn", "page-retracted", "quote-gone", "withdrawn-elsewhere"];
 
 /**
  * @param {Page} page
@@ -118,9 +120,8 @@ const lacksSuccessor = (page, source) =>
   page.joint.claims.some(({ id }) => id === subjectOf(source)) &&
   !successorOf(page, source);
 
-/** @type {(page: Page, verdict: SignedRecord) => boolean} */
-function isSurelyStale(page, verdict) {
-  const { rules } = page;
+/** @type {(page: Page, verdict: SignedRecord) => SignedRecord[]} */
+function surelyReached(page, verdict) {
   const bases = page.held(named(verdict, RELATION.restsOn).slice(0, 1));
   const cited = [verdict, ...bases].flatMap((v) => named(v, RELATION.cites));
   const reached = new Set(page.held(cited));
@@ -129,24 +130,33 @@ function isSurelyStale(page, verdict) {
       tracesOn(page, source).forEach(({ basis }) => reached.add(basis));
     }
   }
-  return page.joint.verdicts.includes(verdict) && [...reached].some((each) =>
-    each.kind === KIND.source && rules.bodyOf(each) &&
-    rules.isWithdrawn(each) && lacksSuccessor(page, each));
+  return [...reached].filter((each) => page.joint.verdicts.includes(verdict) &&
+    each.kind === KIND.source && page.rules.bodyOf(each));
 }
 
 /**
  * A proof has no newer copies and no other checks, so it confirms only a
- * withdrawal.
+ * withdrawal, and a notice that a page was retracted.
  * @type {(page: Page, verdict: SignedRecord) => Item}
  */
 export function staleNotice(page, verdict) {
-  if (isSurelyStale(page, verdict)) {
+  const { rules } = page;
+  const sources = surelyReached(page, verdict);
+  if (sources.some((it) => rules.isWithdrawn(it) && lacksSuccessor(page, it))) {
     return page.say("stale.withdrawn");
   }
-  const options = DOUBTS.map((doubt) => {
-    const isProved = doubt === "withdrawn" && restsOnWithdrawn(page, verdict);
+  const notices = sources.filter((each) => page.speaks(each))
+    .flatMap((each) => retractionsOf(page, each, verdict));
+  const isDue = notices.some((each) => each.time > verdict.time &&
+    [RELATION.editOf, RELATION.editedFrom]
+      .every((relation) => named(each, relation).length === 0));
+  const options = DOUBTS.slice(0, isDue ? 2 : undefined).map((doubt) => {
+    const isProved = doubt === "withdrawn"
+      ? restsOnWithdrawn(page, verdict)
+      : doubt === "page-retracted" && notices.length > 0;
     const lines = [page.say(`stale.${doubt}`)];
     return isProved ? { lines } : { lines, gap: "stale" };
   });
-  return { options: [...options, { lines: [] }], record: idOf(verdict) };
+  const none = isDue ? [] : [{ lines: [] }];
+  return { options: [...options, ...none], record: idOf(verdict) };
 }

@@ -12,6 +12,7 @@ import { captureOf, evidence } from "./evidence.js";
 import { objections } from "./objections.js";
 import { editsOf, otherVersions, successorOf, traces } from "./origins.js";
 import { anyOf, join, optional, required, signed, siteOf } from "./page.js";
+import { pageNotices } from "./page-notices.js";
 import { placeLink } from "./places.js";
 import { quoteAt } from "./quote.js";
 import { reachedSources, treeOf } from "./tree.js";
@@ -104,6 +105,7 @@ function partOf(page, tree, entry) {
   const branch = tree.filter(({ origin }) => origin === source);
   const items = [
     title(page, entry, branch.some(({ isShown }) => isShown)),
+    pageNotices(page, source),
     ...(entry.isTraced ? [] : ownDetails(page, source)),
     isBareLink(page.rules.bodyOf(source)) && page.say("tree.no-copy"),
     credits(page, source),
