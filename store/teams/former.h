@@ -54,8 +54,8 @@ struct store_former_state {
     bool is_unasked;    /* The tie had ended before Assay asked rooms. */
     bool is_shown;      /* Its words are in use, and no peer brings its log. */
     bool is_tied;       /* As above. */
-    bool has_counted;   /* A peer has brought it, or a trust in it has ended. */
-    bool was_read;      /* That peer was the node of a kept room. */
+    bool has_counted;   /* A room has brought it, or a trust in it has ended. */
+    bool was_read;      /* The first of these. */
     uint64_t cut_off_s; /* Since when its corrections are not learnt; or 0. */
     /* Where they were last learnt, or else the team's own room. */
     char room[STORE_FORMER_ROOM_SIZE];

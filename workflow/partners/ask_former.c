@@ -316,8 +316,8 @@ static bool begin(struct round *round, struct store_view *view)
     state->is_tied = former->is_tied;
     state->is_shown = false;
     if (partners_is_supplied(round->asking->found, former, state, &kept)) {
-        state->has_counted = true;
         state->was_read = kept.room[0] != '\0';
+        state->has_counted |= state->was_read;
         if (state->was_read) {
             remember(round, &kept, kept.room);
         }
@@ -335,6 +335,7 @@ static bool begin(struct round *round, struct store_view *view)
     }
     state->is_shown = round->use.records.len > 0;
     if (round->err == ASSAY_OK) {
+        round->paths.has_had_any = round->memo.heard_s != 0;
         round->err = partners_paths_find(view, &round->paths);
     }
     return false;
@@ -347,9 +348,9 @@ static bool look_after(struct round *round)
     struct partners_asking *asking = round->asking;
 
     if (asking->found->server.room[0] != '\0') {
-        return !round->paths.has_had_any || !round->has_state ||
-               hears(round, &asking->found->server) ||
-               (round->reader.has_failed && round->state.cut_off_s == 0);
+        return round->paths.has_had_any &&
+               (!round->has_state || hears(round, &asking->found->server) ||
+                (round->reader.has_failed && round->state.cut_off_s == 0));
     }
     asking->is_off = round->state.is_unasked || round->settings.is_off;
     const bool is_current = !asking->is_off && ask_best_room(round);
@@ -358,7 +359,8 @@ static bool look_after(struct round *round)
     return is_current || round->paths.is_believed;
 }
 
-/* Nothing is noted of a team that has only come in files. */
+/* A write makes pages out of date, so the ledger gets a note only of a team
+ * that is asked, or that has come from a room. */
 static enum assay_err note(struct round *round, bool is_current)
 {
     struct partners_asking *asking = round->asking;
@@ -367,9 +369,6 @@ static enum assay_err note(struct round *round, bool is_current)
 
     state->is_shown &= round->paths.has_had_any;
     asking->is_behind = state->is_shown && !is_current;
-    if (!state->is_shown && !state->has_counted && !round->has_state) {
-        return ASSAY_OK;
-    }
     if (!asking->is_behind) {
         state->cut_off_s = 0;
     } else if (state->cut_off_s == 0) {
@@ -378,9 +377,14 @@ static enum assay_err note(struct round *round, bool is_current)
                                : round->use.last_s;
     }
     memo->heard_s = is_current ? asking->now_s : memo->heard_s;
-    store_memo_save(asking->ledger, round->memo_name,
-                    (struct assay_bytes){(const uint8_t *)memo, sizeof(*memo)});
-    return store_former_state_put(asking->ledger, asking->now_s, state);
+    if (is_current || state->is_shown) {
+        store_memo_save(
+            asking->ledger, round->memo_name,
+            (struct assay_bytes){(const uint8_t *)memo, sizeof(*memo)});
+    }
+    return state->is_shown || state->was_read || round->has_state
+               ? store_former_state_put(asking->ledger, asking->now_s, state)
+               : ASSAY_OK;
 }
 
 static bool is_stopping(const struct store_watch *watch)

@@ -97,13 +97,14 @@ static void add_user(struct store_view *view, struct partners_paths *paths,
         partners_is_supplied(paths->found, user, &state, &supplier);
 
     if (store_teams_have(&paths->found->own, team) ||
-        (!is_live && !user->was_tied && !state.has_counted)) {
+        (!is_live && !user->was_tied && !user->is_chosen &&
+         !state.has_counted)) {
         return;
     }
     const struct partners_path path = path_to(view, paths, team);
 
     add(paths, &path);
-    paths->has_had_any = true;
+    paths->has_had_any |= is_live || user->was_tied || state.has_counted;
     paths->is_believed |=
         is_live &&
         (path.room[0] == '\0' || store_former_settings(view).is_off) &&

@@ -27,7 +27,7 @@ struct partners_formers {
     bool is_comparing; /* With a kept room, which may turn out a supplier. */
 };
 
-/* Set the first group, and leave the rest as zeros. */
+/* Set the first group, and has_had_any if that is known. */
 struct partners_paths {
     const struct partners_formers *found;
     const struct store_former *former;

@@ -337,6 +337,8 @@ NOT_SEEN = {"body of unknown", "fault"}
 NOT_SEEN |= {"unsettled", "drafter"}
 # tests/integration/node/node_delivery.py has these.
 NOT_SEEN |= {"delivery", "recipient", "undelivered check"}
+# tests/integration/parting/following.py has this one.
+NOT_SEEN |= {"desk that is behind"}
 # tests/integration/search/marks.py has these.
 NOT_SEEN |= {"assay-thread/1", "post", "part of a post", "mark"}
 # tests/integration/threads/origins.py has this.

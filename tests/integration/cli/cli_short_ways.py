@@ -131,7 +131,7 @@ def a_reader_needs_one_action_of_the_operator(folder, start):
     reader.refuses("same node", "sync", node.url().replace("127.0.0.1", "localhost"),
                    PRIVATE, code=3)
     reader.run("peer", "remove", node.url())
-    reader.run(*again, code=4)
+    same(reader.run(*again), "")  # It only asks the room for corrections.
 
 
 def trusted(ledger):

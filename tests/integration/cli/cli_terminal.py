@@ -208,7 +208,7 @@ class Editors:
         for typed, said in ((b"x" * 16385, "16385 bytes"),
                             (b"x" * 40000, "40000 bytes"),
                             (b"a\0b", "zero byte"), (b"a\033b", "U+001B"),
-                            (b"a\xff", "not UTF-8")):
+                            (b"a\xff", "not valid UTF-8")):
             with open(os.path.join(self.folder, "typed"), "wb") as file:
                 file.write(typed)
             code, seen, left = self.run(
