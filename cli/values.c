@@ -81,7 +81,7 @@ static bool may_be_id(const char *called)
 static bool is_url(const char *called, const char *value)
 {
     if (strcmp(called, "WORDS") == 0 || strstr(called, "TEXT|") != NULL ||
-        may_be_id(called)) {
+        strstr(called, "|DOI") != NULL || may_be_id(called)) {
         return is_meant_as_address(value) && strpbrk(value, " \n") == NULL;
     }
     return strstr(called, "URL") != NULL;

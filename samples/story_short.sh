@@ -63,3 +63,8 @@ show_chain harbor asml-magnets "ASML magnet usage"
 show_chain valley ai-roi-95 "95% AI ROI statistic"
 await "coast did not get the table" chain_has coast mountain-pass '✓ in the'
 show_chain coast mountain-pass "Mountain Pass permit story"
+
+if [ -z "$no_search" ]; then
+    say "4. Which checks rest on the US Geological Survey's figures?"
+    show coast cited docslib.org/doc/1659904/mineral-commodity-summaries-2016
+fi

@@ -8,6 +8,8 @@
 static const struct cli_option options[] = {
     {"sites", NULL, "rank sites instead of pages", false, false},
     {"limit", "N", "how many to show (default: 50)", false, false},
+    {"after", "N", "go on where an earlier list stopped; its last line gives N",
+     false, false},
 
     {"retracted", NULL, "sign a notice that the publisher has retracted it",
      false, false},

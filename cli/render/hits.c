@@ -113,9 +113,8 @@ static void write_headline(struct cli_term *term, struct assay_bytes headline)
     }
 }
 
-static void write_finding(struct cli_term *term,
-                          const struct store_check *check,
-                          const struct store_verdict *verdict)
+void cli_finding_write(struct cli_term *term, const struct store_check *check,
+                       const struct store_verdict *verdict)
 {
     const bool is_withheld = store_verdict_is_withheld(verdict);
 
@@ -171,7 +170,7 @@ void cli_findings_write(struct cli_term *term, const struct store_check *check)
 
     for (size_t i = 0; i < check->verdicts.count; i++) {
         if (check->verdicts.list[i]->is_beside && count++ < FINDINGS_MAX) {
-            write_finding(term, check, check->verdicts.list[i]);
+            cli_finding_write(term, check, check->verdicts.list[i]);
         }
     }
     for (size_t i = 0; i < check->reported.count; i++) {

@@ -18,6 +18,10 @@ void cli_hit_write(struct cli_term *term, const struct search_hit *hit);
 /* Tells on standard error of each check that has replaced an address. */
 void cli_replaced_tell(const struct search_replaced *replaced);
 
+/* A verdict's rating and desk, and its headline. */
+void cli_finding_write(struct cli_term *term, const struct store_check *check,
+                       const struct store_verdict *verdict);
+
 /* A line for each verdict that may stand beside a claim. */
 void cli_findings_write(struct cli_term *term, const struct store_check *check);
 

@@ -26,11 +26,20 @@ static bool may_have_effect(const struct cli_command *command)
            !command->shows_own_plan;
 }
 
+/* "assay cited" writes only with one of these. */
+static bool only_reads(const struct cli_command *command,
+                       const struct cli_args *args)
+{
+    return has_option(command, "revisit") && !cli_args_has(args, "retracted") &&
+           !cli_args_has(args, "corrected") && !cli_args_has(args, "gone") &&
+           !cli_args_has(args, "moved") && !cli_args_has(args, "adopt");
+}
+
 /* A verdict or wording has an effect to show only if it is to be published. */
 static bool has_effect(const struct cli_command *command,
                        const struct cli_args *args)
 {
-    return may_have_effect(command) &&
+    return may_have_effect(command) && !only_reads(command, args) &&
            (!has_option(command, "publish") || cli_args_has(args, "publish") ||
             cli_args_has(args, "at") || cli_args_has(args, "dry-run"));
 }

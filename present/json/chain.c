@@ -5,6 +5,7 @@
 #include "formats/quote/cut.h"
 #include "protocol/check.h"
 #include "record.h"
+#include "search/cited/cited.h"
 #include "store/chain/original.h"
 #include "store/chain/page_notices.h"
 #include "store/fact_check/event_kind.h"
@@ -477,6 +478,14 @@ static void put_page_notices(struct fmt_stream *out,
     fmt_stream_end(out);
 }
 
+static void put_page_key(struct fmt_stream *out, const char *key,
+                         struct assay_bytes url)
+{
+    const struct search_cited page = search_cited_page(url);
+
+    fmt_stream_word(out, key, url.len > 0 ? search_cited_name(&page) : nullptr);
+}
+
 static void put_source(struct fmt_stream *out, const char *key,
                        const struct store_source *source)
 {
@@ -491,6 +500,7 @@ static void put_source(struct fmt_stream *out, const char *key,
         fmt_stream_null(out, "place");
     }
     fmt_stream_bool(out, "is_cited", source->is_cited);
+    put_page_key(out, "page_key", store_place_url(&source->place));
     put_traces(out, "traces", source->traces);
     put_doubt(out, "doubt", source);
     put_page_notices(out, source->page_notices);

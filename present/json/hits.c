@@ -60,8 +60,8 @@ static json_t *match_json(struct fmt_doc *doc, struct store_view *view,
     return passage_json(doc, match, &hit->snippet);
 }
 
-static json_t *verdict_json(struct fmt_doc *doc, struct store_view *view,
-                            const struct store_verdict *verdict)
+json_t *present_json_hit_verdict(struct fmt_doc *doc, struct store_view *view,
+                                 const struct store_verdict *verdict)
 {
     json_t *object = fmt_doc_object(doc);
 
@@ -93,7 +93,8 @@ static json_t *verdicts_json(struct fmt_doc *doc, struct store_view *view,
         const struct store_verdict *verdict = check->verdicts.list[i];
 
         if (verdict->is_beside || verdict->is_related) {
-            fmt_doc_add(doc, list, verdict_json(doc, view, verdict));
+            fmt_doc_add(doc, list,
+                        present_json_hit_verdict(doc, view, verdict));
         }
     }
     return list;

@@ -13,6 +13,10 @@
 json_t *present_json_hit(struct fmt_doc *doc, struct store_view *view,
                          const struct search_hit *hit, bool is_similar);
 
+/* One of a hit's verdicts, with the words that it rates. */
+json_t *present_json_hit_verdict(struct fmt_doc *doc, struct store_view *view,
+                                 const struct store_verdict *verdict);
+
 /* The document; NULL if memory ran out. */
 json_t *present_json_hits(struct store_view *view,
                           const struct search_hits *hits);

@@ -25,10 +25,19 @@ enum search_cited_scope {
 struct search_cited {
     enum search_cited_scope scope;
     char key[SEARCH_ADDRESS_KEY_SIZE];
+    uint64_t after; /* The position of the last verdict so far; or 0. */
 };
 
 /* The page at an address, even if that is a site's front page. */
 struct search_cited search_cited_page(struct assay_bytes url);
+
+/* A page's key as the room's addresses have it: 24 hexadecimal digits. */
+static inline const char *search_cited_name(const struct search_cited *cited)
+{
+    return cited->key + 1;
+}
+bool search_cited_by_name(struct assay_bytes name,
+                          struct search_cited *cited_out);
 
 /* Reads what a person has typed; false if it is none of the three. */
 bool search_cited_read(struct assay_bytes text, struct search_cited *cited_out);
@@ -40,9 +49,11 @@ struct search_resting {
     const struct store_source *source; /* The nearest that has the address. */
     bool is_traced;      /* The verdict doesn't cite that itself. */
     bool is_only_origin; /* It rests on nothing else. */
+    uint64_t position;
 };
 
-/* The argument is lent for the call. An error ends the walk. */
+/* The argument is lent for the call. An error ends the walk, and
+ * ASSAY_E_NOT_FOUND does so without a failure. */
 typedef enum assay_err search_resting_fn(void *context,
                                          const struct search_resting *resting);
 

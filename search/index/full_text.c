@@ -342,6 +342,9 @@ static void insert(struct search_sql *sql, struct search_new_words *words,
                 assay_buffer_add_byte(&rest, ' ');
                 assay_buffer_add(&rest, assay_bytes_of(key));
             }
+            if (SEARCH_TEXT_RANK(id) <= SEARCH_RANK_NOTE) {
+                search_address_add_wider(list[i].text, &rest);
+            }
         } else {
             search_words_fold(list[i].text, list[i].field == SEARCH_FIELD_CLAIM
                                                 ? &head

@@ -2,12 +2,14 @@
 #include "maintenance.h"
 
 #include "../model/rest.h"
+#include "../words/url_terms.h"
 #include "full_text.h"
 #include "listings.h"
 #include "pictures.h"
 #include "postings.h"
 #include "scrub.h"
 #include "store/contents.h"
+#include "store/damaged.h"
 #include "store/handle.h"
 #include "system/array.h"
 #include "system/files.h"
@@ -40,17 +42,56 @@ static void read_position(struct search_index *index, void *lsn)
     *(uint64_t *)lsn = index->state.lsn;
 }
 
+/* Reading them takes about a second. */
+static constexpr uint64_t ADDRESS_RECORDS_MAX = 100000;
+
 struct asking {
     uint64_t lsn;
     struct assay_buffer *inputs;
 };
 
+/* The pages that new records cite. With many, all lists are made again. */
+static enum assay_err add_addresses(struct store_view *view,
+                                    const struct asking *asking)
+{
+    struct store_row row = {.lsn = asking->lsn > 0 ? asking->lsn - 1 : 0};
+    uint32_t input = STORE_INPUT_INDEX;
+    char key[SEARCH_ADDRESS_KEY_SIZE];
+    struct search_fields fields;
+    enum assay_err err;
+
+    if (store_view_last_lsn(view) > row.lsn + ADDRESS_RECORDS_MAX) {
+        SYSTEM_ARRAY_ADD(asking->inputs, input);
+        return ASSAY_OK;
+    }
+    while ((err = store_view_next(view, row.lsn, &row)) == ASSAY_OK) {
+        search_fields_of(&row.record, &fields);
+        for (size_t i = 0; i < fields.count; i++) {
+            if (SEARCH_FIELD_IS_ADDRESS(fields.list[i].field)) {
+                search_address_key(fields.list[i].text, key);
+                input = search_address_input(key);
+                SYSTEM_ARRAY_ADD(asking->inputs, input);
+            }
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 static void add_changes(struct search_index *index, void *context)
 {
     const struct asking *asking = context;
+    struct store_view *view = nullptr;
 
     update(index, &(struct search_update){.mode = SEARCH_UPDATE_ALL});
     search_listings_changes(index, asking->lsn, asking->inputs);
+    if (search_sql_ok(&index->sql,
+                      store_view_begin(index->ledger, STORE_NOW, &view))) {
+        struct store_fence fence = store_fence_begin(view);
+
+        (void)search_index_found(
+            index, store_fence_end(&fence, add_addresses(view, asking)));
+    }
+    store_view_end(view);
 }
 
 static void embed(struct search_index *index, void *context)

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "url_terms.h"
 
+#include "formats/url/doi.h"
+#include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
+#include "store/inputs.h"
 #include "store/url/compare.h"
 #include "store/url/posts.h"
 #include "words.h"
@@ -84,6 +87,67 @@ bool search_address_thread_key(struct assay_bytes url,
     }
     write_key(key, key_out);
     return true;
+}
+
+/* A DOI has a slash and a site has none, so the two never share a key. */
+static void write_name_key(struct assay_bytes name,
+                           char key_out[SEARCH_ADDRESS_KEY_SIZE])
+{
+    struct assay_hasher hasher;
+    struct assay_id key;
+
+    assay_hasher_init(&hasher);
+    for (size_t i = 0; i < name.len; i++) {
+        const uint8_t byte = (uint8_t)assay_ascii_lower(name.data[i]);
+
+        assay_hasher_add(&hasher, (struct assay_bytes){&byte, 1});
+    }
+    assay_hasher_end(&hasher, key.hash);
+    write_key(key, key_out);
+}
+
+void search_address_site_key(struct assay_bytes site,
+                             char key_out[SEARCH_ADDRESS_KEY_SIZE])
+{
+    write_name_key(site, key_out);
+}
+
+bool search_address_doi_key(struct assay_bytes text,
+                            char key_out[SEARCH_ADDRESS_KEY_SIZE])
+{
+    uint8_t copy[ASSAY_URL_MAX];
+    const struct assay_bytes doi = fmt_doi_find(text, copy);
+
+    if (doi.len > 0) {
+        write_name_key(doi, key_out);
+    }
+    return doi.len > 0;
+}
+
+static void add_word(struct assay_buffer *out, const char *key)
+{
+    assay_buffer_add_byte(out, ' ');
+    assay_buffer_add(out, assay_bytes_of(key));
+}
+
+void search_address_add_wider(struct assay_bytes url, struct assay_buffer *out)
+{
+    struct assay_bytes site = fmt_url_plain_site(url);
+    char key[SEARCH_ADDRESS_KEY_SIZE];
+
+    if (search_address_doi_key(url, key)) {
+        add_word(out, key);
+    }
+    do {
+        search_address_site_key(site, key);
+        add_word(out, key);
+        (void)fmt_url_cut(&site, ".");
+    } while (assay_ascii_until(site, 0, ".") < site.len);
+}
+
+uint32_t search_address_input(const char key[SEARCH_ADDRESS_KEY_SIZE])
+{
+    return store_input_of_key('_', assay_bytes_of(key));
 }
 
 bool search_address_title(struct assay_bytes url, struct assay_buffer *out)

@@ -158,6 +158,14 @@ bool fmt_url_is_same_site(struct assay_bytes a, struct assay_bytes b)
            strncasecmp((const char *)a.data, (const char *)b.data, a.len) == 0;
 }
 
+struct assay_bytes fmt_url_plain_site(struct assay_bytes text)
+{
+    struct assay_bytes copy;
+    struct assay_bytes host = plain_host(fmt_url_original(text, &copy).host);
+
+    return assay_ascii_at(host, 0) == '[' ? host : fmt_url_cut(&host, ":");
+}
+
 struct fmt_url fmt_url_original(struct assay_bytes text,
                                 struct assay_bytes *copy_out)
 {

@@ -32,6 +32,9 @@ bool fmt_url_is_same(struct assay_bytes a, struct assay_bytes b);
 /* Each is an address or the name of a site. */
 bool fmt_url_is_same_site(struct assay_bytes a, struct assay_bytes b);
 
+/* The site of a page, without a port; of an archived copy, the original's. */
+struct assay_bytes fmt_url_plain_site(struct assay_bytes text);
+
 /* Splits an address; of a copy in the Wayback Machine, that of the original.
  * *copy_out is then the copy's date, and else empty. */
 struct fmt_url fmt_url_original(struct assay_bytes text,

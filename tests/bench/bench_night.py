@@ -28,10 +28,12 @@ import time
 import urllib.parse
 
 URL = "https://room.example/"
+# So many checks of each desk cite this page, whatever the ledger's size.
+STUDY, STUDY_CHECKS = "https://study.example/10.1234/ferry", 5
 MAP_LOCKED = 0x2000
 WRITE_PAUSE_S = 0.2
 # The builds take turns after each figure of these steps, and the median counts.
-ALTERNATING_STEPS = "desk", "commands"
+ALTERNATING_STEPS = "desk", "commands", "cited"
 ROUNDS = 15
 # No screen of the desk looks further back.
 DAY_CLAIMS = 200
@@ -127,7 +129,8 @@ class Night:
                  time.strftime("%F", time.gmtime(chance.uniform(1.42e9, 1.76e9))),
                  f"Speaker {int(chance.paretovariate(0.5)) % 5000}",
                  " ".join(self.sentence() for _ in range(6)),
-                 f"https://a.example/{desk}/{row}\nhttps://b.example/{desk}/{row}",
+                 f"https://a.example/{desk}/{row}\n" +
+                 (STUDY if row < STUDY_CHECKS else f"https://b.example/{desk}/{row}"),
                  f"topic{chance.randrange(12)}", "en"] for row in range(count))
         self.run("key", "new", "--name", desk, "--no-passphrase")
         self.run("--as", desk, "team", "found", "--hold=no", "--name", desk, "--no-passphrase")
@@ -216,6 +219,14 @@ class Night:
                                      ("a search", "search", "photograph shows"),
                                      ("similar", "similar", "--", post)):
                     yield f"{name}, ms", 1e3 * seconds_of(self.run, *words)
+
+    def cited(self):
+        found = json.loads(self.run("--json", "cited", STUDY, "--limit", "1000"))["verdicts"]
+        if len(found) != STUDY_CHECKS * self.options.desks:
+            raise SystemExit(f"{len(found)} verdicts rest on the study.")
+        for _ in range(ROUNDS):
+            for name, asked in ("page", STUDY), ("site", "study.example"), ("DOI", "10.1234/ferry"):
+                yield f"a {name}'s verdicts, ms", 1e3 * seconds_of(self.run, "cited", asked)
 
     def erase(self):
         claim = json.loads(self.run("--json", "search", "video"))["hits"][0]["id"]
@@ -423,8 +434,8 @@ def both_nights(options, new_checks=None):
 
 
 def main():
-    steps = ["index", "lists", "desk", "commands", "erase", "site", "room", "pages",
-             "sync", "comeback", "archive"]
+    steps = ["index", "lists", "desk", "commands", "cited", "erase", "site", "room",
+             "pages", "sync", "comeback", "archive"]
     parser = parser_of(__doc__)
     parser.add_argument("--new-checks", type=int, help="to compare two sizes of ledger")
     parser.add_argument("--steps", nargs="+", choices=steps, default=steps)

@@ -31,6 +31,8 @@ def having(properties):
 
 PARAMETERS = {
     "id": {"name": "id", "in": "path", "required": True, "schema": ID},
+    "key": {"name": "key", "in": "path", "required": True,
+            "schema": {"type": "string", "pattern": "^[0-9a-f]{24}$"}},
     "q": query("q", 'Words, "a phrase", a prefix*, or a whole post.'),
     "url": query("url", "A web address: who has checked it?"),
     "team": query("team", "Wrote the claim, or has a verdict on it.", ID),
@@ -135,6 +137,9 @@ OPERATIONS = [
      "id", ["application/octet-stream"]),
     ("captures/{id}/picture", "getPicture", "The picture of a saved page",
      "id", ["image/png", "image/jpeg", "image/webp", "image/gif"]),
+    ("cited/{key}/verdicts.json", "listResting",
+     "The verdicts that rest on a source's page, by its page_key",
+     "key limit after as_of", "assay-cited/1"),
     ("changes", "listChanges", "The records since the page before, and takedowns",
      "limit after takedowns as_of", "assay-changes/1"),
     ("oembed", "getEmbed", "The card of the claim at url, by oEmbed",

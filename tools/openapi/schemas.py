@@ -6,11 +6,11 @@ import re
 import sys
 
 # Patterns for "object/member", or for a member of any object.
-IDS = ("(origin|trace|doubt)/source|resting|"
+IDS = ("(origin|trace|doubt|resting verdict)/source|resting|"
        "moved_from|minor_edit_of|"
        "id|other_history|key|log|team|cut_by|by|auth|prev|last|ends|node|capture|picture|"
        "missing|cites|superseded_by|replaced_by|replaced_in|root_key|grant|claims|"
-       "(takedown|mark)/claim")
+       "(takedown|mark|resting verdict)/claim")
 LISTS = ("behind|unsettled|origins|resting|traces|page_notices|traced_sources|"
          "records|witnesses|about|prev|last|langs|words|topics|places|verdicts|sources|"
          "quotes|links|challenges|endorsements|missing|cites|cited|joined|teams|replaced_in|"

@@ -41,6 +41,7 @@ static const struct route routes[] = {
     {V1 "records/{}/body", ASSAY_ID_RECORD, web_api_body},
     {V1 "captures/{}/bytes", ASSAY_ID_CAPTURE, web_api_capture},
     {V1 "captures/{}/picture", ASSAY_ID_CAPTURE, web_api_picture},
+    {V1 "cited/{}/verdicts.json", ASSAY_ID_RECORD, web_api_cited},
     {V1 "thread", ASSAY_ID_RECORD, web_api_thread},
     {V1 "thread/annotations", ASSAY_ID_RECORD, web_api_annotations},
     {V1 "changes", ASSAY_ID_RECORD, web_api_changes},
@@ -121,7 +122,8 @@ enum assay_err web_api_answer(struct present_visit *visit,
                     "The API has no such path. See: " V1 "openapi.json");
         return ASSAY_OK;
     }
-    enum assay_err err = id.data == NULL
+    call.key = id;
+    enum assay_err err = id.data == NULL || route->answer == web_api_cited
                              ? ASSAY_OK
                              : web_call_id(&call, id, route->type, &call.id);
 

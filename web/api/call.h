@@ -16,7 +16,8 @@ struct web_call {
     struct present_visit *visit;
     const struct web_request *request;
     struct web_response *response;
-    struct assay_id id; /* In the path. */
+    struct assay_id id;     /* In the path. */
+    struct assay_bytes key; /* In the path, in place of an id. */
     struct fmt_doc doc;
     bool is_refused; /* The response is a problem: add nothing to it. */
 };

@@ -39,6 +39,9 @@ enum assay_err web_api_body(struct web_call *call);
 enum assay_err web_api_capture(struct web_call *call);
 enum assay_err web_api_picture(struct web_call *call);
 
+/* cited.c */
+enum assay_err web_api_cited(struct web_call *call);
+
 /* changes.c */
 enum assay_err web_api_changes(struct web_call *call);
 

@@ -3,11 +3,13 @@
 
 #include "entries.h"
 #include "present/json/chain.h"
+#include "present/json/cited.h"
 #include "present/json/delivery.h"
 #include "present/readers/checked_file.h"
 #include "present/readers/reports.h"
 #include "present/readers/shown.h"
 #include "protocol/kinds/ratings.h"
+#include "similar.h"
 #include "store/delivery/cut_off.h"
 #include "store/presented/markup.h"
 #include "store/presented/read.h"
@@ -17,6 +19,10 @@
 
 /* A member has to see all sources before they are published. */
 #define PAGE_MAX 1000
+
+/* Pages of one check, and the verdicts that are listed for each. */
+static constexpr size_t CITED_PAGES_MAX = 50;
+static constexpr size_t CITED_VERDICTS_MAX = 10;
 
 static void add_notes(struct web_desk_call *call, const struct assay_id *on,
                       json_t *list)
@@ -172,6 +178,32 @@ static enum assay_err put_withheld(struct web_desk_call *call,
     return err;
 }
 
+/* A member can work on the check even if search is unavailable. */
+static void put_cited(struct web_desk_call *call,
+                      const struct store_check *check)
+{
+    const struct search_asker asker = web_desk_asker(call);
+    json_t *pages = fmt_doc_object(&call->doc);
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < check->tree.live_count &&
+                       json_object_size(pages) < CITED_PAGES_MAX;
+         i++) {
+        const struct assay_bytes url =
+            store_place_url(&check->tree.entries[i].source->place);
+        const struct search_cited cited = search_cited_page(url);
+        const char *name = search_cited_name(&cited);
+        struct present_cited page = {
+            .doc = &call->doc, .view = call->view, .limit = CITED_VERDICTS_MAX};
+
+        if (url.len > 0 && json_object_get(pages, name) == nullptr) {
+            err = present_cited_json(&page, &asker, &cited);
+            fmt_doc_put(&call->doc, pages, name, page.document);
+        }
+    }
+    fmt_doc_put(&call->doc, call->out, "cited", pages);
+}
+
 static enum assay_err put_closed_reports(struct web_desk_call *call,
                                          const struct store_wordings *wordings)
 {
@@ -239,6 +271,7 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     call->out = present_chain_json(&call->doc, check);
     put_findings(call, check);
     put_notes(call, check, &wordings);
+    put_cited(call, check);
     web_entries_put_waiting_parts(call, call->out, check);
     err = put_keepable(call, check);
     if (err == ASSAY_OK) {

@@ -4,6 +4,7 @@
 #include "../problem.h"
 #include "../room/short_id.h"
 #include "card.h"
+#include "cited.h"
 #include "claim.h"
 #include "evidence.h"
 #include "front.h"
@@ -226,6 +227,9 @@ static bool route(struct web_page *page, const struct path *path)
     }
     if (has_step(path, 0, "team")) {
         return answer_team(page, path);
+    }
+    if (path->count <= 3 && has_step(path, 0, "cited")) {
+        return web_cited_page(page, path->steps[1], path->steps[2]);
     }
     if (path->count == 2 && has_step(path, 0, "saved")) {
         return web_id_read(path->steps[1], ASSAY_ID_CAPTURE, &capture) &&

@@ -13,6 +13,7 @@
  */
 #include "sources.h"
 
+#include "cited.h"
 #include "evidence.h"
 #include "objections.h"
 #include "parts.h"
@@ -244,6 +245,7 @@ static bool begin_source(struct web_page *page, const struct store_check *check,
     if (!write_citing(page, check, source)) {
         write_adder(page, check, &source->item);
     }
+    web_cited_link(page, &source->place);
     is_notable |= write_traces(page, source);
     web_objections_write(page, check, &source->objections);
     return is_notable ||

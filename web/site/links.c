@@ -125,6 +125,8 @@ static void add_companions(struct web_links *links, const char *page)
         }
         add(links, "/api/v1/claims", id, "chain.json");
         add(links, "/api/v1/claims", id, "proof");
+    } else if (assay_ascii_has(path, 0, "/cited/")) {
+        add(links, "/api/v1/cited", id, "verdicts.json");
     } else if (assay_ascii_has(path, 0, "/team/")) {
         add(links, "/api/v1/teams", id, "feed.json");
     }

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Lists, search and similar claims.
-foreach(name IN ITEMS finding index marks public)
+foreach(name IN ITEMS cited finding index marks public)
   assay_script_test(NAME search_${name}
     COMMAND "${ASSAY_PYTHON3}" ${name}.py TIMEOUT 300)
 endforeach()

@@ -37,7 +37,7 @@ def the_examples_work_as_typed(folder, _):
         return seen
 
     examples = EXAMPLE.findall((SOURCE / "README.md").read_text())
-    same(len(examples), 7)
+    same(len(examples), 8)
     check(any("..." not in shown and "✓ in the saved copy" in shown for _, shown in examples),
           "no chain with a quote is shown whole")
     for command, shown in examples:

@@ -13,7 +13,7 @@ MODULES = ("writing", "editing", "importing", "taking_back", "membership", "oper
 COMMANDS_WITHOUT_MODEL = {
     "It only reads a ledger, for somebody who has its folder anyway.":
         "desk list, key list, key show, team list, team show, search, similar, chain, list, "
-        "thread, "
+        "thread, cited, "
         "show, log, stats, imports list, imports show, prove, partner show, partner list, "
         "trust list, room list, room reports, host list, status, peers, follow, model status, "
         "files status, erasures list, erasures export, check, help, completion",

@@ -14,6 +14,7 @@ import { refresh, whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { savedButton } from "../show/saved.js";
 import { sourceList } from "../show/verdict.js";
+import { alsoCited } from "./cited.js";
 import { editSourceButton } from "./edit-source.js";
 import { interviewFields, interviewPlace } from "./interview.js";
 import { placeFields, placeFinder } from "./new-place.js";
@@ -125,7 +126,8 @@ function copyButton(session, check, place) {
 
 /** @type {(session: Session, check: Check, isWriting: boolean) => unknown} */
 export const ownSources = (session, check, isWriting) =>
-  sourceList(check.sources, (source) =>
+  sourceList(check.sources, (source) => [
+    alsoCited(check, source),
     acts(
       copyButton(session, check, source.place),
       isWriting && editSourceButton(session, source),
@@ -134,4 +136,4 @@ export const ownSources = (session, check, isWriting) =>
       newerCopyButtons(session, source),
       removeButton(session, "source.remove", source.record),
     ),
-  );
+  ]);

@@ -28,6 +28,8 @@ const CLASSES = new Set(`absent acts check-wrong columns cut differ facts
   open past picture prose said shown small sources struck tools true unchecked
   verdicts witness claims minor claim desks dissent tree damaged
   rated by`.split(/\s+/));
+// The room names a cited page by its index's key, which no proof tells.
+const CITED_KEY = /^([^:?#]*\/cited\/)[0-9a-f]{24}\/$/;
 const OUTSIDE = "section#related,section#history,section#check,aside";
 
 /** @type {(mark: string, text?: string) => string} */
@@ -77,7 +79,7 @@ function markOf(at) {
     return `${at.localName} ${files.join(" ")}`;
   }
   if (at.matches("a[href]")) {
-    return `link ${at.getAttribute("href")}`;
+    return `link ${at.getAttribute("href")?.replace(CITED_KEY, "$1")}`;
   }
   return at.matches("mark") ? "quote" : undefined;
 }

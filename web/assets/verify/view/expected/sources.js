@@ -74,6 +74,16 @@ function credits(page, source) {
     : required(...lines);
 }
 
+/**
+ * Rooms of earlier releases lack the link.
+ * @type {(page: Page, source: SignedRecord) => Item}
+ */
+function citedLink(page, source) {
+  const body = page.rules.bodyOf(source) ?? {};
+  return !!(body.url ?? captureOf(page, body).about.url) &&
+    optional(page.roomLink("cited/", page.say("cited.title")));
+}
+
 /** @param {Body} [body] */
 const isBareLink = ({ url, capture, exact, textQuote } = {}) =>
   !!url && !capture && !(textQuote?.exact ?? exact);
@@ -109,6 +119,7 @@ function partOf(page, tree, entry) {
     ...(entry.isTraced ? [] : ownDetails(page, source)),
     isBareLink(page.rules.bodyOf(source)) && page.say("tree.no-copy"),
     credits(page, source),
+    citedLink(page, source),
     ...tracesInFold(page, source),
     ...objections(page, source),
     { parts: branch.map((each) => partOf(page, [], each)) },

@@ -1,0 +1,57 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "doi.h"
+
+#include "protocol/reading/ascii.h"
+#include "store/url/split.h"
+
+/* Of the number that names the publisher. */
+static constexpr size_t REGISTRANT_MIN = 4;
+
+static bool begins_at(struct assay_bytes text, size_t pos)
+{
+    size_t end = pos + strlen("10.");
+
+    if (!assay_ascii_has(text, pos, "10.") ||
+        (pos > 0 && strchr("/=: ", text.data[pos - 1]) == nullptr)) {
+        return false;
+    }
+    while (end < text.len && text.data[end] >= '0' && text.data[end] <= '9') {
+        end++;
+    }
+    return end >= pos + strlen("10.") + REGISTRANT_MIN &&
+           assay_ascii_at(text, end) == '/' && end + 1 < text.len;
+}
+
+static struct assay_bytes without_view(struct assay_bytes doi)
+{
+    static const char *const views[] = {
+        "/",     ".pdf",      "/pdf",      "/epdf", "/full",
+        ".full", "/fulltext", "/abstract", "/meta", "/html"};
+
+    for (size_t i = 0; i < sizeof(views) / sizeof(*views); i++) {
+        const size_t len = strlen(views[i]);
+
+        if (doi.len > len && assay_ascii_has(doi, doi.len - len, views[i])) {
+            doi.len -= len;
+        }
+    }
+    return doi;
+}
+
+struct assay_bytes fmt_doi_find(struct assay_bytes text,
+                                uint8_t copy[ASSAY_URL_MAX])
+{
+    struct assay_bytes plain = {copy, 0};
+
+    for (size_t pos = 0; pos < text.len && plain.len < ASSAY_URL_MAX;) {
+        copy[plain.len++] =
+            (uint8_t)assay_ascii_lower(fmt_url_next_byte(text, &pos));
+    }
+    for (size_t pos = 0; pos < plain.len; pos++) {
+        if (copy[pos] == '1' && begins_at(plain, pos)) {
+            return without_view(assay_ascii_slice(
+                plain, pos, assay_ascii_until(plain, pos, "?&#")));
+        }
+    }
+    return ASSAY_BYTES_NONE;
+}
