@@ -40,6 +40,8 @@ static const struct cli_option options[] = {
      false},
     {"cite", "SOURCE", "a further source for the verdict (repeatable)", false,
      true},
+    {"drop", "SOURCE", "a source that it no longer cites (repeatable)", false,
+     true},
     {"source", "SOURCE", "the source that the next four options change", false,
      false},
     {"stance", "supports|refutes|context", "how it bears on the claim", false,
@@ -130,6 +132,12 @@ static enum cli_exit read_cause(const struct cli_args *args,
     if (code == CLI_DONE && change.cause != ASSAY_CAUSE_NONE &&
         cli_args_has(args, "minor")) {
         cli_report("use only one of --minor, --update and --correction.");
+        return CLI_USAGE;
+    }
+    if (code == CLI_DONE && cli_args_has(args, "drop") &&
+        cli_args_has(args, "minor")) {
+        cli_report("dropping a citation is not minor. Use --correction TEXT "
+                   "or --update TEXT.");
         return CLI_USAGE;
     }
     edit->cause = cli_args_has(args, "minor")
@@ -251,6 +259,49 @@ static enum cli_exit read_versions(const struct cli_statement *statement,
     return cli_act_check(statement->context, &act, "edit");
 }
 
+/* Any version of a source names its citation. */
+static enum cli_exit drop_cite(const struct cli_statement *statement,
+                               const char *text, struct cli_ids *cites)
+{
+    struct store_act act;
+    struct assay_id id;
+    const enum cli_exit code =
+        cli_context_record(statement->view, text, ASSAY_KIND_SOURCE, &id);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    store_act_begin_reading(&act, statement->view, &statement->signer.grant);
+    id = store_act_newest_source(&act, &id);
+    for (size_t i = 0; i < cites->count; i++) {
+        const struct assay_id cited =
+            store_act_newest_source(&act, &cites->items[i]);
+
+        if (assay_id_equal(&cited, &id)) {
+            cites->items[i] = cites->items[--cites->count];
+            return CLI_DONE;
+        }
+    }
+    cli_report("--drop: the verdict does not cite %s. If a trace leads there, "
+               "drop the source at which it begins. See: assay chain CLAIM",
+               text);
+    return CLI_REFUSED;
+}
+
+static enum cli_exit read_drops(const struct cli_statement *statement,
+                                struct cli_edit_request *request)
+{
+    const struct cli_args *args = statement->args;
+    enum cli_exit code = CLI_DONE;
+
+    for (size_t i = 0; code == CLI_DONE && i < cli_args_count(args, "drop");
+         i++) {
+        code = drop_cite(statement, cli_args_value_at(args, "drop", i),
+                         &request->cites);
+    }
+    return code;
+}
+
 static enum cli_exit read_cites(const struct cli_statement *statement,
                                 struct cli_edit_request *request)
 {
@@ -264,9 +315,12 @@ static enum cli_exit read_cites(const struct cli_statement *statement,
             request->evidence.basis = &named->about[i].id;
         }
     }
-    const enum cli_exit code = cli_statement_ids(
-        statement, "cite", ASSAY_KIND_SOURCE, &request->cites);
+    enum cli_exit code = read_drops(statement, request);
 
+    if (code == CLI_DONE) {
+        code = cli_statement_ids(statement, "cite", ASSAY_KIND_SOURCE,
+                                 &request->cites);
+    }
     request->evidence.cites = cli_ids_of(&request->cites);
     request->edit.evidence = &request->evidence;
     return code;
@@ -551,7 +605,9 @@ const struct cli_command cli_cmd_edit = {
         "verdict.\n\nIf readers have the check, say whether the edit is "
         "--minor, an --update or a --correction. A changed rating, speaker, "
         "number or denial is never minor. A change of topics alone is minor "
-        "without saying so.\n\nIf the rating changes direction, give a new "
+        "without saying so.\n\nTo replace a citation, use --drop with --cite. "
+        "That is never minor either, and the dropped source stays on the "
+        "check's page.\n\nIf the rating changes direction, give a new "
         "--headline, --clear headline or --keep-headline. A new speaker also "
         "goes to the claim's parts that have the old one, with the same "
         "note.\n\nWith "

@@ -218,8 +218,8 @@ enum cli_exit cli_stale_list(struct cli_context *context,
                             "assay-list/1");
     }
     if (code == CLI_DONE && has_stale && !context->json) {
-        cli_note("Read what has changed with \"assay chain CLAIM\". Then add a "
-                 "new verdict, or withdraw yours.");
+        cli_note("Read what has changed with \"assay chain CLAIM\". Then edit "
+                 "your verdict as assay inbox says, or withdraw it.");
     }
     free(own);
     return code;

@@ -102,6 +102,10 @@ enum cli_exit cli_edit_show_changes(const struct cli_statement *statement,
         show_change(before[i].option, *before[i].text, *after[i].text);
     }
     show_topics(request);
+    for (size_t i = 0; i < cli_args_count(statement->args, "drop"); i++) {
+        cli_note("no longer cited: %s",
+                 cli_args_value_at(statement->args, "drop", i));
+    }
     show_change(
         "rating",
         assay_bytes_of(assay_rating_name(request->before.verdict.rating)),

@@ -307,8 +307,8 @@ static const struct row {
      "TEXT."},
     {STORE_REFUSAL_NOT_MINOR, CLI_REFUSED, NULL,
      "the change of \"{field}\" is not minor: a changed rating, speaker, date, "
-     "stance, number or denial never is. Use --correction TEXT or --update "
-     "TEXT."},
+     "stance, number or denial never is, nor is a dropped citation. Use "
+     "--correction TEXT or --update TEXT."},
     {STORE_REFUSAL_TOO_MANY_MINOR_EDITS, CLI_REFUSED, NULL,
      "this check has had too many edits for another minor one. Use --update "
      "TEXT or --correction TEXT."},

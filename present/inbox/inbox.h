@@ -96,6 +96,7 @@ struct present_inbox_item {
     bool hides_words;     /* Its claim may have words that were removed. */
     bool stands_alone;    /* A report's claim can go with it. */
     uint64_t at_s;        /* The hour for which a draft was scheduled; or 0. */
+    uint64_t cites;       /* Of a stale verdict: as its stale_cites. */
     const char *cause;    /* Static; or NULL. */
     const char
         *screen; /* The same: where the app deals with it, without a claim. */

@@ -128,6 +128,7 @@ static void add_stale(const struct store_stale_search *search,
 
     find_original(search->view, &item, source);
     if (search->source != nullptr) {
+        item.cites = search->cites;
         item.cause = store_doubt_name(search->source->doubt);
         assay_id_format(ASSAY_ID_RECORD, search->source->item.id.hash, source);
     }

@@ -18,7 +18,9 @@ enum step_flag {
     WITH_ORIGINAL = 32,
     IF_REPEATABLE = 64,
     IF_RETRACTABLE = 128, /* The subject is a draft, or the member an editor. */
-    WITH_HOUR = 256 /* Only while the hour of an earlier schedule is to come. */
+    WITH_HOUR = 256, /* Only while an earlier schedule's hour is to come. */
+    WITH_CITES = 512,
+    IF_CITES_MAY_STAY = 1024 /* A new verdict answers all but a withdrawal. */
 };
 
 struct step {
@@ -178,8 +180,13 @@ static const struct step steps[] = {
     {PRESENT_INBOX_STALE, SIGNS | WITH_ORIGINAL, nullptr,
      "to take the change over", "edit {claim} --take-over{now}",
      "check.take-over"},
-    {PRESENT_INBOX_STALE, SIGNS | WITH_CAUSE, nullptr, "to update it",
+    {PRESENT_INBOX_STALE, SIGNS | WITH_CAUSE | IF_CITES_MAY_STAY, nullptr,
+     "to update it",
      "edit {claim} --rating RATING --rationale TEXT --update TEXT{now}",
+     nullptr},
+    {PRESENT_INBOX_STALE, SIGNS | WITH_CITES, nullptr,
+     "to update it without that evidence",
+     "edit {claim}{drops} --rating RATING --rationale TEXT --update TEXT{now}",
      nullptr},
     {PRESENT_INBOX_STALE, SIGNS | WITHOUT_CAUSE, nullptr,
      "to judge it yourself",
@@ -257,6 +264,21 @@ static void add_subject(struct writer *writer)
 
     (void)!store_view_by_id(writer->desk->view, id, &row);
     add_id(writer, assay_id_type_of_kind(row.record.payload.kind), id);
+}
+
+static void add_drops(struct writer *writer)
+{
+    struct store_row row = {.lsn = 0};
+    const struct assay_payload *verdict = &row.record.payload;
+    uint64_t cites = writer->item->cites;
+
+    (void)!store_view_by_id(writer->desk->view, &writer->item->subject, &row);
+    for (size_t i = 0; i < verdict->about_count; i++, cites >>= 1) {
+        if ((cites & 1) != 0) {
+            add(writer, " --drop ");
+            add_id(writer, ASSAY_ID_SOURCE, &verdict->about[i].id);
+        }
+    }
 }
 
 static void add_whole(struct writer *writer)
@@ -352,6 +374,8 @@ static void expand(struct writer *writer, const char *name)
         add_id(writer, ASSAY_ID_CLAIM, &item->claim);
     } else if (begins(name, "{subject}")) {
         add_subject(writer);
+    } else if (begins(name, "{drops}")) {
+        add_drops(writer);
     } else if (begins(name, "{whole}")) {
         add_whole(writer);
     } else if (begins(name, "{other}")) {
@@ -450,8 +474,11 @@ static bool applies(const struct writer *writer, const struct step *step)
     const struct assay_authority *member = writer->taker->member;
     const bool is_checker =
         member != nullptr && member->role != ASSAY_ROLE_EDITOR;
+    const bool must_drop =
+        item->cites != 0 && strcmp(item->cause, "withdrawn") == 0;
     const unsigned unfit =
-        (is_checker ? FOR_EDITORS : 0U) |
+        (item->cites != 0 ? 0U : WITH_CITES) |
+        (must_drop ? IF_CITES_MAY_STAY : 0U) | (is_checker ? FOR_EDITORS : 0U) |
         (item->at_s > writer->desk->now_s ? 0U : WITH_HOUR) |
         (item->can_be_repeated ? 0U : IF_REPEATABLE) |
         (item->can_take_over ? 0U : WITH_ORIGINAL) |

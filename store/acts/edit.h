@@ -155,11 +155,11 @@ void store_editing_clear(struct store_editing *editing);
 /* Names the next verdict's sources and basis in the draft. */
 void store_editing_cite(struct store_editing *editing, bool is_minor);
 
-/* Whether the draft has a source or a basis that a version lacks. */
-bool store_editing_cites_more(const struct store_editing *editing,
-                              enum store_edited_version version);
+/* Whether the draft has a source or a basis that the published verdict lacks,
+ * or lacks one of its sources that is not withdrawn. */
+bool store_editing_changes_evidence(const struct store_editing *editing);
 
-/* The same, or the other way round. */
+/* Whether the draft and a version differ in a source or the basis. */
 bool store_editing_cites_differ(const struct store_editing *editing,
                                 enum store_edited_version version);
 

@@ -30,7 +30,7 @@ static bool changes_verdict(const struct store_editing *editing)
                published->fields.rating != newest->rating;
     }
     return store_verdicts_differ(&published->fields, newest) ||
-           store_editing_cites_more(editing, STORE_PUBLIC);
+           store_editing_changes_evidence(editing);
 }
 
 static void check_minor(const struct store_editing *editing)

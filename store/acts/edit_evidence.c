@@ -54,13 +54,13 @@ static void cite(struct store_editing *editing, const struct assay_id *id,
     }
 }
 
-static bool is_withdrawn(struct store_act *act, const struct assay_id *id)
+static bool is_live(struct store_act *act, const struct assay_id *id)
 {
     struct store_target source;
 
     return store_act_found(act, store_item_find(store_act_view(act), id,
                                                 &source.row, &source.item)) &&
-           !store_item_is_live(&source.item);
+           store_item_is_live(&source.item);
 }
 
 static void name_basis(struct store_editing *editing)
@@ -92,6 +92,22 @@ static bool names_more(const struct store_draft *a, const struct store_draft *b)
         if ((about->relation == ASSAY_REL_CITES ||
              about->relation == ASSAY_REL_RESTS_ON) &&
             !store_draft_names(b, about->relation, &about->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool drops_citation(const struct store_editing *editing)
+{
+    const struct store_draft cited =
+        newest_cited(editing->act, &editing->verdicts[STORE_PUBLIC].named);
+
+    for (size_t i = 0; i < cited.about_count; i++) {
+        const struct assay_id *id = &cited.about[i].id;
+
+        if (!store_draft_names(&editing->draft, ASSAY_REL_CITES, id) &&
+            is_live(editing->act, id)) {
             return true;
         }
     }
@@ -145,7 +161,7 @@ void store_editing_cite(struct store_editing *editing, bool is_minor)
 
         if (store_draft_names(&wanted, ASSAY_REL_CITES, id) ||
             !store_draft_names(&from, ASSAY_REL_CITES, id) ||
-            is_withdrawn(act, id)) {
+            !is_live(act, id)) {
             cite(editing, id, is_minor);
         }
     }
@@ -158,10 +174,11 @@ void store_editing_cite(struct store_editing *editing, bool is_minor)
     name_basis(editing);
 }
 
-bool store_editing_cites_more(const struct store_editing *editing,
-                              enum store_edited_version version)
+bool store_editing_changes_evidence(const struct store_editing *editing)
 {
-    return names_more(&editing->draft, &editing->verdicts[version].named);
+    return names_more(&editing->draft,
+                      &editing->verdicts[STORE_PUBLIC].named) ||
+           drops_citation(editing);
 }
 
 bool store_editing_cites_differ(const struct store_editing *editing,
@@ -183,6 +200,8 @@ void store_editing_check_minor_evidence(const struct store_editing *editing)
     (void)store_act_need_field(
         act, is_same(basis_of(&editing->draft), basis_of(published)),
         STORE_REFUSAL_NOT_MINOR, "basis");
+    (void)store_act_need_field(act, !drops_citation(editing),
+                               STORE_REFUSAL_NOT_MINOR, "cites");
     for (size_t i = 0; i < published->about_count; i++) {
         if (published->about[i].relation == ASSAY_REL_CITES) {
             check_minor_source(editing, &published->about[i].id);

@@ -252,7 +252,12 @@ each_cited_by(struct graph *graph, struct store_verdict *verdict, cited_fn take)
 
         for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
             if (payload->about[i].relation == ASSAY_REL_CITES) {
+                const size_t before = verdict->doubt_count;
+
                 err = take(graph, &payload->about[i].id, verdict);
+                if (step == 0 && i < 64 && verdict->doubt_count > before) {
+                    verdict->stale_cites |= UINT64_C(1) << i;
+                }
             }
         }
         const struct assay_id *named =

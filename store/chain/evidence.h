@@ -158,6 +158,9 @@ struct store_verdict {
     const struct store_source *stale_source;
     size_t doubt_count; /* Of all such doubts; that source has the worst. */
     size_t retracted_page_count; /* Of them. */
+    /* A bit for each entry of its about that cites a source with such a doubt,
+     * or with a trace to one. */
+    uint64_t stale_cites;
     /* Its publication's origin, if that is another verdict; else NULL. Only the
      * item, the sign-offs and the endorsements are filled. */
     const struct store_verdict *origin;

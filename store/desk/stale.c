@@ -40,6 +40,7 @@ static enum assay_err find_source(struct store_stale_search *search,
     for (size_t i = 0; i < search->chain->verdict_count; i++) {
         if (assay_id_equal(&search->chain->verdicts[i].item.id, &verdict->id)) {
             search->source = search->chain->verdicts[i].stale_source;
+            search->cites = search->chain->verdicts[i].stale_cites;
             search->doubt_count += search->chain->verdicts[i].doubt_count;
         }
     }

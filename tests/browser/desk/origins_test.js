@@ -125,6 +125,23 @@ await step("an edited study is no cause for doubt, a withdrawn one is", async ()
   assert.match(await read(part, "stale"), /rests on a source that was withdrawn/);
 });
 
+await step("an update drops the citation that leads to the study, for good", async () => {
+  const cited = () => ann.page.getByRole("checkbox", { name: /express/i });
+  await ann.open(`judge=${part}`);
+  await cited().uncheck();
+  await ann.press("judge.cause.minor");
+  await ann.press("judge.cause.minor.do");
+  await ann.sees("error.not-minor");
+  await ann.press("judge.cause.new-facts");
+  await ann.fill({ "judge.what": "The timetable was last year's." });
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  assert.doesNotMatch(await read(part, "mended"), /rests on a source that was withdrawn/);
+  await ann.open(`judge=${part}`);
+  await ann.press("judge.cites");
+  assert.equal(await cited().isChecked(), false);
+});
+
 await step("a page that is saved again has lost the quote", async () => {
   await ann.open(`judge=${whole}`);
   await addPage(ann, `${site}ferry`, "refutes", "Tickets cost the same");

@@ -77,6 +77,28 @@ def a_withdrawn_origin_makes_stale_and_an_edited_one_does_not(folder, _):
     same(stale(desk), {it.verdict: "withdrawn", second: "withdrawn"})
 
 
+def the_inbox_names_the_citations_that_an_edit_drops(folder, _):
+    it = Story(folder)
+    desk = it.desk
+    sound, better = (source(desk, it.claim, "--url", f"https://{name}.example/")
+                     for name in ("sound", "better"))
+    desk.run("edit", it.claim, "--cite", sound, "--update", "One more.")
+    retract(desk, it.study)
+    desk.refuses("not minor", "edit", it.claim, "--drop", it.blog, "--minor", code=2)
+    desk.refuses("does not cite", "edit", it.claim, "--drop", it.study, "--update", "So.", code=3)
+    desk.refuses("--update", "edit", it.claim, "--drop", it.blog, code=2)
+    (row,) = desk.json("inbox")["desks"][0]["waiting"]
+    (command,) = (step["command"] for step in row["steps"] if " edit " in step["command"])
+    words = command[command.index(" edit "):].replace("RATING", "false").split()
+    same(words.count("--drop"), 2)
+    mended = desk.run(*words, "--cite", better)
+    same(stale(desk), {})
+    chain = desk.json("chain", it.claim)
+    same([set(each["cites"]) for each in chain["verdicts"] if each["record"]["id"] == mended],
+         [{sound, better}])
+    check(it.study in (each["record"]["id"] for each in chain["sources"]), "the withdrawn study")
+
+
 def a_blackout_keeps_the_origin(folder, _):
     it = Story(folder)
     it.desk.run("blackout", it.claim, "--words", "Kim Child", "--yes")
@@ -173,6 +195,7 @@ if __name__ == "__main__":
     main([
         sources_lead_to_one_origin_and_circles_end,
         a_withdrawn_origin_makes_stale_and_an_edited_one_does_not,
+        the_inbox_names_the_citations_that_an_edit_drops,
         a_blackout_keeps_the_origin,
         a_newer_copy_reaches_readers_and_partners_once_it_is_public,
         a_stranger_changes_nothing,

@@ -32,6 +32,20 @@ const TEXTS = ["text", "speaker", "headline", "rationale", "what"];
 export const newestVerdict = ({ drafts, published, carried }) =>
   drafts[0] ?? published[0] ?? carried[0];
 
+/**
+ * The desk's sources that an earlier version cited and the newest has dropped.
+ * @param {Check} check
+ */
+function droppedSources(check) {
+  const newest = newestVerdict(check);
+  const earlier = check.ours.filter(({ record }) =>
+    !(record.state.is_waiting && record.state.retraction));
+
+  return check.sources.map(({ record }) => record.id).filter((id) =>
+    newest && !newest.cites.includes(id) &&
+    earlier.some(({ cites }) => cites.includes(id)));
+}
+
 /** @param {Check} check */
 export function newestValues(check) {
   const verdict = newestVerdict(check);
@@ -39,6 +53,7 @@ export function newestValues(check) {
   const { claim } = check.chain;
   return {
     ...{ ...claimValues(claim), ...formValues(verdict), cause, what },
+    dropped: droppedSources(check).sort().join(" "),
     lang: verdict?.lang ?? claim.lang ?? language,
   };
 }

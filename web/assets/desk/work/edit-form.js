@@ -22,6 +22,7 @@ import { decide } from "./decide.js";
 import { Draft } from "./draft.js";
 import { EditBase, newestValues, newestVerdict } from "./edit-base.js";
 import { causeFields } from "./edit-cause.js";
+import { citationFields } from "./edit-cites.js";
 import {
   borrowedSources, citesOf, claimEditOf, editOf, hasReaders, isReworded,
 } from "./edit-request.js";
@@ -336,7 +337,12 @@ function catchUp(editing) {
   const hasMoved =
     !isOvertaken(editing) && base.moveTo(live.data, session.overview.me.key);
 
-  if (hasMoved) draft.rebase([...base.changed(), ...base.conflicts()]);
+  if (!hasMoved) return;
+  const hasDropped = editing.box.dropped.value !== base.values.dropped;
+
+  draft.rebase([
+    ...base.changed(), ...base.conflicts(), ...hasDropped ? ["dropped"] : [],
+  ]);
 }
 
 /**
@@ -365,14 +371,16 @@ export function editForm(session, live, source) {
     await send(editing, values);
   }
   const cause = causeFields(team);
+  const cites = citationFields();
   const plan = { send: submitted, values: newestValues(live.data) };
   const box = Object.assign(
-    form(plan, fields(team, live), cause.view), { id: newId() });
+    form(plan, fields(team, live), cites.view, cause.view), { id: newId() });
   const base = new EditBase(box, live.data);
   const draft = openDraft(desk, live, box);
   const editing = { session, live, box, base, draft };
   const submits = submitButtons(editing);
   function draw() {
+    cites.draw(live.data, base, valuesOf(box));
     cause.draw(live.data, base, valuesOf(box));
     submits.draw();
   }

@@ -59,10 +59,13 @@ export const borrowedSources = (check, basis) =>
     .flatMap((verdict) => citedBy(check, verdict))
     .filter((source) => !check.isOurs(source));
 
+/** @type {(values: Json) => string[]} */
+export const droppedIn = ({ dropped }) => dropped ? dropped.split(" ") : [];
+
 /**
- * A verdict cites all the desk's sources. A minor edit leaves out those that
- * readers have had beside the verdict so far, and those that a colleague has
- * added for something else.
+ * A verdict cites all the desk's sources that the member has not dropped. A
+ * minor edit leaves out those that readers have had beside the verdict so far,
+ * and those that a colleague has added for something else.
  * @type {(check: Check, base: EditBase, values: Json) => string[]}
  */
 export function citesOf(check, base, values) {
@@ -81,7 +84,7 @@ export function citesOf(check, base, values) {
     ...kept.filter((id) => !dropped.includes(id)),
     ...[...own, ...isSlight ? [] : borrowedSources(check, values.basis)]
       .map(({ record }) => record.id),
-  ])];
+  ])].filter((id) => !droppedIn(values).includes(id));
 }
 
 /** @type {(check: Check, base: EditBase, values: Json) => Edit["verdict"]} */
