@@ -19,6 +19,7 @@
 #include "store/public/cover.h"
 #include "store/reads.h"
 #include "store/refs.h"
+#include "system/array.h"
 
 #define NOTE_START "Found \""
 #define DAY_LEN 10
@@ -231,6 +232,7 @@ static enum assay_err add_source(struct store_view *view, struct store_row *row,
         assay_buffer_add(
             &held->sources,
             (struct assay_bytes){(const uint8_t *)&found, sizeof(found)});
+        SYSTEM_ARRAY_ADD(&held->source_ids, row->record.id);
     }
     return err;
 }
@@ -311,6 +313,7 @@ static enum assay_err follow_presented(struct store_view *view,
                                                          : notice->kind;
     held->notice_s = notice->time_s;
     held->notice_text = notice->text;
+    held->check_id = check->first->item->id;
     held->claim_id = check->statements->shown->item->id;
     store_check_free(check);
     return is_listed ? read_claim(view, held) : ASSAY_E_NOT_FOUND;
@@ -478,7 +481,9 @@ enum assay_err workflow_check_complete(struct store_view *view,
     held->notice = STORE_EVENT_NONE;
     held->notice_s = 0;
     held->notice_text = ASSAY_BYTES_NONE;
+    held->check_id = held->claim_id;
     held->sources.len = 0;
+    held->source_ids.len = 0;
     /* Most checks never changed, and are not worth the walk over a chain. */
     if (err == ASSAY_OK &&
         (wordings.all.count > 1 || held->item.review.is_open ||
@@ -504,6 +509,7 @@ enum assay_err workflow_check_complete(struct store_view *view,
     }
     held->check.sources = (void *)held->sources.data;
     held->check.source_count = held->sources.len / sizeof(*held->check.sources);
+    held->sources.has_failed |= held->source_ids.has_failed;
     return err == ASSAY_OK ? assay_buffer_err(&held->sources) : err;
 }
 
@@ -558,6 +564,7 @@ bool workflow_check_was_removed(struct store_view *view,
 void workflow_check_clear(struct workflow_check *held)
 {
     assay_buffer_clear(&held->sources);
+    assay_buffer_clear(&held->source_ids);
 }
 
 struct assay_bytes workflow_check_address(struct store_view *view,

@@ -20,6 +20,7 @@ struct workflow_check {
     struct store_row row; /* The verdict or source. */
     struct store_item item;
     struct assay_id claim_id;
+    struct assay_id check_id; /* Once completed: its first wording. */
     struct assay_claim claim;
     bool is_withdrawn; /* It or its claim fell or was retracted. */
     bool is_claim_withdrawn;
@@ -36,6 +37,7 @@ struct workflow_check {
     struct assay_bytes notice_text;
     char public_on[FMT_TIME_MAX];
     struct assay_buffer sources;
+    struct assay_buffer source_ids; /* One for each of the check's sources. */
 };
 
 /* Reads the check of held->row, without its sources. ASSAY_E_NOT_FOUND if the

@@ -23,7 +23,12 @@ struct output {
     struct export_selection selection;
     struct assay_buffer out;
     size_t count;
+    enum export_rows rows;
+    char room_url[ASSAY_URL_MAX + sizeof("/")];
 };
+
+/* By enum export_rows. */
+static const char *const row_names[] = {"checks", "citations", "versions"};
 
 static enum cli_exit exit_of(enum assay_err err)
 {
@@ -154,21 +159,28 @@ static void count_elements(struct output *output, const json_t *feed)
     }
 }
 
-static enum cli_exit write_feed(struct output *output)
+/* With a final slash; NULL without --url. */
+static const char *room_of(struct output *output)
 {
     const char *url = cli_args_value(output->args, "url");
-    char room_url[ASSAY_URL_MAX + sizeof("/")];
-    struct export_feed_page page = {.selection = &output->selection};
+
+    if (url == NULL || url[0] == '\0') {
+        return NULL;
+    }
+    (void)snprintf(output->room_url, sizeof(output->room_url), "%s%s", url,
+                   url[strlen(url) - 1] == '/' ? "" : "/");
+    return output->room_url;
+}
+
+static enum cli_exit write_feed(struct output *output)
+{
+    struct export_feed_page page = {.selection = &output->selection,
+                                    .room_url = room_of(output)};
     struct assay_id team;
     json_t *feed = NULL;
     enum cli_exit code = cli_context_team(
         output->view, cli_args_value(output->args, "feed"), &team);
 
-    if (url != NULL) {
-        (void)snprintf(room_url, sizeof(room_url), "%s%s", url,
-                       url[strlen(url) - 1] == '/' ? "" : "/");
-        page.room_url = room_url;
-    }
     if (code == CLI_DONE) {
         code = select_checks(output, &team);
     }
@@ -211,8 +223,11 @@ static enum cli_exit exit_of_sheet(enum assay_err err)
 static enum cli_exit write_sheet(struct output *output,
                                  const struct assay_id *teams, size_t count)
 {
-    struct export_sheet sheet = {
-        .out = &output->out, .is_workbook = cli_args_has(output->args, "xlsx")};
+    struct export_sheet sheet = {.out = &output->out,
+                                 .is_workbook =
+                                     cli_args_has(output->args, "xlsx"),
+                                 .rows = output->rows,
+                                 .room_url = room_of(output)};
     enum cli_exit code = exit_of_sheet(export_sheet_begin(&sheet));
 
     for (size_t i = 0; code == CLI_DONE && i < count; i++) {
@@ -225,7 +240,7 @@ static enum cli_exit write_sheet(struct output *output,
     if (code == CLI_DONE) {
         code = exit_of_sheet(export_sheet_end(&sheet));
     }
-    output->count = sheet.check_count;
+    output->count = sheet.row_count;
     export_sheet_clear(&sheet);
     return code;
 }
@@ -253,8 +268,23 @@ static enum cli_exit write_rows(struct output *output)
     return code;
 }
 
+static enum cli_exit choose_rows(struct output *output, const char *name)
+{
+    for (size_t i = 0; i < sizeof(row_names) / sizeof(row_names[0]); i++) {
+        if (name == NULL || strcmp(name, row_names[i]) == 0) {
+            output->rows = (enum export_rows)i;
+            return CLI_DONE;
+        }
+    }
+    cli_report("--rows must be checks, citations or versions, not %s.", name);
+    return CLI_USAGE;
+}
+
 static enum cli_exit write_checks(struct output *output)
 {
+    if (choose_rows(output, cli_args_value(output->args, "rows")) != CLI_DONE) {
+        return CLI_USAGE;
+    }
     if (cli_args_has(output->args, "claimreview")) {
         return write_review(output);
     }
@@ -266,9 +296,13 @@ static void tell_empty(const struct output *output)
 {
     const struct search_query *query = &output->selection.query;
 
-    if (output->selection.has_searched || query->rating != 0 ||
-        query->topic.len + query->speaker.len + query->lang.len > 0 ||
-        query->since_s != 0 || query->until_s != 0) {
+    if (output->rows != EXPORT_CHECKS) {
+        cli_note("The export is empty: no published check that passes the "
+                 "filters has %s.",
+                 row_names[output->rows]);
+    } else if (output->selection.has_searched || query->rating != 0 ||
+               query->topic.len + query->speaker.len + query->lang.len > 0 ||
+               query->since_s != 0 || query->until_s != 0) {
         cli_note("The export is empty: no published check passes the filters.");
     } else {
         cli_note("The export is empty. It never has drafts, and only --csv and "
@@ -299,7 +333,9 @@ enum cli_exit cli_export_checks(struct cli_context *context,
     if (code == CLI_DONE && output.count == 0) {
         tell_empty(&output);
     } else if (code == CLI_DONE && path != NULL) {
-        cli_note("%zu check%s in %s.", output.count,
+        const char *name = row_names[output.rows];
+
+        cli_note("%zu %.*s%s in %s.", output.count, (int)strlen(name) - 1, name,
                  output.count == 1 ? " is" : "s are", path);
     }
     assay_buffer_clear(&output.out);

@@ -5,6 +5,7 @@
 
 #include "../chain/chain.h"
 #include "../chain/dot.h"
+#include "../chain/since.h"
 #include "../context.h"
 #include "../query/resolve.h"
 #include "../query/search_options.h"
@@ -20,6 +21,7 @@
 #include "../write/schedules.h"
 #include "formats/text/display.h"
 #include "present/json/chain.h"
+#include "store/chain/wordings.h"
 #include "store/presented/markup.h"
 #include "workflow/capture/pdf_text.h"
 
@@ -29,13 +31,14 @@
 /* The most that a walk gives. The short chain reports problems in all. */
 #define BRIEF_PAGE_MAX 4096
 
-enum form { FORM_FULL, FORM_BRIEF, FORM_JSON, FORM_DOT };
+enum form { FORM_FULL, FORM_BRIEF, FORM_JSON, FORM_DOT, FORM_SINCE };
 
 struct request {
     struct cli_context *context;
     const struct cli_args *args;
     enum form form;
     struct cli_found found;
+    struct cli_since since;
 };
 
 /* The pages to begin with: malloc'ed, one for each --after. */
@@ -129,9 +132,16 @@ static enum assay_err write_text(const struct request *request,
     return err == ASSAY_OK && ferror(stdout) != 0 ? ASSAY_E_IO : err;
 }
 
-static enum assay_err render(const struct request *request,
+static enum assay_err render(struct request *request,
                              const struct store_check *check)
 {
+    if (request->form == FORM_SINCE && check->as_of_s != STORE_NOW) {
+        cli_since_remember(&request->since, check);
+        return ASSAY_OK;
+    }
+    if (request->form == FORM_SINCE) {
+        return cli_since_write(&request->since, check, request->context->json);
+    }
     if (request->form == FORM_JSON) {
         return write_json(request, check);
     }
@@ -269,8 +279,7 @@ static enum cli_exit tell_delivery(const struct request *request,
     return code;
 }
 
-static enum cli_exit walk(const struct request *request,
-                          struct store_view *view,
+static enum cli_exit walk(struct request *request, struct store_view *view,
                           const struct store_teams *own,
                           struct store_check_options *options)
 {
@@ -298,7 +307,9 @@ static enum cli_exit walk(const struct request *request,
         capture_pdf_check_quotes(context->ledger, check);
         store_check_find_all_markup(view, check);
         err = render(request, check);
-        cli_undecided_warn_of(view, check);
+        if (request->form != FORM_SINCE || check->as_of_s == STORE_NOW) {
+            cli_undecided_warn_of(view, check);
+        }
     }
     if (err == ASSAY_OK && code == CLI_DONE &&
         (request->form == FORM_FULL || request->form == FORM_BRIEF)) {
@@ -317,15 +328,64 @@ static enum cli_exit walk(const struct request *request,
                                 NULL);
 }
 
+static enum cli_exit walk_at(struct request *request, struct store_view *view,
+                             struct store_check_options *options)
+{
+    struct store_teams own = {NULL, 0};
+    enum cli_exit code =
+        cli_context_own_teams(request->context, view, &own.ids, &own.count);
+
+    if (code == CLI_DONE) {
+        code = walk(request, view, &own, options);
+    }
+    store_teams_clear(&own);
+    return code;
+}
+
+/* The check may have had another wording then, or none at all. */
+static enum cli_exit remember_past(struct request *request,
+                                   struct store_check_options *options)
+{
+    const struct assay_id named = request->found.id;
+    struct store_wordings wordings;
+    struct store_view *view = NULL;
+    struct store_row row;
+    enum cli_exit code = cli_context_view(request->context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            request->context,
+            store_wordings_find(view, &named, STORE_FOR_DESK, &wordings));
+    }
+    store_view_end(view);
+    if (code != CLI_DONE) {
+        return code;
+    }
+    view = NULL;
+    code = cli_context_view(request->context, request->since.time_s, &view);
+    for (size_t i = 0; code == CLI_DONE && i < wordings.all.count; i++) {
+        request->found.id = wordings.all.claims[i].id;
+        if (store_view_by_id(view, &request->found.id, &row) == ASSAY_OK) {
+            code = walk_at(request, view, options);
+            break;
+        }
+    }
+    request->found.id = named;
+    store_view_end(view);
+    return code;
+}
+
 static enum cli_exit show(struct request *request, uint64_t as_of_s,
                           struct store_check_options *options)
 {
     const char *text = cli_args_positional(request->args, 0);
     struct store_view *view = NULL;
-    struct store_teams own = {NULL, 0};
     struct store_row row;
     enum cli_exit code = find_claim(request, text, &row);
 
+    if (code == CLI_DONE && request->form == FORM_SINCE) {
+        code = remember_past(request, options);
+    }
     if (code == CLI_DONE) {
         code = cli_context_view(request->context, as_of_s, &view);
     }
@@ -333,14 +393,10 @@ static enum cli_exit show(struct request *request, uint64_t as_of_s,
         code = say_not_yet(view, text, row.received_s);
     }
     if (code == CLI_DONE) {
-        code =
-            cli_context_own_teams(request->context, view, &own.ids, &own.count);
+        code = walk_at(request, view, options);
     }
-    if (code == CLI_DONE) {
-        code = walk(request, view, &own, options);
-    }
-    store_teams_clear(&own);
     store_view_end(view);
+    cli_since_clear(&request->since);
     return code;
 }
 
@@ -358,6 +414,9 @@ static enum cli_exit run_in_ledger(struct request *request)
 
     if (as_of != NULL) {
         code = cli_input_time(as_of, &as_of_s);
+    } else if (request->form == FORM_SINCE) {
+        code = cli_input_time(cli_args_value(args, "since"),
+                              &request->since.time_s);
     }
     if (code == CLI_DONE &&
         !cli_args_number(args, "limit", 0, PAGE_MAX, &limit)) {
@@ -367,7 +426,9 @@ static enum cli_exit run_in_ledger(struct request *request)
         code = take_after(args, &options, &after);
     }
     options.page_max =
-        request->form == FORM_BRIEF ? BRIEF_PAGE_MAX : (uint32_t)limit;
+        request->form == FORM_BRIEF || request->form == FORM_SINCE
+            ? BRIEF_PAGE_MAX
+            : (uint32_t)limit;
     if (code == CLI_DONE) {
         code = show(request, as_of_s, &options);
     }
@@ -378,7 +439,8 @@ static enum cli_exit run_in_ledger(struct request *request)
 static bool needs_ledger(const struct cli_args *args)
 {
     return cli_args_has(args, "dot") || cli_args_has(args, "as-of") ||
-           cli_args_has(args, "limit") || cli_args_has(args, "after");
+           cli_args_has(args, "limit") || cli_args_has(args, "after") ||
+           cli_args_has(args, "since");
 }
 
 /* The short chain has no pages, and no room for a second opinion. */
@@ -391,6 +453,15 @@ static enum cli_exit choose_form(struct request *request)
         cli_args_has(args, "full") || cli_args_has(args, "limit") ||
         cli_args_has(args, "after") || cli_args_has(args, "ask");
 
+    if (cli_args_has(args, "since")) {
+        request->form = FORM_SINCE;
+        if (!is_dot && !needs_full && !cli_args_has(args, "as-of") &&
+            !cli_args_has(args, "brief")) {
+            return CLI_DONE;
+        }
+        cli_report("--since goes only with --json and --team.");
+        return CLI_USAGE;
+    }
     if (is_json && is_dot) {
         cli_report("--json and --dot cannot be used together.");
         return CLI_USAGE;
@@ -463,6 +534,8 @@ static const struct cli_option options[] = {
     {"dot", NULL, "print a graph for Graphviz instead of the tree", false,
      false},
     {"as-of", "TIME", "show what this ledger had at that time", false, false},
+    {"since", "TIME", "show only what has changed in this ledger since then",
+     false, false},
     {"limit", "N", "entries per list on a page (default: 50)", false, false},
     {"after", "N", "show the rest of a list, from this number on", false, true},
     {"ask", NULL, "with a room's page: ask other rooms for a second opinion",
@@ -490,7 +563,8 @@ const struct cli_command cli_cmd_chain = {
         "\n\nFor a claim's page at any room, you need no ledger. The "
         "proof is fetched and checked; in full and with --json, it is shown as "
         "by "
-        "assay verify. With --dot, --as-of, --limit or --after, the command "
+        "assay verify. With --dot, --as-of, --since, --limit or --after, the "
+        "command "
         "reads your own ledger instead.\n\nIn the full chain, long lists are "
         "cut. The last "
         "line of such a list gives a number for --after, which shows "

@@ -189,13 +189,15 @@ static const struct cli_option options[] = {
     {"feed", "TEAM", "a team's verdicts as a DataFeed of ClaimReview", false,
      false},
     {"url", "URL",
-     "the page that gets the markup; for --feed, your reading room", false,
-     false},
+     "the page that gets the markup; for the other forms, your reading room",
+     false, false},
     {"csv", NULL,
      "what your team, or --team, has checked or imported, as a spreadsheet",
      false, false},
     {"xlsx", NULL, "the same as a workbook for Excel; needs --output", false,
      false},
+    {"rows", "checks|citations|versions",
+     "what a row of a spreadsheet stands for (default: checks)", false, false},
     {"search", "WORDS", "only checks that a search for these words finds",
      false, false},
     CLI_SEARCH_OPTIONS,
@@ -211,8 +213,8 @@ static const struct format {
 } formats[] = {
     {"claimreview", {"claimreview", "script", "url"}, false},
     {"feed", {"feed", "url"}, true},
-    {"csv", {"csv"}, true},
-    {"xlsx", {"xlsx"}, true},
+    {"csv", {"csv", "rows", "url"}, true},
+    {"xlsx", {"xlsx", "rows", "url"}, true},
     {NULL, {"all", "captures", "unpublished", "no-captures"}, false},
 };
 
@@ -300,7 +302,12 @@ const struct cli_command cli_cmd_export = {
         "on standard output unless you add -o. The last three take the "
         "filters of \"assay search\". For Excel, use --xlsx: it opens "
         "the same in every country. To make the rows "
-        "verdicts of another team, import them with --own.",
+        "verdicts of another team, import them with --own.\n\nEach row has "
+        "its check's id and page. --rows citations has a row for each address "
+        "that a check cites, and --rows versions one for each version that "
+        "readers had. The filters choose among the current checks. Only a "
+        "sheet "
+        "of checks can be imported.",
     .example = "assay export claim1qxy... -o claim.assay",
     .run = run,
 };

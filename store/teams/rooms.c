@@ -81,3 +81,21 @@ enum assay_err store_rooms_find(struct store_view *view,
     store_teams_clear(&own);
     return err == ASSAY_OK ? assay_buffer_err(rooms) : err;
 }
+
+enum assay_err store_room_find(struct store_view *view,
+                               const struct assay_id *team,
+                               struct assay_buffer *room)
+{
+    struct store_teams own = {NULL, 0};
+    struct search search = {.team = team};
+    enum assay_err err = store_own_teams_cached(view->ledger, view, &own);
+
+    if (err == ASSAY_OK) {
+        err = find_address(view, &own, &search);
+    }
+    if (search.address.len > 0 && assay_address_is_right(search.address)) {
+        add_room(&search, room);
+    }
+    store_teams_clear(&own);
+    return err == ASSAY_OK ? assay_buffer_err(room) : err;
+}

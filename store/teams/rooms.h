@@ -17,4 +17,10 @@ enum assay_err store_rooms_find(struct store_view *view,
                                 const struct assay_id *teams, size_t count,
                                 struct assay_buffer *rooms);
 
+/* The same for one team, which may be an own one. */
+ASSAY_MUST_CHECK
+enum assay_err store_room_find(struct store_view *view,
+                               const struct assay_id *team,
+                               struct assay_buffer *room);
+
 #endif

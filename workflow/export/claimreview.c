@@ -108,6 +108,18 @@ static json_t *claim_of(struct fmt_doc *doc, const struct fmt_check *check)
     return claim;
 }
 
+struct assay_bytes export_plain_word(enum assay_rating rating,
+                                     char word_out[ASSAY_NAME_MAX])
+{
+    (void)snprintf(word_out, ASSAY_NAME_MAX, "%s", assay_rating_name(rating));
+    for (char *dash = strchr(word_out, '-'); dash != NULL;
+         dash = strchr(dash, '-')) {
+        *dash = ' ';
+    }
+    word_out[0] = (char)(word_out[0] - 'a' + 'A');
+    return assay_bytes_of(word_out);
+}
+
 static json_t *rating_of(struct markup *markup)
 {
     const struct fmt_check *check = &markup->held.check;
@@ -116,16 +128,12 @@ static json_t *rating_of(struct markup *markup)
     const struct assay_bytes word = markup->held.item.word;
     json_t *rating = thing(doc, "Rating");
     char plain[ASSAY_NAME_MAX];
+    const struct assay_bytes usual = export_plain_word(check->rating, plain);
 
-    (void)snprintf(plain, sizeof(plain), "%s", name);
-    for (char *dash = strchr(plain, '-'); dash != NULL;
-         dash = strchr(dash, '-')) {
-        *dash = ' ';
-    }
+    put(doc, rating, "alternateName", word.len > 0 ? word : usual);
+    plain[0] = name[0];
     const bool is_plain = word.len == 0 || assay_ascii_is(word, plain);
-    plain[0] = (char)(plain[0] - 'a' + 'A');
-    put(doc, rating, "alternateName",
-        word.len > 0 ? word : assay_bytes_of(plain));
+
     if (scale[check->rating] != 0) {
         fmt_doc_put_number(doc, rating, "ratingValue", scale[check->rating]);
         fmt_doc_put_number(doc, rating, "bestRating", BEST);

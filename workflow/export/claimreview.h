@@ -9,6 +9,7 @@
 #define ASSAY_WORKFLOW_EXPORT_CLAIMREVIEW_H
 
 #include "protocol/buffer.h"
+#include "protocol/kinds/verdict.h"
 #include "store/view.h"
 
 #include <jansson.h>
@@ -71,5 +72,9 @@ enum assay_err
 export_datafeed_elements(struct store_view *view,
                          const struct export_feed_records *records,
                          json_t **list_out);
+
+/* "Mostly false", for a desk that has no word of its own. */
+struct assay_bytes export_plain_word(enum assay_rating rating,
+                                     char word_out[ASSAY_NAME_MAX]);
 
 #endif

@@ -1,15 +1,47 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sheet.h"
 
+#include "claimreview.h"
 #include "formats/tables/csv.h"
 #include "formats/tables/list_cells.h"
+#include "store/presented/read.h"
 #include "store/public/export_view.h"
+#include "store/teams/rooms.h"
+#include "system/array.h"
 #include "workbook.h"
+
+#include <stdio.h>
+#include <stdlib.h>
 
 /* Two columns tell of a review or a change, and an import passes over them.
  * Released files have them after this field. */
 #define NOTICE_AFTER FMT_FIELD_RECORD
-#define COLUMNS_MAX (FMT_FIELD_COUNT + 2)
+
+/* clang-format off */
+#define KEY_COLUMNS {"assay-id", 20}, {"assay-page", 30}
+#define FINDING_COLUMNS                                                        \
+    KEY_COLUMNS, {"assay-desk", 16}, {"assay-claim", 60},                      \
+    {"assay-speaker", 20}, {"assay-rating", 16}, {"assay-word", 16}
+
+/* These follow the fields of a check, and an import passes over them, too. */
+static const struct export_column check_columns[] = {
+    KEY_COLUMNS, {"assay-word", 16}, {}};
+static const struct export_column citation_columns[] = {
+    FINDING_COLUMNS, {"assay-source", 20}, {"assay-url", 40},
+    {"assay-title", 40}, {"assay-stance", 14}, {"assay-note", 60}, {}};
+static const struct export_column version_columns[] = {
+    FINDING_COLUMNS, {"assay-verdict", 20}, {"assay-time", 22},
+    {"assay-state", 14}, {"assay-change", 14}, {"assay-note", 40},
+    {"assay-headline", 40}, {"assay-rationale", 60}, {}};
+/* clang-format on */
+
+/* One team's part of a sheet, and the check at hand. */
+struct filling {
+    struct export_sheet *sheet;
+    struct store_view *view;
+    const char *room_url;
+    struct workflow_check held;
+};
 
 static void write_cell(const struct fmt_check *check, size_t field,
                        struct assay_buffer *cell)
@@ -41,21 +73,66 @@ static void put(struct export_sheet *sheet, struct assay_bytes text)
     fmt_csv_put(sheet->out, text, sheet->column > 0 ? ',' : '\n');
 }
 
-static void put_notice(struct export_sheet *sheet,
-                       const struct workflow_check *held)
+static void put_word(struct export_sheet *sheet, const char *word)
+{
+    put(sheet, assay_bytes_of(word));
+}
+
+static void put_id(struct export_sheet *sheet, enum assay_id_type type,
+                   const struct assay_id *id)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(type, id->hash, text);
+    put_word(sheet, text);
+}
+
+/* The cell stays empty for 0. */
+static void put_time(struct export_sheet *sheet, uint64_t time_s)
 {
     char time[FMT_TIME_MAX] = "";
 
-    if (held->notice != STORE_EVENT_NONE) {
-        (void)fmt_time_rfc3339(held->notice_s, time);
+    if (time_s != 0) {
+        (void)fmt_time_rfc3339(time_s, time);
     }
-    put(sheet, assay_bytes_of(store_event_name(held->notice)));
-    put(sheet, assay_bytes_of(time));
+    put_word(sheet, time);
 }
 
-static void put_row(struct export_sheet *sheet,
-                    const struct workflow_check *held)
+static void put_rating_word(struct export_sheet *sheet, struct assay_bytes word,
+                            enum assay_rating rating)
 {
+    char plain[ASSAY_NAME_MAX];
+
+    put(sheet,
+        word.len > 0 || rating == 0 ? word : export_plain_word(rating, plain));
+}
+
+static void put_keys(const struct filling *filling)
+{
+    char claim[ASSAY_ID_TEXT_MAX];
+    char page[ASSAY_URL_MAX + sizeof("/claim//") + ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_CLAIM, filling->held.claim_id.hash, claim);
+    (void)snprintf(page, sizeof(page), "%sclaim/%s/", filling->room_url, claim);
+    put_id(filling->sheet, ASSAY_ID_CLAIM, &filling->held.check_id);
+    put_word(filling->sheet, page);
+}
+
+static void put_check_word(const struct filling *filling)
+{
+    const struct fmt_check *check = &filling->held.check;
+
+    put_rating_word(filling->sheet,
+                    check->is_verdict ? filling->held.item.word
+                                      : check->texts[FMT_CHECK_WORD],
+                    check->rating);
+}
+
+static enum assay_err add_check(const struct filling *filling)
+{
+    const struct workflow_check *held = &filling->held;
+    struct export_sheet *sheet = filling->sheet;
+
     for (size_t field = 0; field < FMT_FIELD_COUNT; field++) {
         if (fmt_columns[field].width > 0) {
             sheet->cell.len = 0;
@@ -63,15 +140,162 @@ static void put_row(struct export_sheet *sheet,
             put(sheet, assay_buffer_bytes(&sheet->cell));
         }
         if (field == NOTICE_AFTER) {
-            put_notice(sheet, held);
+            put_word(sheet, store_event_name(held->notice));
+            put_time(sheet, held->notice_s);
         }
     }
-    sheet->check_count++;
+    put_keys(filling);
+    put_check_word(filling);
+    sheet->row_count++;
+    return ASSAY_OK;
 }
 
-enum assay_err export_sheet_begin(struct export_sheet *sheet)
+static enum assay_err add_citation(const struct filling *filling, size_t index)
 {
-    struct export_column header[COLUMNS_MAX];
+    const struct fmt_check *check = &filling->held.check;
+    const struct assay_id *ids = system_array_items(&filling->held.source_ids);
+    struct export_sheet *sheet = filling->sheet;
+    struct assay_source source;
+    struct store_row row;
+    enum assay_err err = store_view_by_id(filling->view, &ids[index], &row);
+
+    if (err == ASSAY_OK) {
+        err = assay_source_read(row.record.body, &source, nullptr);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    put_keys(filling);
+    put(sheet, check->texts[FMT_CHECK_DESK]);
+    put(sheet, check->texts[FMT_CHECK_CLAIM]);
+    put(sheet, check->texts[FMT_CHECK_SPEAKER]);
+    put_word(sheet, assay_rating_name(check->rating));
+    put_check_word(filling);
+    put_id(sheet, ASSAY_ID_SOURCE, &ids[index]);
+    put(sheet, check->sources[index].url);
+    put(sheet, source.title);
+    put_word(sheet, assay_stance_name(source.stance));
+    put(sheet, source.note);
+    sheet->row_count++;
+    return ASSAY_OK;
+}
+
+static enum assay_err add_citations(const struct filling *filling)
+{
+    const struct fmt_check *check = &filling->held.check;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < check->source_count; i++) {
+        err = check->sources[i].is_cited ? add_citation(filling, i) : ASSAY_OK;
+    }
+    return err;
+}
+
+static void add_version(const struct filling *filling,
+                        const struct store_verdict *verdict)
+{
+    const struct store_item *item = &verdict->item;
+    const struct assay_publication *dated = &item->publication;
+    const struct store_statement *on = verdict->on->readable;
+    struct export_sheet *sheet = filling->sheet;
+    struct store_event event = verdict->event;
+
+    if (dated->is_moved) {
+        event = (struct store_event){.kind = dated->is_minor_edit
+                                                 ? STORE_EVENT_MINOR_EDIT
+                                                 : STORE_EVENT_MOVED,
+                                     .time_s = dated->moved_s};
+    }
+    put_keys(filling);
+    put(sheet, item->team_name);
+    put(sheet, on->claim->text);
+    put(sheet, on->claim->speaker);
+    put_word(sheet, assay_rating_name(item->rating));
+    put_rating_word(sheet, item->word, item->rating);
+    put_id(sheet, ASSAY_ID_VERDICT, &item->id);
+    put_time(sheet, event.time_s);
+    put_word(sheet, item->is_retracted    ? "retracted"
+                    : verdict->is_current ? "current"
+                                          : "replaced");
+    put_word(sheet, store_event_name(event.kind));
+    put(sheet, event.text);
+    put(sheet, verdict->verdict.headline);
+    put(sheet, verdict->verdict.rationale);
+    sheet->row_count++;
+}
+
+/* Whether readers had a verdict as a version of the team's check, and may still
+ * get its words. */
+static bool is_version(const struct store_verdict *verdict,
+                       const struct assay_id *team)
+{
+    return verdict->entry->is_public && verdict->entry->is_of_check &&
+           store_version_is_by(verdict->entry, team) &&
+           !verdict->item.is_blacked_out && verdict->item.rating != 0 &&
+           verdict->verdict.rationale.len > 0;
+}
+
+static int compare_versions(const void *left, const void *right)
+{
+    const struct store_verdict *const *a = left;
+    const struct store_verdict *const *b = right;
+
+    return system_array_order((uintptr_t)(*a)->entry, (uintptr_t)(*b)->entry);
+}
+
+/* A check with two current verdicts comes twice, and is written with the first.
+ */
+static enum assay_err add_versions(const struct filling *filling)
+{
+    const struct workflow_check *held = &filling->held;
+    const struct assay_id *team = store_item_team(&held->item);
+    const struct store_viewer viewer = {
+        .view = filling->view, .desk = team, .is_export = true};
+    const struct assay_id *first = nullptr;
+    struct store_check *check = nullptr;
+
+    if (!held->check.is_verdict) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = store_check_read(
+        &viewer, &held->claim_id, &(struct store_check_options){}, &check);
+
+    if (err != ASSAY_OK) {
+        return assay_allow_not_found(err);
+    }
+    const struct store_verdict **list = check->verdicts.list;
+
+    if (check->verdicts.count > 1) {
+        qsort((void *)list, check->verdicts.count, sizeof(*list),
+              compare_versions);
+    }
+    for (size_t i = check->verdicts.count; i-- > 0;) {
+        if (is_version(list[i], team) && list[i]->is_current &&
+            !list[i]->is_doubled) {
+            first = &list[i]->item.id;
+        }
+    }
+    const bool is_first =
+        first == nullptr || assay_id_equal(first, &held->item.id);
+
+    for (size_t i = 0; is_first && i < check->verdicts.count; i++) {
+        if (is_version(list[i], team)) {
+            add_version(filling, list[i]);
+        }
+    }
+    store_check_free(check);
+    return ASSAY_OK;
+}
+
+static const struct {
+    const struct export_column *columns;
+    enum assay_err (*add)(const struct filling *filling);
+} forms[] = {[EXPORT_CHECKS] = {check_columns, add_check},
+             [EXPORT_CITATIONS] = {citation_columns, add_citations},
+             [EXPORT_VERSIONS] = {version_columns, add_versions}};
+
+static size_t list_fields(struct export_column *header)
+{
     size_t count = 0;
 
     for (size_t field = 0; field < FMT_FIELD_COUNT; field++) {
@@ -86,13 +310,25 @@ enum assay_err export_sheet_begin(struct export_sheet *sheet)
             header[count++] = (struct export_column){"assay-notice-at", 22};
         }
     }
+    return count;
+}
+
+enum assay_err export_sheet_begin(struct export_sheet *sheet)
+{
+    struct export_column header[EXPORT_WORKBOOK_COLUMNS_MAX];
+    size_t count = sheet->rows == EXPORT_CHECKS ? list_fields(header) : 0;
+
+    for (const struct export_column *column = forms[sheet->rows].columns;
+         column->name != nullptr; column++) {
+        header[count++] = *column;
+    }
     sheet->column_count = count;
     if (sheet->is_workbook) {
         return export_workbook_new(header, count, &sheet->workbook);
     }
     fmt_csv_begin(sheet->out);
     for (size_t i = 0; i < count; i++) {
-        put(sheet, assay_bytes_of(header[i].name));
+        put_word(sheet, header[i].name);
     }
     return assay_buffer_err(sheet->out);
 }
@@ -102,18 +338,26 @@ enum assay_err export_sheet_add(struct export_sheet *sheet,
                                 const struct assay_id *team,
                                 const struct export_selection *selection)
 {
-    struct workflow_check held = {.is_public = false};
+    struct filling filling = {.sheet = sheet, .room_url = sheet->room_url};
+    struct assay_buffer room = {};
     struct store_export_view masked;
     uint64_t cursor = 0;
     enum assay_err err = store_export_view_begin(&masked, view, team);
 
+    filling.view = masked.view;
+    if (err == ASSAY_OK && filling.room_url == nullptr) {
+        err = store_room_find(view, team, &room);
+        filling.room_url = room.len > 0 ? (const char *)room.data : "/";
+    }
     while (err == ASSAY_OK) {
-        err = workflow_check_next_current(masked.view, team, &cursor, &held);
-        if (err == ASSAY_OK && export_selection_has(selection, &held)) {
-            put_row(sheet, &held);
+        err = workflow_check_next_current(masked.view, team, &cursor,
+                                          &filling.held);
+        if (err == ASSAY_OK && export_selection_has(selection, &filling.held)) {
+            err = forms[sheet->rows].add(&filling);
         }
     }
-    workflow_check_clear(&held);
+    workflow_check_clear(&filling.held);
+    assay_buffer_clear(&room);
     err = store_export_view_end(&masked, err);
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(&sheet->cell) : err;
 }

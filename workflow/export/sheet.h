@@ -1,18 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * sheet.h - a team's checks as CSV or as a workbook. Both import again to the
- * same checks.
+ * sheet.h - a team's checks as CSV or as a workbook. With a row for each check,
+ * both import again to the same checks. The other forms have no column that an
+ * import would take for a claim, so no old version is signed again by mistake.
  */
 #ifndef ASSAY_WORKFLOW_EXPORT_SHEET_H
 #define ASSAY_WORKFLOW_EXPORT_SHEET_H
 
 #include "selection.h"
 
-/* Begin with zeros, and set the first two. */
+/* What a row stands for. */
+enum export_rows { EXPORT_CHECKS, EXPORT_CITATIONS, EXPORT_VERSIONS };
+
+/* Begin with zeros, and set the first four. */
 struct export_sheet {
     struct assay_buffer *out;
     bool is_workbook;
-    size_t check_count;
+    enum export_rows rows;
+    const char *room_url; /* Ends in a slash. NULL: each team's own room. */
+    size_t row_count;
     size_t column_count;
     size_t column; /* Of the next cell of CSV. */
     struct export_workbook *workbook;

@@ -16,7 +16,9 @@ static bool has_unread_text(const struct import_job *job, size_t index)
     const struct fmt_table *table = &job->table;
     bool has = false;
 
+    /* An export's own columns only repeat what the ledger has. */
     if (table->separator == 0 ||
+        strcmp(table->header.cells[index], "assay-word") == 0 ||
         fmt_table_field(table, index) != FMT_FIELD_COUNT ||
         fmt_dictionary_find(&job->map.columns,
                             assay_bytes_of(table->header.cells[index])) != 0) {

@@ -87,8 +87,13 @@ def rejects(desk, why, content, *words, code=3):
 
 
 def exported_rows(desk):
-    """What it exports."""
-    text = desk.run("export", "--csv").lstrip("\ufeff")
+    """What it exports, without the ids and pages, which differ between desks."""
+    return [{name: cell for name, cell in cells.items() if name not in ("assay-id", "assay-page")}
+            for cells in exported_table(desk)]
+
+
+def exported_table(desk, *words):
+    text = desk.run("export", "--csv", *words).lstrip("\ufeff")
     return list(csv.DictReader(io.StringIO(text)))
 
 

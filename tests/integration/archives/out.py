@@ -12,9 +12,9 @@ import sys
 import openpyxl
 
 from integration.archives.importing import (desk_with_site, exported_column,
-                                            exported_rows, newest, review, row, sheet,
-                                            takes)
-from driver import check, main, real_data, same
+                                            exported_rows, exported_table, newest, review, row,
+                                            sheet, takes)
+from driver import check, main, new_desk, real_data, same
 from integration.publishing.drafts import refuses_key
 
 SCALE = {"true": 5, "mostly-true": 4, "mixed": 3, "mostly-false": 2, "false": 1,
@@ -32,6 +32,44 @@ def moves(desk, name, *words):
     same(exported_rows(other), [dict(cells, desk=name) if cells["desk"] == "harbor"
                                 else cells for cells in rows])
     takes(desk, text, "--own", name="back", unchanged=len(rows))
+
+
+def rows_lead_to_their_check_its_citations_and_its_versions(folder, _):
+    desk = new_desk(folder)
+    first = desk.add_claim("The ferry sank twice.")
+    log, rumour = (desk.run("source", "add", first, "--stance", "refutes", "--title", "=" + name,
+                            "--url", f"https://{name}.example/") for name in ("log", "rumour"))
+    desk.add_verdict(first, "mostly-false", "Kim Child saw it once.", "--cite", log)
+    desk.run("edit", first, "--headline", "Once", "--minor")
+    desk.run("edit", first, "--text", "The ferry sank twice in May.", "--rating", "false",
+             "--rationale", "It never sank.", "--correction", "It was a barge.")
+    desk.run("team", "profile", "--hold", "yes")
+    desk.run("edit", first, "--rationale", "A draft.", "--cite", rumour, "--update", "A draft.")
+
+    (cells,) = exported_table(desk, "--url", "https://room.example")
+    shown = desk.json("chain", first)["shown_wording"]
+    same([cells["assay-id"], cells["assay-page"], cells["assay-word"], cells["word"]],
+         [first, f"https://room.example/claim/{shown}/", "False", ""])
+    same([(it["assay-id"], it["assay-source"], it["assay-url"], it["assay-title"])
+          for it in exported_table(desk, "--rows", "citations")],
+         [(first, log, "https://log.example/", "'=log")])
+    same([(it["assay-id"], it["assay-word"], it["assay-change"], it["assay-state"], it["assay-note"])
+          for it in exported_table(desk, "--rows", "versions")],
+         [(first, "Mostly false", "published", "replaced", ""),
+          (first, "Mostly false", "minor-edit", "replaced", ""),
+          (first, "False", "error", "current", "It was a barge.")])
+    same(exported_table(desk, "--rows", "versions", "--rating", "true"), [])
+    desk.refuses("--rows must be", "export", "--csv", "--rows", "sources", code=2)
+    for rows in "citations", "versions":
+        desk.run("export", "--xlsx", "--rows", rows, "-o", folder / "rows.xlsx")
+        desk.refuses("claim", "import", folder / "rows.xlsx", "--own", "--yes", code=3)
+
+    desk.run("blackout", first, "--words", "Kim Child", "--reason", "A child.", "--yes")
+    check("Kim Child" not in desk.run("export", "--csv", "--rows", "versions"), "erased words")
+    desk.run("takedown", log, "--reason", "A complaint.", "--yes")
+    same(exported_table(desk, "--rows", "citations"), [])
+    desk.run("takedown", shown, "--reason", "A complaint.", "--yes")
+    same(exported_table(desk, "--rows", "versions"), [])
 
 
 def a_feed_has_their_scale_and_our_words(folder, _):
@@ -241,6 +279,7 @@ def real_archives_go_in_and_out(folder, _):
 
 if __name__ == "__main__":
     main([real_archives_go_in_and_out] if "--real" in sys.argv else [
+        rows_lead_to_their_check_its_citations_and_its_versions,
         a_feed_has_their_scale_and_our_words,
         a_rooms_page_is_no_article,
         a_dry_run_shows_the_headline,

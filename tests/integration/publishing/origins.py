@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """What sources rest on, a claim's parts, and the verdicts that go stale."""
 
+import time
+
 from driver import check, main, new_desk, same, until
+from driver.clock import next_second
 
 ADDRESS = "https://audit.example/study"
 QUOTE = "It has four lanes."
@@ -97,6 +100,32 @@ def the_inbox_names_the_citations_that_an_edit_drops(folder, _):
     same([set(each["cites"]) for each in chain["verdicts"] if each["record"]["id"] == mended],
          [{sound, better}])
     check(it.study in (each["record"]["id"] for each in chain["sources"]), "the withdrawn study")
+
+
+def the_chain_says_what_has_changed_since(folder, _):
+    def changes(since):
+        return [(each["subject"], each["id"], each["was"], each["now"])
+                for each in desk.json("chain", it.claim, "--since", since)["changes"]]
+
+    it = Story(folder)
+    desk = it.desk
+    since = str(int(time.time()))
+    next_second()
+    same(changes(since), [])
+    check("Nothing has changed" in desk.run("chain", it.claim, "--since", since), "no change")
+    retract(desk, it.study)
+    check(("evidence", it.verdict, None, "stale") in changes(since), changes(since))
+    verdict = desk.run("edit", it.claim, "--text", "The bridge has only two lanes.", "--rating",
+                       "unproven", "--drop", it.blog, "--drop", it.paper, "--update", "No study.")
+    for change in [("claim", it.claim, "published", "retracted"),
+                   ("verdict", it.verdict, "published", "replaced"),
+                   ("source", it.study, "published", "retracted"),
+                   ("verdict", verdict, None, "published"), ("update", verdict, None, "given")]:
+        check(change in changes(since), (change, changes(since)))
+    check(it.blog not in str(changes(since)), changes(since))
+    print(desk.run("chain", it.claim, "--since", since))
+    check(("source", it.blog, None, "published") in changes("2020-01-01"), "before the check")
+    desk.refuses("goes only with", "chain", it.claim, "--since", since, "--dot", code=2)
 
 
 def a_blackout_keeps_the_origin(folder, _):
@@ -196,6 +225,7 @@ if __name__ == "__main__":
         sources_lead_to_one_origin_and_circles_end,
         a_withdrawn_origin_makes_stale_and_an_edited_one_does_not,
         the_inbox_names_the_citations_that_an_edit_drops,
+        the_chain_says_what_has_changed_since,
         a_blackout_keeps_the_origin,
         a_newer_copy_reaches_readers_and_partners_once_it_is_public,
         a_stranger_changes_nothing,

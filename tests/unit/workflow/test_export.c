@@ -45,7 +45,7 @@ static void released_columns_keep_their_names_and_places(void **state)
         "\ufeffclaim,word,url,published,desk,speaker,said,appearances,"
         "rationale,sources,topics,language,claim-language,assay-rating,"
         "assay-record,assay-notice,assay-notice-at,"
-        "assay-headline,assay-format");
+        "assay-headline,assay-format,assay-id,assay-page,assay-word");
 }
 
 static void drafts_and_withdrawn_checks_stay_inside(void **state)
