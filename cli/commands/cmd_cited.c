@@ -29,6 +29,9 @@ static const struct cli_option options[] = {
 
     {"revisit", NULL, "look again at the sources of your published checks",
      false, false},
+    {"allow-private", NULL,
+     "with --revisit: fetch from this computer and private networks, too",
+     false, false},
     {0}};
 
 struct job {
@@ -67,6 +70,10 @@ static enum cli_exit run(struct cli_context *context,
                    given);
         return CLI_USAGE;
     }
+    if (job->run == cli_cited_revisit && !cli_args_has(args, "revisit")) {
+        cli_report("--%s goes only with --revisit.", given);
+        return CLI_USAGE;
+    }
     if (args->positional_count > 0 &&
         (job->run == cli_cited_revisit || cli_args_has(args, "sites"))) {
         cli_report("--%s takes no address. See: assay help cited",
@@ -89,7 +96,13 @@ const struct cli_command cli_cmd_cited = {
         "verdicts rest on each, directly or through a trace. With a page, a "
         "site or a DOI, lists those verdicts, your desk's first, and marks "
         "each that has no other origin. Forms of one address count as one, as "
-        "in assay search.",
+        "in assay search.\n\n--revisit fetches the sources of your published "
+        "checks again, and obeys robots.txt and each host's pauses. A run that "
+        "was stopped goes on with the other pages. It reports pages that gave "
+        "404 or 410 on two different days, have moved for good, have lost a "
+        "quote or have another title, and puts them into the inbox. It signs "
+        "nothing. Outside a terminal, it prints only new findings, and fails "
+        "only if no page could be read.",
     .example = "assay cited --sites",
     .run = run,
 };

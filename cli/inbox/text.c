@@ -85,7 +85,10 @@ static void put_texts(struct cli_term *term, const json_t *row)
     }
     cli_end(term);
     if (note.len > 0) {
-        cli_put(term, CLI_DIM, "says: ");
+        const bool is_page = assay_bytes_equal(fmt_doc_text(row, "kind"),
+                                               assay_bytes_of("revisited"));
+
+        cli_put(term, CLI_DIM, is_page ? "page: " : "says: ");
         put_note(term, note);
         cli_end(term);
     }

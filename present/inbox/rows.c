@@ -9,6 +9,7 @@
 #include "store/teams/partners.h"
 #include "workflow/conditions.h"
 #include "workflow/partners/joining.h"
+#include "workflow/website/revisit.h"
 
 #include <stdio.h>
 
@@ -130,6 +131,8 @@ static struct facts facts_of(struct present_rows *rows,
         facts.by = name_of_asker(rows->desk, item);
     } else if (item->kind == PRESENT_INBOX_SENDER) {
         facts.words = present_inbox_sender_words(rows->desk, item);
+    } else if (item->kind == PRESENT_INBOX_PAGE) {
+        facts.words = website_source_address(rows->desk->view, &item->subject);
     } else if (item->kind == PRESENT_INBOX_REPORTED) {
         facts.words = other_words(rows, item);
     } else if (item->kind == PRESENT_INBOX_LENT &&

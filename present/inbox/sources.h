@@ -81,6 +81,9 @@ present_inbox_sender_words(const struct present_desk *desk,
 enum assay_err present_inbox_add_import_waits(struct present_inbox *inbox);
 enum assay_err present_inbox_add_websites(struct present_inbox *inbox);
 
+/* pages.c */
+enum assay_err present_inbox_add_pages(struct present_inbox *inbox);
+
 /* setup.c */
 enum assay_err present_inbox_add_requests(struct present_inbox *inbox);
 enum assay_err present_inbox_add_leavers(struct present_inbox *inbox);

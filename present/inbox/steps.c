@@ -8,6 +8,7 @@
 #include "store/log.h"
 #include "store/teams/profile.h"
 #include "workflow/waiting_changes.h"
+#include "workflow/website/revisit.h"
 
 enum step_flag {
     SIGNS = 1,        /* The command takes the member's key. */
@@ -20,7 +21,8 @@ enum step_flag {
     IF_RETRACTABLE = 128, /* The subject is a draft, or the member an editor. */
     WITH_HOUR = 256, /* Only while an earlier schedule's hour is to come. */
     WITH_CITES = 512,
-    IF_CITES_MAY_STAY = 1024 /* A new verdict answers all but a withdrawal. */
+    IF_CITES_MAY_STAY = 1024, /* A new verdict answers all but a withdrawal. */
+    IF_REWRITTEN = 2048       /* A cited page has other words. */
 };
 
 struct step {
@@ -198,6 +200,16 @@ static const struct step steps[] = {
      "blackout {claim} --words TEXT", nullptr},
     {PRESENT_INBOX_QUOTE_DIFFERS, WHOLE_LEDGER, nullptr,
      "to compare the quote with its page", "chain {claim} --full", nullptr},
+    {PRESENT_INBOX_PAGE, SIGNS, "gone", "to tell readers",
+     "cited {address} --gone --reason TEXT", nullptr},
+    {PRESENT_INBOX_PAGE, SIGNS, "moved", "to tell readers",
+     "cited {address} --moved {moved} --reason TEXT", nullptr},
+    {PRESENT_INBOX_PAGE, SIGNS | IF_REWRITTEN, nullptr,
+     "if its publisher has corrected it",
+     "cited {address} --corrected --reason TEXT", nullptr},
+    {PRESENT_INBOX_PAGE, SIGNS | IF_REWRITTEN, nullptr,
+     "if its publisher has retracted it",
+     "cited {address} --retracted --reason TEXT", nullptr},
     {PRESENT_INBOX_LENT, SIGNS, nullptr, "to rate it",
      "verdict add {claim} --rating RATING --rationale TEXT",
      "check.judge#judge="},
@@ -326,6 +338,25 @@ static void add_source(struct writer *writer)
     json_decref(source);
 }
 
+static void take_move(void *context, const struct website_finding *finding)
+{
+    if (finding->moved_to.len > 0) {
+        fmt_shell_quote(context, finding->moved_to);
+    }
+}
+
+/* After an erasure, the new address is unknown until the next revisit. */
+static void add_move(struct writer *writer)
+{
+    const struct present_desk *desk = writer->desk;
+    const size_t before = writer->line.len;
+
+    (void)!website_each_finding(desk->ledger, &desk->team,
+                                &writer->item->subject, take_move,
+                                &writer->line);
+    add(writer, writer->line.len == before ? "URL" : "");
+}
+
 static void add_member(struct writer *writer)
 {
     char text[ASSAY_ID_TEXT_MAX];
@@ -391,6 +422,11 @@ static void expand(struct writer *writer, const char *name)
         add(writer, item->report);
     } else if (begins(name, "{url}")) {
         add_url(writer);
+    } else if (begins(name, "{address}")) {
+        fmt_shell_quote(&writer->line, website_source_address(
+                                           writer->desk->view, &item->subject));
+    } else if (begins(name, "{moved}")) {
+        add_move(writer);
     } else if (begins(name, "{source}")) {
         add_source(writer);
     } else if (begins(name, "{member}")) {
@@ -476,7 +512,11 @@ static bool applies(const struct writer *writer, const struct step *step)
         member != nullptr && member->role != ASSAY_ROLE_EDITOR;
     const bool must_drop =
         item->cites != 0 && strcmp(item->cause, "withdrawn") == 0;
+    const bool is_rewritten = item->kind == PRESENT_INBOX_PAGE &&
+                              (strcmp(item->cause, "lost-quote") == 0 ||
+                               strcmp(item->cause, "retitled") == 0);
     const unsigned unfit =
+        (is_rewritten ? 0U : IF_REWRITTEN) |
         (item->cites != 0 ? 0U : WITH_CITES) |
         (must_drop ? IF_CITES_MAY_STAY : 0U) | (is_checker ? FOR_EDITORS : 0U) |
         (item->at_s > writer->desk->now_s ? 0U : WITH_HOUR) |

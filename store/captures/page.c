@@ -119,9 +119,30 @@ enum assay_err store_page_open(struct store_ledger *ledger,
     return ASSAY_OK;
 }
 
+enum assay_err store_page_of_bytes(struct assay_bytes media_type,
+                                   struct assay_bytes bytes,
+                                   struct store_page *page_out)
+{
+    struct store_page open = {
+        .page = {.media_type = media_type, .bytes = bytes},
+        .borrows_bytes = true};
+    const enum assay_err err =
+        assay_reading_has_text(media_type) ? make_text(NULL, &open) : ASSAY_OK;
+
+    if (err != ASSAY_OK) {
+        store_page_close(&open);
+        return err;
+    }
+    set_texts(&open);
+    *page_out = open;
+    return ASSAY_OK;
+}
+
 void store_page_close(struct store_page *page)
 {
-    store_captures_release(page->page.bytes);
+    if (!page->borrows_bytes) {
+        store_captures_release(page->page.bytes);
+    }
     assay_buffer_clear(&page->kept);
     assay_markup_clear(&page->markup);
     assay_markup_clear(&page->unstyled);

@@ -21,6 +21,7 @@ struct store_page {
     struct assay_markup unstyled; /* Rule 3's, if the styles add marks. */
     struct store_styles styles;
     struct assay_buffer kept; /* The text of rule 1, then its root. */
+    bool borrows_bytes;
 };
 
 /* Reads the bytes, and their text if the media type has one. Video and sound
@@ -30,6 +31,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_page_open(struct store_ledger *ledger,
                                const struct assay_capture *capture,
                                struct store_page *page_out);
+
+/* The same for bytes that are in no ledger, and that it borrows. */
+ASSAY_MUST_CHECK
+enum assay_err store_page_of_bytes(struct assay_bytes media_type,
+                                   struct assay_bytes bytes,
+                                   struct store_page *page_out);
 void store_page_close(struct store_page *page);
 
 /* Gives a plain text the markup that it has lost, an array of struct assay_run.

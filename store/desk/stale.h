@@ -25,7 +25,7 @@ struct store_stale_search {
     size_t retracted_page_count; /* Of those sources. */
     /* Optional: verdicts that may rest on a retracted page, by their LSNs. */
     const struct store_lsn_set *noticed;
-    uint64_t cites;     /* With a source: as stale_cites of the verdict. */
+    uint64_t cites; /* With a source: as stale_cites of the verdict. */
     struct store_chain *chain;
     bool has_suspects;
     struct store_lsn_set suspects;

@@ -120,6 +120,27 @@ enum assay_err capture_quotable_open(struct capture_quotable *file,
     return assay_allow_not_found(err);
 }
 
+enum assay_err capture_quotable_read(struct capture_quotable *file,
+                                     struct assay_bytes media_type,
+                                     struct assay_bytes bytes)
+{
+    const enum assay_err err =
+        store_page_of_bytes(media_type, bytes, &file->saved);
+
+    file->text = &file->folded;
+    if (err == ASSAY_OK && capture_pdf_is(media_type)) {
+        capture_pdf_read_unsaved(&file->pdf, bytes);
+        file->text = &file->pdf.folded;
+        file->problem =
+            capture_quotable_is_pdf(file) ? nullptr : CAPTURE_PDF_NO_TEXT;
+    } else if (err == ASSAY_OK && assay_reading_has_text(media_type)) {
+        fmt_fold(&file->folded, file->saved.shown);
+    } else {
+        file->problem = "the capture is not text";
+    }
+    return err;
+}
+
 void capture_quotable_close(struct capture_quotable *file)
 {
     store_page_close(&file->saved);

@@ -30,6 +30,13 @@ ASSAY_MUST_CHECK
 enum assay_err capture_quotable_open(struct capture_quotable *file,
                                      struct store_ledger *ledger,
                                      const struct assay_capture *capture);
+
+/* The same for bytes that are in no ledger, and that it borrows. Such a file is
+ * only for capture_quotable_find. */
+ASSAY_MUST_CHECK
+enum assay_err capture_quotable_read(struct capture_quotable *file,
+                                     struct assay_bytes media_type,
+                                     struct assay_bytes bytes);
 void capture_quotable_close(struct capture_quotable *file);
 
 static inline bool capture_quotable_is_pdf(const struct capture_quotable *file)

@@ -97,6 +97,29 @@ static bool tell(void *context, uint64_t done, uint64_t total)
     return run->err == ASSAY_OK;
 }
 
+void website_run_wait_until(struct website_run *run, uint64_t next_s)
+{
+    if (next_s > run->now_s && next_s <= run->now_s + WEBSITE_DAY_S) {
+        run->next_ms = capture_fetch_now_ms() + (next_s - run->now_s) * 1000;
+    }
+}
+
+uint64_t website_run_next_s(const struct website_run *run)
+{
+    const uint64_t now_ms = capture_fetch_now_ms();
+
+    return run->next_ms > now_ms
+               ? website_now_s() + (run->next_ms - now_ms + 999) / 1000
+               : 0;
+}
+
+void website_run_clear(struct website_run *run)
+{
+    for (size_t i = 0; i < run->origin_count; i++) {
+        fmt_robots_clear(&run->origins[i].robots);
+    }
+}
+
 bool website_goes_on(struct website_run *run)
 {
     run->err = run->err == ASSAY_OK ? run->sql->err : run->err;

@@ -116,6 +116,12 @@ void website_answer_clear(struct website_answer *answer);
 const struct fmt_robots *website_robots(struct website_run *run,
                                         const char *url);
 
+/* The two carry a Crawl-delay from one visit to the next. 0 is no delay. */
+void website_run_wait_until(struct website_run *run, uint64_t next_s);
+uint64_t website_run_next_s(const struct website_run *run);
+
+void website_run_clear(struct website_run *run);
+
 /* Whether the visit may make another request. */
 bool website_goes_on(struct website_run *run);
 

@@ -111,6 +111,13 @@ enum assay_err website_state_open(struct website *site, int parent,
                                   const char *name);
 void website_state_close(struct website *site);
 
+/* As website_open, for the state of revisit.h. ASSAY_E_NOT_FOUND if there is
+ * none, unless it makes one. */
+ASSAY_MUST_CHECK
+enum assay_err website_open_cited(struct store_ledger *ledger,
+                                  const struct assay_id *team, bool makes,
+                                  struct website **site_out);
+
 /* Takes the visit's lock; false if another process has it. */
 bool website_state_lock(const struct website *site);
 void website_state_unlock(const struct website *site);

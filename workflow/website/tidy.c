@@ -185,6 +185,11 @@ static void forget(struct website *site, struct store_view *view)
         ", etag = NULL,"
         " modified = NULL WHERE key IN held"
         " AND id IN (SELECT article FROM pages)");
+    if (search_sql_value(search_sql_begin(
+            &site->sql, "SELECT 1 FROM sqlite_schema WHERE name = 'cited'",
+            NULL, 0)) != 0) {
+        search_sql_script(&site->sql, "UPDATE cited SET moved_to = NULL");
+    }
     drop_pages(site);
     website_signed_forget(site);
     website_fact_set_text(site, WEBSITE_FACT_PROBLEM, assay_bytes_of(""));

@@ -37,12 +37,10 @@ static bool lock(struct website_run *run)
 static void begin(struct website_run *run)
 {
     struct website *site = run->site;
-    const uint64_t next_s = website_fact(site, WEBSITE_FACT_NEXT_REQUEST_S);
 
     run->now_s = website_now_s();
-    if (next_s > run->now_s && next_s <= run->now_s + WEBSITE_DAY_S) {
-        run->next_ms = capture_fetch_now_ms() + (next_s - run->now_s) * 1000;
-    }
+    website_run_wait_until(run,
+                           website_fact(site, WEBSITE_FACT_NEXT_REQUEST_S));
     run->number = website_fact(site, WEBSITE_FACT_VISITS) + 1;
     run->form = (enum website_form)website_fact(site, WEBSITE_FACT_FORM);
     website_fact_text(site, WEBSITE_FACT_HOST, run->host, sizeof(run->host));
@@ -162,10 +160,7 @@ static void end(struct website_run *run)
 {
     struct website *site = run->site;
     const uint64_t now_s = website_now_s();
-    const uint64_t now_ms = capture_fetch_now_ms();
-    const uint64_t next_s = run->next_ms > now_ms
-                                ? now_s + (run->next_ms - now_ms + 999) / 1000
-                                : 0;
+    const uint64_t next_s = website_run_next_s(run);
     const uint64_t failures = website_fact(site, WEBSITE_FACT_FAILURES);
     uint64_t wait_s = website_fact(site, WEBSITE_FACT_RETRY_AFTER_S);
 
@@ -223,9 +218,7 @@ enum assay_err website_visit(struct website *site,
     if (err == ASSAY_OK) {
         *report_out = run->report;
     }
-    for (size_t i = 0; i < run->origin_count; i++) {
-        fmt_robots_clear(&run->origins[i].robots);
-    }
+    website_run_clear(run);
     free(run);
     return err;
 }

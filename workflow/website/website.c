@@ -9,42 +9,40 @@
 #include "state.h"
 #include "store/captures/captures.h"
 #include "store/contents.h"
+#include "store/handle.h"
 #include "system/files.h"
 
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 /* More than a fetch can bring. */
 #define FILE_SIZE_MAX ((size_t)ASSAY_CAPTURE_MAX)
 
-static void name_folder(const struct website *site,
+static void name_folder(const struct assay_id *team, const char *url,
                         char name_out[WEBSITE_NAME_SIZE])
 {
     const size_t team_len = (size_t)2 * ASSAY_ID_SIZE;
     uint8_t hash[ASSAY_HASH_SIZE];
 
-    assay_hash(assay_bytes_of(site->url), hash);
-    (void)sodium_bin2hex(name_out, team_len + 1, site->team.hash,
-                         ASSAY_ID_SIZE);
+    assay_hash(assay_bytes_of(url), hash);
+    (void)sodium_bin2hex(name_out, team_len + 1, team->hash, ASSAY_ID_SIZE);
     name_out[team_len] = '-';
     (void)sodium_bin2hex(name_out + team_len + 1,
                          WEBSITE_NAME_SIZE - team_len - 1, hash,
                          (WEBSITE_NAME_SIZE - team_len - 2) / 2);
 }
 
-enum assay_err website_open(struct store_ledger *ledger,
-                            const struct assay_id *team, const char *url,
-                            struct website **site_out)
+static enum assay_err open_site(struct store_ledger *ledger,
+                                const struct assay_id *team, const char *url,
+                                struct website **site_out)
 {
     const struct timespec now[2] = {{.tv_sec = (time_t)website_now_s()},
                                     {.tv_sec = (time_t)website_now_s()}};
     char name[WEBSITE_NAME_SIZE];
     int parent = -1;
 
-    if (!assay_text_is_url(assay_bytes_of(url))) {
-        return ASSAY_E_MALFORMED;
-    }
     /* Without SQLite, no erasure could check the folder that is made here. */
     if (search_sql_load() != ASSAY_OK) {
         return ASSAY_E_LIBRARY;
@@ -56,7 +54,7 @@ enum assay_err website_open(struct store_ledger *ledger,
     *site = (struct website){
         .ledger = ledger, .team = *team, .folder = -1, .lock = -1};
     (void)snprintf(site->url, sizeof(site->url), "%s", url);
-    name_folder(site, name);
+    name_folder(team, url, name);
     enum assay_err err = system_files_subfolder(
         store_ledger_dir(ledger), STORE_PATH_WEBSITES, true, &parent);
     if (err == ASSAY_OK) {
@@ -70,6 +68,29 @@ enum assay_err website_open(struct store_ledger *ledger,
     (void)futimens(site->lock, now);
     *site_out = site;
     return ASSAY_OK;
+}
+
+enum assay_err website_open(struct store_ledger *ledger,
+                            const struct assay_id *team, const char *url,
+                            struct website **site_out)
+{
+    return assay_text_is_url(assay_bytes_of(url))
+               ? open_site(ledger, team, url, site_out)
+               : ASSAY_E_MALFORMED;
+}
+
+enum assay_err website_open_cited(struct store_ledger *ledger,
+                                  const struct assay_id *team, bool makes,
+                                  struct website **site_out)
+{
+    static const char url[] = "cited";
+    char path[sizeof(STORE_PATH_WEBSITES) + WEBSITE_NAME_SIZE] =
+        STORE_PATH_WEBSITES "/";
+
+    name_folder(team, url, path + sizeof(STORE_PATH_WEBSITES));
+    return makes || faccessat(store_ledger_dir_fd(ledger), path, F_OK, 0) == 0
+               ? open_site(ledger, team, url, site_out)
+               : ASSAY_E_NOT_FOUND;
 }
 
 void website_close(struct website *site)

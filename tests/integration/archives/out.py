@@ -44,7 +44,8 @@ def rows_lead_to_their_check_its_citations_and_its_versions(folder, _):
     desk.run("edit", first, "--text", "The ferry sank twice in May.", "--rating", "false",
              "--rationale", "It never sank.", "--correction", "It was a barge.")
     desk.run("team", "profile", "--hold", "yes")
-    desk.run("edit", first, "--rationale", "A draft.", "--cite", rumour, "--update", "A draft.")
+    desk.run("edit", first, "--rationale", "A draft.", "--cite", rumour, "--update", "A draft.",
+             "--at", "2099-01-01")
 
     (cells,) = exported_table(desk, "--url", "https://room.example")
     shown = desk.json("chain", first)["shown_wording"]
@@ -61,10 +62,10 @@ def rows_lead_to_their_check_its_citations_and_its_versions(folder, _):
     same(exported_table(desk, "--rows", "versions", "--rating", "true"), [])
     desk.refuses("--rows must be", "export", "--csv", "--rows", "sources", code=2)
     for rows in "citations", "versions":
-        desk.run("export", "--xlsx", "--rows", rows, "-o", folder / "rows.xlsx")
-        desk.refuses("claim", "import", folder / "rows.xlsx", "--own", "--yes", code=3)
+        desk.run("export", "--xlsx", "--rows", rows, "-o", desk.folder / "rows.xlsx")
+        desk.refuses("claim", "import", desk.folder / "rows.xlsx", "--own", "--yes", code=3)
 
-    desk.run("blackout", first, "--words", "Kim Child", "--reason", "A child.", "--yes")
+    desk.run("blackout", first, "--words", "Kim Child", "--yes")
     check("Kim Child" not in desk.run("export", "--csv", "--rows", "versions"), "erased words")
     desk.run("takedown", log, "--reason", "A complaint.", "--yes")
     same(exported_table(desk, "--rows", "citations"), [])

@@ -117,13 +117,13 @@ def the_chain_says_what_has_changed_since(folder, _):
     check(("evidence", it.verdict, None, "stale") in changes(since), changes(since))
     verdict = desk.run("edit", it.claim, "--text", "The bridge has only two lanes.", "--rating",
                        "unproven", "--drop", it.blog, "--drop", it.paper, "--update", "No study.")
-    for change in [("claim", it.claim, "published", "retracted"),
+    for change in [("claim", it.claim, "published", "replaced"),
                    ("verdict", it.verdict, "published", "replaced"),
                    ("source", it.study, "published", "retracted"),
                    ("verdict", verdict, None, "published"), ("update", verdict, None, "given")]:
         check(change in changes(since), (change, changes(since)))
     check(it.blog not in str(changes(since)), changes(since))
-    print(desk.run("chain", it.claim, "--since", since))
+    check("No study." in desk.run("chain", it.claim, "--since", since), "the note")
     check(("source", it.blog, None, "published") in changes("2020-01-01"), "before the check")
     desk.refuses("goes only with", "chain", it.claim, "--since", since, "--dot", code=2)
 

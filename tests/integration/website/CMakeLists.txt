@@ -11,6 +11,7 @@ assay_script_test(NAME website_signing COMMAND ${python} signing.py)
 assay_script_test(NAME website_approving COMMAND ${python} approving.py)
 assay_script_test(NAME website_articles COMMAND ${python} articles.py)
 assay_script_test(NAME website_copies COMMAND ${python} copies.py)
+assay_script_test(NAME website_revisit COMMAND ${python} revisit.py)
 # Through a proxy, a visit pauses for a second between requests.
 assay_script_test(NAME website_frozen COMMAND ${python} frozen.py LABELS extra)
 assay_script_test(NAME website_differences COMMAND ${python} differences.py

@@ -1,0 +1,123 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A desk looks again at the pages that its checks cite."""
+
+import shlex
+import signal
+import subprocess
+import threading
+
+from driver import TIMEOUT_S, Clock, check, main, new_desk, same, until
+from integration.website.sites import DAY, HTML, Site
+
+QUOTE = "The crossing takes 35 minutes."
+LOGIN = '<title>Sign in</title><form><input type="password"><button>Sign in</button></form>'
+
+
+def article(title="Timetable", text=QUOTE):
+    return 200, HTML, f"<title>{title}</title><article><p>{text}</p><p>Ferries run daily.</article>"
+
+
+class Story:
+    """One check quotes a page at each path."""
+
+    def __init__(self, folder, *paths):
+        self.desk, self.site, self.clock = new_desk(folder), Site(), Clock(folder)
+        self.desk.env = self.clock.env
+        self.claim = self.desk.add_claim("The crossing takes 20 minutes.")
+        self.sources = {path: self.cite(path) for path in paths}
+        self.desk.add_verdict(self.claim, "false", "It takes longer.",
+                              *(word for it in self.sources.values() for word in ("--cite", it)))
+        self.site.asked.clear()
+
+    def cite(self, path):
+        self.site.routes[path] = article()
+        page = self.desk.run("capture", self.site.url + path, "--allow-private").split()[0]
+        return self.desk.run("source", "add", self.claim, "--stance", "refutes",
+                             "--capture", page, "--quote", QUOTE)
+
+    def revisit(self):
+        found = self.desk.json("cited", "--revisit", "--allow-private")["found"]
+        return {each["url"].removeprefix(self.site.url): each["change"] for each in found}
+
+    def rows(self):
+        return {row["note"].removeprefix(self.site.url): row
+                for row in self.desk.json("inbox")["desks"][0]["waiting"]
+                if row["kind"] == "revisited"}
+
+    def take(self, path, word):
+        (command,) = (step["command"] for step in self.rows()[path]["steps"]
+                      if word in step["command"])
+        return self.desk.run(*shlex.split(command)[3:])
+
+
+def what_has_happened_to_pages_waits_in_the_inbox(folder, _):
+    it = Story(folder, "/same", "/gone", "/moved", "/away", "/cut", "/titled", "/wall", "/secret")
+    desk, routes = it.desk, it.site.routes
+    desk.refuses("--allow-private", "cited", "--revisit", code=4)
+    same(it.site.asked, [])
+    quiet = desk.attempt("cited", "--revisit", "--allow-private")
+    same(quiet.stdout + quiet.stderr, "")
+    log = desk.run("log")
+
+    routes.update({"/gone": (410, HTML, "Gone"), "/new": article(),
+                   "/moved": (301, {"Location": "/new"}, ""), "/away": (302, {"Location": "/new"}, ""),
+                   "/cut": article(text=f"<del>{QUOTE}</del> It takes 30."),
+                   "/titled": article("RETRACTED: Timetable"), "/wall": (200, HTML, LOGIN),
+                   "/robots.txt": "User-agent: assay\nDisallow: /secret\n"})
+    it.site.asked.clear()
+    same(it.revisit(), {"/moved": "moved", "/cut": "lost-quote", "/titled": "retitled"})
+    check("/secret" not in it.site.asked, it.site.asked)
+    it.clock.set(DAY)
+    same(desk.run("cited", "--revisit", "--allow-private"), f"{it.site.url}/gone is gone.")
+    same(set(it.rows()), {"/gone", "/moved", "/cut", "/titled"})
+    same(desk.run("log"), log)
+
+    it.take("/titled", "--dismiss")
+    routes.update({"/cut": article(), "/gone": (503, HTML, "Later")})
+    same(it.revisit(), {})
+    same(set(it.rows()), {"/gone", "/moved"})
+    check(f"--moved {it.site.url}/new " in str(it.rows()["/moved"]), it.rows())
+    it.take("/moved", "--moved")
+    notice = it.take("/gone", "--gone")
+    same(it.rows(), {})
+    desk.run("retract", notice, "--reason", "Too early.", "--yes")
+    same(set(it.rows()), {"/gone"})
+    desk.run("takedown", it.claim, "--reason", "A complaint.", "--yes")
+    same(it.rows(), {})
+    same(desk.json("cited", "--revisit", "--allow-private")["pages"], 0)
+
+
+def a_stopped_run_goes_on_and_a_host_gets_its_pause(folder, _):
+    def stall(request):
+        if len(it.site.asked) == 3:
+            is_over.wait(TIMEOUT_S)
+        return article()
+
+    it = Story(folder, "/a", "/b", "/c")
+    is_over = threading.Event()
+    it.site.routes.update(dict.fromkeys(it.sources, stall))
+    run = subprocess.Popen(it.desk.programs.command(
+        "--ledger", it.desk, "cited", "--revisit", "--allow-private"), stderr=subprocess.PIPE,
+        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+    until(lambda: len(it.site.asked) == 3, "the second page")
+    it.desk.refuses("another revisit", "cited", "--revisit", code=1)
+    run.send_signal(signal.SIGINT)
+    check(b"goes on" in run.communicate()[1] and run.returncode == -signal.SIGINT, run)
+    is_over.set()
+    first = it.site.asked[1]
+    it.site.asked.clear()
+    it.revisit()
+    same(sorted(it.site.asked), sorted({"/robots.txt", *it.sources} - {first}))
+
+    it.site.routes.update(dict.fromkeys(it.sources, (429, {"Retry-After": 3600}, "")))
+    it.site.asked.clear()
+    it.revisit()
+    it.revisit()
+    same(len(it.site.asked), 2)
+
+
+if __name__ == "__main__":
+    main([
+        what_has_happened_to_pages_waits_in_the_inbox,
+        a_stopped_run_goes_on_and_a_host_gets_its_pause,
+    ])

@@ -1,0 +1,202 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "cited_page.h"
+
+#include "../capture/page_title.h"
+#include "protocol/key.h"
+#include "protocol/kinds/source.h"
+#include "protocol/reading/ascii.h"
+#include "store/captures/captures.h"
+#include "store/url/posts.h"
+
+enum { HTTP_MOVED = 301, HTTP_PERMANENT_REDIRECT = 308 };
+
+static bool is_same_page(struct assay_bytes a, struct assay_bytes b)
+{
+    return website_cited_key(a) == website_cited_key(b);
+}
+
+/* Where the permanent redirects at the beginning lead. */
+static struct assay_bytes new_address(const struct capture_visit *visit)
+{
+    size_t at = 0;
+
+    for (; at + 1 < visit->count; at++) {
+        const unsigned status =
+            fmt_http_status(assay_buffer_bytes(&visit->exchanges[at].head));
+
+        if (status != HTTP_MOVED && status != HTTP_PERMANENT_REDIRECT) {
+            break;
+        }
+    }
+    const struct assay_bytes url =
+        assay_buffer_bytes(&visit->exchanges[at].url);
+
+    return is_same_page(url, assay_buffer_bytes(&visit->exchanges[0].url))
+               ? ASSAY_BYTES_NONE
+               : url;
+}
+
+static enum assay_err read_title(const char *url, const struct assay_page *page,
+                                 uint64_t *print_out)
+{
+    struct fmt_exchange document = {};
+    struct capture_page_title read = {};
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    assay_buffer_add(&document.url, (struct assay_bytes){(const uint8_t *)url,
+                                                         strlen(url) + 1});
+    assay_buffer_add(&document.head, assay_bytes_of("HTTP/1.1 200 OK\r\n\r\n"));
+    assay_buffer_add(&document.body, page->bytes);
+    const enum assay_err err =
+        document.url.has_failed || document.body.has_failed
+            ? ASSAY_E_NOMEM
+            : capture_page_title_read(&document, page->media_type, &read);
+
+    assay_hash(assay_bytes_of(read.title), hash);
+    *print_out = read.title[0] != '\0' ? website_print(hash) : 0;
+    fmt_exchange_clear(&document);
+    return err;
+}
+
+/* Words that are struck out, or only part of a longer number, don't stand. */
+static enum assay_err find_quote(const struct capture_quotable *file,
+                                 struct assay_bytes quote, bool *stands_out)
+{
+    struct fmt_matches matches = {};
+    enum store_quote_flaw flaw;
+    const enum assay_err err = capture_quotable_find(
+        file, &(struct assay_place){.exact = quote}, &matches, &flaw);
+    const struct fmt_range found = matches.list[0].exact;
+
+    *stands_out = matches.count > 0 && !matches.are_cut &&
+                  (assay_markup_has_stroke(quote) ||
+                   !assay_markup_has_stroke(assay_ascii_slice(
+                       file->text->original, found.begin, found.end)));
+    return err;
+}
+
+static enum assay_err compare_quote(struct website_cited_page *page,
+                                    const struct capture_quotable *own,
+                                    struct assay_bytes quote)
+{
+    bool stands = true;
+    bool stood = false;
+    enum assay_err err = quote.len > 0 && page->file.problem == nullptr &&
+                                 own->problem == nullptr
+                             ? find_quote(&page->file, quote, &stands)
+                             : ASSAY_OK;
+
+    if (err == ASSAY_OK && !stands) {
+        err = find_quote(own, quote, &stood);
+    }
+    page->has_lost_quote |= stood;
+    return err;
+}
+
+static enum assay_err compare_copy(struct website_cited_page *page,
+                                   struct store_ledger *ledger,
+                                   const struct assay_capture *copy,
+                                   struct assay_bytes quote)
+{
+    struct capture_quotable own = {};
+    struct assay_bytes bytes = ASSAY_BYTES_NONE;
+
+    if (assay_capture_is_media(copy->media_type) ||
+        store_captures_read(ledger, copy->sha256, &bytes) != ASSAY_OK) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = capture_quotable_read(&own, copy->media_type, bytes);
+
+    /* The structure says nothing if the cited page had the same. */
+    if (err == ASSAY_OK && page->gate != CAPTURE_GATE_NONE &&
+        capture_gate_of(&own.saved.page) == page->gate) {
+        page->gate = CAPTURE_GATE_NONE;
+    }
+    if (err == ASSAY_OK) {
+        err = compare_quote(page, &own, quote);
+    }
+    if (err == ASSAY_OK) {
+        err =
+            read_title(page->answer->url, &own.saved.page, &page->saved_title);
+    }
+    capture_quotable_close(&own);
+    store_captures_release(bytes);
+    return err;
+}
+
+static bool is_as_served(const struct assay_record *record,
+                         const struct assay_capture *copy)
+{
+    return assay_record_about(record, ASSAY_REL_POST_OF) == nullptr &&
+           assay_record_about(record, ASSAY_REL_EDITED_FROM) == nullptr &&
+           !fmt_http_is(copy->media_type, "multipart/related") &&
+           assay_ascii_find(copy->tool, 0, "chrom") == copy->tool.len;
+}
+
+uint64_t website_cited_key(struct assay_bytes url)
+{
+    const struct assay_id key = fmt_url_post_key(url);
+
+    return website_print(key.hash);
+}
+
+enum assay_err website_cited_page_read(struct website_cited_page *page,
+                                       const struct website_answer *answer)
+{
+    const struct capture_visit *visit = &answer->visit;
+    enum assay_err err = capture_quotable_read(
+        &page->file, fmt_http_field(answer->head, "content-type"),
+        assay_buffer_bytes(&answer->body));
+
+    page->answer = answer;
+    page->moved_to = new_address(visit);
+    page->is_consent =
+        capture_is_consent_address(assay_buffer_bytes(&visit->exchanges[0].url),
+                                   assay_bytes_of(answer->url));
+    if (err == ASSAY_OK && page->file.problem == nullptr &&
+        !capture_quotable_is_pdf(&page->file)) {
+        const enum capture_gate gate = capture_gate_of(&page->file.saved.page);
+
+        page->gate = gate != CAPTURE_GATE_BRIEF ? gate : CAPTURE_GATE_NONE;
+        err = read_title(answer->url, &page->file.saved.page, &page->title);
+    }
+    return err;
+}
+
+enum assay_err website_cited_page_compare(struct website_cited_page *page,
+                                          struct store_ledger *ledger,
+                                          struct store_view *view,
+                                          const struct assay_id *source)
+{
+    struct assay_source cited;
+    struct assay_capture copy;
+    struct store_row rows[2];
+    enum assay_err err = store_view_by_id(view, source, &rows[0]);
+
+    if (err != ASSAY_OK || rows[0].record.body.data == nullptr ||
+        assay_source_read(rows[0].record.body, &cited, nullptr) != ASSAY_OK ||
+        !cited.place.has_capture) {
+        return assay_allow_not_found(err);
+    }
+    err = store_view_by_id(view, &cited.place.capture, &rows[1]);
+    if (err != ASSAY_OK || rows[1].record.body.data == nullptr ||
+        assay_capture_read(rows[1].record.body, &copy, nullptr) != ASSAY_OK) {
+        return assay_allow_not_found(err);
+    }
+    /* The address led there when the page was saved, as a short link does. */
+    if (page->moved_to.len > 0 && is_same_page(page->moved_to, copy.url)) {
+        page->moved_to = ASSAY_BYTES_NONE;
+    }
+    const struct assay_bytes quote = cited.place.text_quote.rule != 0
+                                         ? cited.place.text_quote.exact
+                                         : cited.place.exact;
+
+    return is_as_served(&rows[1].record, &copy)
+               ? compare_copy(page, ledger, &copy, quote)
+               : ASSAY_OK;
+}
+
+void website_cited_page_clear(struct website_cited_page *page)
+{
+    capture_quotable_close(&page->file);
+}
