@@ -88,7 +88,7 @@ static void add_page(void *context, const struct website_finding *finding)
         return;
     }
     struct present_inbox_item item =
-        present_inbox_item_of(desk, PRESENT_INBOX_PAGE, &row);
+        present_inbox_item_of(desk, PRESENT_INBOX_REVISITED, &row);
 
     item.cause = website_change_name(finding->change);
     (void)snprintf(version, sizeof(version), "%s %" PRIu64, item.cause,

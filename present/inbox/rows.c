@@ -131,7 +131,7 @@ static struct facts facts_of(struct present_rows *rows,
         facts.by = name_of_asker(rows->desk, item);
     } else if (item->kind == PRESENT_INBOX_SENDER) {
         facts.words = present_inbox_sender_words(rows->desk, item);
-    } else if (item->kind == PRESENT_INBOX_PAGE) {
+    } else if (item->kind == PRESENT_INBOX_REVISITED) {
         facts.words = website_source_address(rows->desk->view, &item->subject);
     } else if (item->kind == PRESENT_INBOX_REPORTED) {
         facts.words = other_words(rows, item);

@@ -200,14 +200,14 @@ static const struct step steps[] = {
      "blackout {claim} --words TEXT", nullptr},
     {PRESENT_INBOX_QUOTE_DIFFERS, WHOLE_LEDGER, nullptr,
      "to compare the quote with its page", "chain {claim} --full", nullptr},
-    {PRESENT_INBOX_PAGE, SIGNS, "gone", "to tell readers",
+    {PRESENT_INBOX_REVISITED, SIGNS, "gone", "to tell readers",
      "cited {address} --gone --reason TEXT", nullptr},
-    {PRESENT_INBOX_PAGE, SIGNS, "moved", "to tell readers",
+    {PRESENT_INBOX_REVISITED, SIGNS, "moved", "to tell readers",
      "cited {address} --moved {moved} --reason TEXT", nullptr},
-    {PRESENT_INBOX_PAGE, SIGNS | IF_REWRITTEN, nullptr,
+    {PRESENT_INBOX_REVISITED, SIGNS | IF_REWRITTEN, nullptr,
      "if its publisher has corrected it",
      "cited {address} --corrected --reason TEXT", nullptr},
-    {PRESENT_INBOX_PAGE, SIGNS | IF_REWRITTEN, nullptr,
+    {PRESENT_INBOX_REVISITED, SIGNS | IF_REWRITTEN, nullptr,
      "if its publisher has retracted it",
      "cited {address} --retracted --reason TEXT", nullptr},
     {PRESENT_INBOX_LENT, SIGNS, nullptr, "to rate it",
@@ -512,7 +512,7 @@ static bool applies(const struct writer *writer, const struct step *step)
         member != nullptr && member->role != ASSAY_ROLE_EDITOR;
     const bool must_drop =
         item->cites != 0 && strcmp(item->cause, "withdrawn") == 0;
-    const bool is_rewritten = item->kind == PRESENT_INBOX_PAGE &&
+    const bool is_rewritten = item->kind == PRESENT_INBOX_REVISITED &&
                               (strcmp(item->cause, "lost-quote") == 0 ||
                                strcmp(item->cause, "retitled") == 0);
     const unsigned unfit =

@@ -90,7 +90,8 @@ def check_member(name, value, owner, times):
     is_id = isinstance(value, str) and re.fullmatch(
         "(record|claim|source|verdict|capture|team|key|node)1[%s]{58}" % ALPHABET,
         value)
-    if is_id and name + "_hex" not in owner:
+    # An import's example is a cell of the file, which may have an id.
+    if is_id and name != "example" and name + "_hex" not in owner:
         fail("%s has no %s_hex" % (name, name))
     if name == "time" and "post_id" in owner and value and not value.endswith("Z"):
         value += "Z"  # A post's time has no zone if its file has none.
