@@ -3,6 +3,7 @@
 
 #include "../capture/save_option.h"
 #include "../report.h"
+#include "search/cited/cited.h"
 #include "store/acts/page_notice.h"
 #include "store/url/split.h"
 
@@ -84,6 +85,52 @@ static void plan(struct cli_statement *statement, struct store_act *act,
     }
 }
 
+struct reach {
+    const struct assay_id *team;
+    size_t count;
+    size_t stale_count;
+};
+
+static enum assay_err count_verdict(void *context,
+                                    const struct search_resting *resting)
+{
+    struct reach *reach = context;
+
+    if (store_item_is_by(&resting->verdict->item, reach->team)) {
+        reach->count++;
+        reach->stale_count += resting->verdict->retracted_page_count > 0;
+    }
+    return ASSAY_OK;
+}
+
+/* A notice with a mistyped address would reach nothing, unnoticed. */
+static void tell_reach(struct cli_statement *statement,
+                       const struct store_outcome *outcome, enum cli_exit code)
+{
+    const struct assay_page_notice *notice = statement->request;
+    const struct search_cited page = search_cited_page(notice->url);
+    struct reach reach = {.team = &statement->signer.team};
+    const struct search_asker asker = {
+        .own_teams = reach.team, .own_team_count = 1, .desk = reach.team};
+    struct store_view *view = nullptr;
+
+    (void)outcome;
+    if (code == CLI_DONE &&
+        store_view_begin(statement->context->ledger, STORE_NOW, &view) ==
+            ASSAY_OK &&
+        search_cited_each(view, &asker, &page, count_verdict, &reach,
+                          nullptr) == ASSAY_OK) {
+        cli_note(
+            "Your verdicts that rest on this page: %zu, of which stale: %zu. "
+            "%s",
+            reach.count, reach.stale_count,
+            reach.count > 0
+                ? "No rating has changed."
+                : "If you expected some, check the address with: assay cited");
+    }
+    store_view_end(view);
+}
+
 enum cli_exit cli_cited_notice(struct cli_context *context,
                                const struct cli_args *args)
 {
@@ -94,7 +141,8 @@ enum cli_exit cli_cited_notice(struct cli_context *context,
                     : "Tell your readers what has happened to the page.",
         .prepare = cli_save_option_run,
         .read = read_capture,
-        .plan = plan};
+        .plan = plan,
+        .then = tell_reach};
     struct assay_page_notice notice = {};
     enum cli_exit code = read_event(args, &notice);
 

@@ -44,6 +44,10 @@ static enum cli_exit read_request(struct cli_statement *statement)
         cli_confirm_asks(statement->args)) {
         return read_words(statement, text);
     }
+    /* A page notice has no prefix of its own. The planner tests the kind. */
+    if (is_id && prefix.type == ASSAY_ID_RECORD) {
+        return cli_statement_record(statement);
+    }
     return cli_context_record(statement->view, text,
                               is_claim ? ASSAY_KIND_CLAIM : ASSAY_KIND_VERDICT,
                               statement->request);

@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "origin_words.h"
+#include "present/desk/page_notices.h"
 #include "present/item_id.h"
 #include "present/json/chain.h"
 #include "steps.h"
@@ -131,6 +132,9 @@ static enum assay_err fill_page(struct cli_page *page,
     enum assay_err err =
         store_changed_checks_list(page->view, teams, count, &listing.changed);
 
+    if (err == ASSAY_OK) {
+        err = present_page_notices_suspect(&listing.stale);
+    }
     if (err == ASSAY_OK) {
         err = next_stale(&listing);
     }

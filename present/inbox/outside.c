@@ -258,7 +258,10 @@ enum assay_err present_inbox_add_stale(struct present_inbox *inbox)
     enum assay_err err;
 
     while ((err = store_stale_next(&search, &row)) == ASSAY_OK) {
-        add_stale(&search, &row, inbox);
+        /* A retracted page has one row for all its verdicts. */
+        if (search.doubt_count > search.retracted_page_count) {
+            add_stale(&search, &row, inbox);
+        }
     }
     store_stale_clear(&search);
     return assay_allow_not_found(err);

@@ -61,7 +61,8 @@ static struct facts facts_of_record(struct present_rows *rows,
         facts.owner =
             present_note_value(desk->view, &desk->team, "remark", &row);
         facts.words = fmt_doc_text(facts.owner, "text");
-    } else if ((kind == ASSAY_KIND_CHALLENGE || kind == ASSAY_KIND_CAPTURE) &&
+    } else if ((kind == ASSAY_KIND_CHALLENGE || kind == ASSAY_KIND_CAPTURE ||
+                kind == ASSAY_KIND_PAGE_NOTICE) &&
                !is_covered(rows, &row)) {
         facts.words = present_fields_gist(&row.record);
     }
@@ -263,6 +264,9 @@ json_t *present_row(struct present_rows *rows,
               item->hides_words);
     if (item->kind == PRESENT_INBOX_CONTRADICTION) {
         put_rated_text(rows, row, &item->subject);
+    } else if (!present_inbox_has_claim(item)) {
+        fmt_doc_put_text(doc, row, "text",
+                         present_inbox_noticed_url(rows->desk, item));
     }
     fmt_doc_put_text(doc, row, "author", facts.by);
     fmt_doc_put_word(doc, row, "rating",

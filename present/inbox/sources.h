@@ -64,6 +64,14 @@ enum assay_err present_inbox_add_changed(struct present_inbox *inbox);
 enum assay_err present_inbox_add_reported(struct present_inbox *inbox);
 enum assay_err present_inbox_add_reports(struct present_inbox *inbox);
 
+/* page_notices.c */
+enum assay_err present_inbox_add_page_notices(struct present_inbox *inbox);
+
+/* The page of an item whose subject is a page notice; else none. */
+struct assay_bytes
+present_inbox_noticed_url(const struct present_desk *desk,
+                          const struct present_inbox_item *item);
+
 /* lent.c */
 enum assay_err present_inbox_add_lent(struct present_inbox *inbox);
 

@@ -4,6 +4,7 @@
 #include "../desk/follows.h"
 #include "formats/text/display.h"
 #include "formats/text/shell.h"
+#include "sources.h"
 #include "store/chain/withheld.h"
 #include "store/log.h"
 #include "store/teams/profile.h"
@@ -22,7 +23,8 @@ enum step_flag {
     WITH_HOUR = 256, /* Only while an earlier schedule's hour is to come. */
     WITH_CITES = 512,
     IF_CITES_MAY_STAY = 1024, /* A new verdict answers all but a withdrawal. */
-    IF_REWRITTEN = 2048       /* A cited page has other words. */
+    IF_REWRITTEN = 2048,      /* A cited page has other words. */
+    IF_THEIRS = 4096          /* The cause is not "own". */
 };
 
 struct step {
@@ -179,6 +181,12 @@ static const struct step steps[] = {
      "edit {claim} --rating RATING --correction TEXT{now}", nullptr},
     {PRESENT_INBOX_CONTRADICTION, SIGNS, nullptr, "to object to theirs",
      "challenge {subject} --reason TEXT", nullptr},
+    {PRESENT_INBOX_PAGE_NOTICE, 0, nullptr,
+     "to list the verdicts that rest on it", "cited {noticed}", nullptr},
+    {PRESENT_INBOX_PAGE_NOTICE, SIGNS, "own", "to update one of them",
+     "edit CLAIM --rating RATING --rationale TEXT --update TEXT{now}", nullptr},
+    {PRESENT_INBOX_PAGE_NOTICE, SIGNS | IF_THEIRS, nullptr,
+     "to sign the notice as your own", "cited {noticed} --adopt", nullptr},
     {PRESENT_INBOX_STALE, SIGNS | WITH_ORIGINAL, nullptr,
      "to take the change over", "edit {claim} --take-over{now}",
      "check.take-over"},
@@ -427,6 +435,9 @@ static void expand(struct writer *writer, const char *name)
                                            writer->desk->view, &item->subject));
     } else if (begins(name, "{moved}")) {
         add_move(writer);
+    } else if (begins(name, "{noticed}")) {
+        fmt_shell_quote(&writer->line,
+                        present_inbox_noticed_url(writer->desk, item));
     } else if (begins(name, "{source}")) {
         add_source(writer);
     } else if (begins(name, "{member}")) {
@@ -520,6 +531,9 @@ static bool applies(const struct writer *writer, const struct step *step)
         (item->cites != 0 ? 0U : WITH_CITES) |
         (must_drop ? IF_CITES_MAY_STAY : 0U) | (is_checker ? FOR_EDITORS : 0U) |
         (item->at_s > writer->desk->now_s ? 0U : WITH_HOUR) |
+        (assay_bytes_equal(assay_bytes_of(item->cause), assay_bytes_of("own"))
+             ? IF_THEIRS
+             : 0U) |
         (item->can_be_repeated ? 0U : IF_REPEATABLE) |
         (item->can_take_over ? 0U : WITH_ORIGINAL) |
         (item->cause != nullptr ? WITHOUT_CAUSE : WITH_CAUSE);

@@ -138,6 +138,31 @@ static enum assay_err spread(struct search *search, uint64_t lsn)
     }
 }
 
+/* Clear what it has reached in any case. */
+static enum assay_err reach(struct search *search)
+{
+    struct store_view *view = search->view;
+    enum assay_err err =
+        store_lsn_set_init(&search->reached, store_view_last_lsn(view));
+
+    /* The index learns an address only once the source's body has come. */
+    store_inputs_note(STORE_INPUT_BODILESS);
+    store_inputs_note(search_address_input(search->word));
+    if (err == ASSAY_OK) {
+        err = search_index_use(store_view_ledger(view),
+                               search->asker->has_budget ? SEARCH_FALLBACK_QUICK
+                                                         : SEARCH_FALLBACK_ANY,
+                               ask_index, search);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < search->reached.count; i++) {
+        struct store_fence fence = store_fence_begin(view);
+
+        err = assay_allow_not_found(
+            store_fence_end(&fence, spread(search, search->reached.list[i])));
+    }
+    return err;
+}
+
 enum assay_err search_suspects_find(struct store_view *view,
                                     const struct search_asker *asker,
                                     const char *word,
@@ -146,27 +171,30 @@ enum assay_err search_suspects_find(struct store_view *view,
 {
     struct search search = {
         .view = view, .asker = asker, .word = word, .positions = positions};
-    enum assay_err err =
-        store_lsn_set_init(&search.reached, store_view_last_lsn(view));
+    const enum assay_err err = reach(&search);
 
-    /* The index learns an address only once the source's body has come. */
-    store_inputs_note(STORE_INPUT_BODILESS);
-    store_inputs_note(search_address_input(word));
-    if (err == ASSAY_OK) {
-        err = search_index_use(store_view_ledger(view),
-                               asker->has_budget ? SEARCH_FALLBACK_QUICK
-                                                 : SEARCH_FALLBACK_ANY,
-                               ask_index, &search);
-    }
-    for (size_t i = 0; err == ASSAY_OK && i < search.reached.count; i++) {
-        struct store_fence fence = store_fence_begin(view);
-
-        err = assay_allow_not_found(
-            store_fence_end(&fence, spread(&search, search.reached.list[i])));
-    }
     store_lsn_set_clear(&search.reached);
     (void)system_array_unique(positions, sizeof(uint64_t),
                               system_array_compare_u64);
     *is_behind_out = search.is_behind;
     return err == ASSAY_OK ? assay_buffer_err(positions) : err;
+}
+
+enum assay_err search_suspects_add(struct store_view *view,
+                                   const struct search_asker *asker,
+                                   const char *word, struct store_lsn_set *set,
+                                   bool *is_behind_out)
+{
+    struct assay_buffer positions = {};
+    struct search search = {
+        .view = view, .asker = asker, .word = word, .positions = &positions};
+    enum assay_err err = reach(&search);
+
+    for (size_t i = 0; err == ASSAY_OK && i < search.reached.count; i++) {
+        err = store_lsn_set_add(set, search.reached.list[i]);
+    }
+    store_lsn_set_clear(&search.reached);
+    assay_buffer_clear(&positions);
+    *is_behind_out = search.is_behind;
+    return err;
 }

@@ -7,6 +7,7 @@
 #define ASSAY_SEARCH_CITED_SUSPECTS_H
 
 #include "../query/search.h"
+#include "store/lsn_set.h"
 
 /* Fills an array of uint64_t with their positions, the last to be listed first.
  * The lower bits of a position are an LSN. The errors of search_claims. */
@@ -16,5 +17,12 @@ enum assay_err search_suspects_find(struct store_view *view,
                                     const char *word,
                                     struct assay_buffer *positions,
                                     bool *is_behind_out);
+
+/* Adds them to a set, with the captures, sources and traces that lead there. */
+ASSAY_MUST_CHECK
+enum assay_err search_suspects_add(struct store_view *view,
+                                   const struct search_asker *asker,
+                                   const char *word, struct store_lsn_set *set,
+                                   bool *is_behind_out);
 
 #endif

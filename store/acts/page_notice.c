@@ -4,6 +4,7 @@
 #include "../chain/page_notices.h"
 #include "../public/cover.h"
 #include "../teams/counted.h"
+#include "../teams/trust.h"
 #include "planner.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
@@ -23,18 +24,20 @@ static bool says_same(const struct assay_page_notice *a,
 }
 
 /* Moves to the next notice that is neither taken down nor hidden. */
-static bool next_shown(struct store_act *act, struct store_page_notices *search)
+static enum assay_err next_shown(struct store_page_notices *search,
+                                 const struct assay_id *desk)
 {
-    while (act->err == ASSAY_OK &&
-           store_act_found(act, store_page_notices_next(search))) {
+    enum assay_err err;
+
+    while ((err = store_page_notices_next(search)) == ASSAY_OK) {
         const struct store_cover cover =
-            store_cover_of(search->view, &act->by.team, &search->found.item.id);
+            store_cover_of(search->view, desk, &search->found.item.id);
 
         if (!cover.is_taken_down && !cover.is_hidden) {
-            return true;
+            break;
         }
     }
-    return false;
+    return err;
 }
 
 /* Names the desk's published notices on the same matter, and lists its drafts.
@@ -49,7 +52,7 @@ static void find_earlier(struct store_act *act,
 
     search.takes_drafts = true;
     act->outcome.is_repeat = false;
-    while (next_shown(act, &search)) {
+    while (store_act_found(act, next_shown(&search, &act->by.team))) {
         if (!store_act_is_own(act, item) ||
             is_by_publisher(search.found.said.event) !=
                 is_by_publisher(notice->event)) {
@@ -101,53 +104,71 @@ void store_act_page_notice(struct store_act *act,
     }
 }
 
-/* A bit for each event of which the desk has a notice. */
-static unsigned own_events(struct store_act *act, struct assay_bytes url)
+static bool is_set(const struct assay_id *id)
+{
+    return !assay_id_equal(id, &(struct assay_id){});
+}
+
+/* Another desk's correction must not end the desk's own retraction. */
+static bool is_said(const struct store_page_news *news,
+                    enum assay_page_event event)
+{
+    return is_set(&news->own[event]) ||
+           (is_by_publisher(event) && is_set(&news->own[ASSAY_PAGE_RETRACTED]));
+}
+
+enum assay_err store_page_news_read(struct store_view *view,
+                                    const struct assay_id *desk,
+                                    struct assay_bytes url,
+                                    struct store_page_news *news_out)
 {
     struct store_page_notices search =
-        store_page_notices_of(store_act_view(act), url, ASSAY_BYTES_NONE);
-    unsigned events = 0;
+        store_page_notices_of(view, url, ASSAY_BYTES_NONE);
+    const struct store_page_notice *found = &search.found;
+    struct assay_id theirs[ASSAY_PAGE_MOVED + 1] = {};
+    struct store_teams counted = {};
+    enum assay_err err = store_counted_by_desk(view, desk, &counted);
 
-    while (next_shown(act, &search)) {
-        if (store_act_is_own(act, &search.found.item)) {
-            events |= 1U << search.found.said.event;
+    *news_out = (struct store_page_news){};
+    while (err == ASSAY_OK && (err = next_shown(&search, desk)) == ASSAY_OK) {
+        const struct assay_id *team = store_item_team(&found->item);
+
+        if (assay_id_equal(team, desk)) {
+            news_out->own[found->said.event] = found->item.id;
+        } else if (store_teams_have(&counted, team) ||
+                   store_trust_has(view, team)) {
+            theirs[found->said.event] = found->item.id;
         }
     }
-    /* Another desk's correction must not end the desk's own retraction. */
-    return (events >> ASSAY_PAGE_RETRACTED & 1U) != 0
-               ? events | 1U << ASSAY_PAGE_CORRECTED
-               : events;
+    store_teams_clear(&counted);
+    for (enum assay_page_event event = ASSAY_PAGE_RETRACTED;
+         event <= ASSAY_PAGE_MOVED && !is_set(&news_out->to_adopt); event++) {
+        if (!is_said(news_out, event)) {
+            news_out->to_adopt = theirs[event];
+        }
+    }
+    return assay_allow_not_found(err);
 }
 
 void store_act_adopt_page_notice(struct store_act *act, struct assay_bytes url)
 {
-    const unsigned own = own_events(act, url);
-    struct store_page_notices search =
-        store_page_notices_of(store_act_view(act), url, ASSAY_BYTES_NONE);
-    struct store_teams counted = {};
-    struct assay_page_notice notice = {};
+    struct assay_page_notice notice;
+    struct store_page_news news;
+    struct store_target theirs;
     struct assay_buffer body = {};
 
-    (void)store_act_ok(
-        act, store_counted_by_desk(search.view, &act->by.team, &counted));
-    while (notice.event != ASSAY_PAGE_RETRACTED && next_shown(act, &search)) {
-        if ((own >> search.found.said.event & 1U) == 0 &&
-            store_teams_have(&counted, store_item_team(&search.found.item))) {
-            body.len = 0;
-            assay_buffer_add(&body, search.row.record.body);
-            notice.event = search.found.said.event;
-        }
-    }
-    if (store_act_ok(act, assay_buffer_err(&body)) &&
-        store_act_need(act, body.len > 0, STORE_REFUSAL_NO_PAGE_NOTICE,
-                       nullptr) &&
-        store_act_ok(act, assay_page_notice_read(assay_buffer_bytes(&body),
-                                                 &notice, nullptr))) {
+    if (store_act_ok(act, store_page_news_read(store_act_view(act),
+                                               &act->by.team, url, &news)) &&
+        store_act_need(act, is_set(&news.to_adopt),
+                       STORE_REFUSAL_NO_PAGE_NOTICE, nullptr) &&
+        store_act_find(act, &news.to_adopt, 0, &theirs) &&
+        store_act_ok(act, assay_page_notice_read(
+                              store_act_copy_body(act, &theirs, &body), &notice,
+                              nullptr))) {
         /* The saved copy is in the other desk. */
         notice.has_capture = false;
         notice.capture = (struct assay_id){};
         store_act_page_notice(act, &notice);
     }
-    store_teams_clear(&counted);
     assay_buffer_clear(&body);
 }

@@ -6,6 +6,7 @@
 #ifndef ASSAY_STORE_ACTS_PAGE_NOTICE_H
 #define ASSAY_STORE_ACTS_PAGE_NOTICE_H
 
+#include "../view.h"
 #include "acts.h"
 #include "protocol/kinds/page_notice.h"
 
@@ -16,9 +17,22 @@
 void store_act_page_notice(struct store_act *act,
                            const struct assay_page_notice *notice);
 
-/* Signs the words of a counted desk's notice as the desk's own. Of several, it
- * takes a retraction first, and else the newest that the desk doesn't say yet.
- * It refuses if there is none. */
+/* The notices in force about a page that a desk's room shows. Zeros are none.
+ */
+struct store_page_news {
+    struct assay_id own[ASSAY_PAGE_MOVED + 1]; /* By event. */
+    /* A counted desk's that says what the desk doesn't: the newest of the
+     * first such event. */
+    struct assay_id to_adopt;
+};
+
+ASSAY_MUST_CHECK
+enum assay_err store_page_news_read(struct store_view *view,
+                                    const struct assay_id *desk,
+                                    struct assay_bytes url,
+                                    struct store_page_news *news_out);
+
+/* Signs the words of to_adopt as the desk's own; refuses if there is none. */
 void store_act_adopt_page_notice(struct store_act *act, struct assay_bytes url);
 
 #endif

@@ -42,6 +42,8 @@ static enum assay_err find_source(struct store_stale_search *search,
             search->source = search->chain->verdicts[i].stale_source;
             search->cites = search->chain->verdicts[i].stale_cites;
             search->doubt_count += search->chain->verdicts[i].doubt_count;
+            search->retracted_page_count =
+                search->chain->verdicts[i].retracted_page_count;
         }
     }
     return ASSAY_OK;
@@ -62,6 +64,7 @@ static enum assay_err judge(struct store_stale_search *search,
         return err;
     }
     err = store_basis_follow(view, &item, &original);
+    search->retracted_page_count = 0;
     search->doubt_count = original.has_changed ? 1 : 0;
     if (err == ASSAY_OK && item.body == STORE_BODY_HELD &&
         store_lsn_set_has(&search->suspects, row->lsn)) {
@@ -149,6 +152,9 @@ static enum assay_err list_candidates(struct store_stale_search *search)
     enum assay_err err = store_stale_suspects(
         search->view, 0, &search->suspects, &search->candidates);
 
+    for (size_t i = 0; err == ASSAY_OK && i < search->noticed.count; i++) {
+        err = store_lsn_set_add(&search->suspects, search->noticed.list[i]);
+    }
     for (size_t i = 0; err == ASSAY_OK && i < search->suspects.count; i++) {
         err = store_lsn_set_add(&search->candidates, search->suspects.list[i]);
     }
@@ -188,6 +194,7 @@ enum assay_err store_stale_next(struct store_stale_search *search,
 void store_stale_clear(struct store_stale_search *search)
 {
     store_chain_free(search->chain);
+    store_lsn_set_clear(&search->noticed);
     store_lsn_set_clear(&search->suspects);
     store_lsn_set_clear(&search->candidates);
 }

@@ -23,9 +23,9 @@ struct store_stale_search {
     const struct store_source *source;
     size_t doubt_count; /* Its sources in doubt, and 1 for a changed basis. */
     size_t retracted_page_count; /* Of those sources. */
-    /* Optional: verdicts that may rest on a retracted page, by their LSNs. */
-    const struct store_lsn_set *noticed;
     uint64_t cites; /* With a source: as stale_cites of the verdict. */
+    /* What may rest on a retracted page (present/desk/page_notices.h). */
+    struct store_lsn_set noticed;
     struct store_chain *chain;
     bool has_suspects;
     struct store_lsn_set suspects;

@@ -4,6 +4,7 @@
 #include "../chain/links.h"
 #include "../damaged.h"
 #include "../refs.h"
+#include "protocol/kinds/page_notice.h"
 #include "protocol/rules/joining.h"
 
 /* From an approval of an answer to an objection, down to the claim. */
@@ -104,6 +105,28 @@ static void add_users(struct store_bearing *bearing,
     }
 }
 
+static void add_citing(struct store_bearing *bearing,
+                       const struct assay_record *notice)
+{
+    struct store_view *view = bearing->room.view;
+    struct assay_page_notice said;
+    struct store_lsn_set found = {};
+    struct store_row row;
+
+    if (bearing->find_citing != nullptr &&
+        is_ok(bearing, store_lsn_set_init(&found, store_view_last_lsn(view)))) {
+        bearing->lacks_citing |= !assay_page_notice_of(notice, &said) ||
+                                 !bearing->find_citing(view, said.url, &found);
+    }
+    for (size_t i = 0; i < found.count; i++) {
+        if (store_readable_by_lsn(view, found.list[i], &row) == ASSAY_OK &&
+            store_visibility_may_have_shown(&bearing->room, &row.record)) {
+            add_claim_of(bearing, &row.record.id);
+        }
+    }
+    store_lsn_set_clear(&found);
+}
+
 /* Adds the claims of a record that is new, or that has changed. */
 static void add_subjects(struct store_bearing *bearing,
                          const struct assay_record *record)
@@ -116,6 +139,8 @@ static void add_subjects(struct store_bearing *bearing,
     if (is_shown && payload->kind == ASSAY_KIND_CAPTURE) {
         add_users(bearing, &record->id, ASSAY_KIND_CLAIM);
         add_users(bearing, &record->id, ASSAY_KIND_SOURCE);
+    } else if (is_shown && payload->kind == ASSAY_KIND_PAGE_NOTICE) {
+        add_citing(bearing, record);
     } else if (is_shown) {
         add_claim_of(bearing, &record->id);
         for (size_t i = 0; i < payload->about_count; i++) {

@@ -20,6 +20,12 @@ struct store_bearing {
     size_t spread_count;          /* Of them: those that were followed. */
     struct store_lsn_set lenders; /* Claims whose borrowers were added. */
     struct store_visibility room; /* As if nothing were hidden. */
+
+    /* May be set after the beginning. It adds the sources and verdicts that may
+     * rest on a page, and returns false if it may lack some. */
+    bool (*find_citing)(struct store_view *view, struct assay_bytes url,
+                        struct store_lsn_set *found);
+    bool lacks_citing; /* It has done so, or a notice's address is erased. */
 };
 
 /* End it in any case. */

@@ -5,6 +5,8 @@
 #include "present/json/record.h"
 #include "protocol/key.h"
 #include "routes.h"
+#include "search/cited/cited.h"
+#include "search/cited/suspects.h"
 #include "store/damaged.h"
 #include "store/numbers.h"
 #include "store/public/bearing.h"
@@ -66,9 +68,28 @@ struct changes {
 
 /* --- Claims */
 
+static bool find_citing(struct store_view *view, struct assay_bytes url,
+                        struct store_lsn_set *found)
+{
+    bool is_behind = false;
+
+    return search_suspects_add(view, &(struct search_asker){.has_budget = true},
+                               search_cited_page(url).key, found,
+                               &is_behind) == ASSAY_OK &&
+           !is_behind;
+}
+
 static bool is_full(const struct changes *changes)
 {
     return changes->bearing.claims.count >= CLAIMS_MAX;
+}
+
+static void go_through_again(struct backlog *backlog, uint64_t team)
+{
+    backlog->again_team =
+        backlog->again_team == 0 || backlog->again_team == team ? team
+                                                                : ALL_TEAMS;
+    backlog->again_lsn = 0;
 }
 
 static void add_claims(struct changes *changes, const struct store_row *row,
@@ -80,6 +101,10 @@ static void add_claims(struct changes *changes, const struct store_row *row,
     if (spreads) {
         store_bearing_spread(&changes->bearing);
     }
+    if (spreads && changes->has_place && changes->bearing.lacks_citing) {
+        go_through_again(changes->backlog, ALL_TEAMS);
+    }
+    changes->bearing.lacks_citing = false;
     if (changes->has_place &&
         changes->bearing.claims.count - before > CLAIMS_MAX) {
         changes->backlog->large_lsn = row->lsn;
@@ -137,14 +162,6 @@ static enum assay_err list_large(struct changes *changes)
 static uint64_t mark_of(const struct assay_id *team)
 {
     return store_get_u64(team->hash);
-}
-
-static void go_through_again(struct backlog *backlog, uint64_t team)
-{
-    backlog->again_team =
-        backlog->again_team == 0 || backlog->again_team == team ? team
-                                                                : ALL_TEAMS;
-    backlog->again_lsn = 0;
 }
 
 /* No record says that a room shows a team. If just one has come, the sums
@@ -521,6 +538,7 @@ enum assay_err web_api_changes(struct web_call *call)
     }
     compare_teams(&changes);
     err = store_bearing_begin(&changes.bearing, call->visit->visibility);
+    changes.bearing.find_citing = find_citing;
     if (err == ASSAY_OK) {
         err = put_page(&changes, limit, &place, &has_more);
     }

@@ -2,6 +2,7 @@
 #include "stale.h"
 
 #include "entries.h"
+#include "present/desk/page_notices.h"
 #include "present/json/chain.h"
 #include "store/desk/stale.h"
 
@@ -16,7 +17,7 @@ enum assay_err web_desk_stale(struct web_desk_call *call)
                                         .teams = &call->me.team,
                                         .team_count = 1};
     struct store_row row;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err = present_page_notices_suspect(&search);
 
     for (size_t i = 0; err == ASSAY_OK && i < LIST_MAX; i++) {
         err = store_stale_next(&search, &row);

@@ -36,6 +36,8 @@ assay_script_test(NAME publishing_takedowns
   COMMAND "${ASSAY_PYTHON3}" -B takedowns.py)
 assay_script_test(NAME publishing_origins
   COMMAND "${ASSAY_PYTHON3}" -B origins.py)
+assay_script_test(NAME publishing_page_notices
+  COMMAND "${ASSAY_PYTHON3}" -B page_notices.py)
 assay_script_test(NAME publishing_stale
   COMMAND "${ASSAY_PYTHON3}" -B stale.py)
 assay_script_test(NAME publishing_unsettled

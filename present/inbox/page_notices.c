@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* One row for each page with a notice on which the desk's verdicts rest. */
+#include "sources.h"
+
+#include "search/cited/cited.h"
+#include "store/acts/page_notice.h"
+
+struct question {
+    const struct assay_id *team;
+    bool needs_stale;
+    bool is_reached;
+};
+
+/* The desk's verdicts come first. */
+static enum assay_err look_at_verdict(void *context,
+                                      const struct search_resting *resting)
+{
+    struct question *question = context;
+    const bool is_own =
+        store_item_is_by(&resting->verdict->item, question->team);
+
+    question->is_reached =
+        is_own &&
+        (!question->needs_stale || resting->verdict->retracted_page_count > 0);
+    return is_own && !question->is_reached ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+}
+
+static bool is_reached(struct present_inbox *inbox, struct assay_bytes url,
+                       bool needs_stale)
+{
+    const struct present_desk *desk = inbox->desk;
+    const struct search_asker asker = {.own_teams = desk->counted.ids,
+                                       .own_team_count = desk->counted.count,
+                                       .desk = &desk->team};
+    const struct search_cited page = search_cited_page(url);
+    struct question question = {.team = &desk->team,
+                                .needs_stale = needs_stale};
+
+    inbox->has_failed |=
+        search_cited_each(desk->unmasked, &asker, &page, look_at_verdict,
+                          &question, nullptr) == ASSAY_E_NOMEM;
+    return question.is_reached;
+}
+
+static void add_notice(struct present_inbox *inbox, struct store_row *row)
+{
+    const struct present_desk *desk = inbox->desk;
+    const bool is_own = present_desk_has_signed(desk, &row->record);
+    struct assay_page_notice said;
+    struct store_page_news news;
+
+    if (!assay_page_notice_of(&row->record, &said) ||
+        store_page_news_read(desk->unmasked, &desk->team, said.url, &news) !=
+            ASSAY_OK) {
+        return;
+    }
+    const struct assay_id *due =
+        is_own ? &news.own[said.event] : &news.to_adopt;
+    const struct present_inbox_item item = {
+        .kind = PRESENT_INBOX_PAGE_NOTICE,
+        .order = row->lsn,
+        .subject = row->record.id,
+        .cause = is_own ? "own" : assay_page_event_name(said.event)};
+
+    if (assay_id_equal(due, &item.subject) &&
+        (!is_own || said.event == ASSAY_PAGE_RETRACTED) &&
+        is_reached(inbox, said.url, is_own)) {
+        present_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
+    }
+}
+
+struct assay_bytes
+present_inbox_noticed_url(const struct present_desk *desk,
+                          const struct present_inbox_item *item)
+{
+    struct assay_page_notice said;
+    struct store_row row;
+
+    return store_view_by_id(desk->view, &item->subject, &row) == ASSAY_OK &&
+                   assay_page_notice_of(&row.record, &said)
+               ? said.url
+               : ASSAY_BYTES_NONE;
+}
+
+enum assay_err present_inbox_add_page_notices(struct present_inbox *inbox)
+{
+    return present_inbox_look_at(inbox, ASSAY_KIND_PAGE_NOTICE, add_notice);
+}

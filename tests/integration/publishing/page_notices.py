@@ -1,0 +1,159 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A desk signs one notice about a page, and every check that rests on it knows."""
+
+import json
+import time
+
+from driver import check, found_in, main, new_desk, new_ledger, same, until
+from integration.publishing.origins import retract, source, stale
+
+STUDY = "https://journal.example/study"
+FORMS = [STUDY, "http://www.journal.example/study/", STUDY + "?utm_source=mail"]
+REASON = "The data were invented."
+STALE = b"that its publisher has since retracted"
+TOLD = b"that the publisher has retracted this page"
+
+
+def check_on(desk, text, url, **more):
+    claim = desk.add_claim(text, **more)
+    cited = desk.run("source", "add", claim, "--stance", "refutes", "--url", url,
+                     "--title", "A study of " + text, **more)
+    return claim, cited, desk.add_verdict(claim, "false", "No.", "--cite", cited, **more)
+
+
+def notice(desk, *options, url=STUDY, **more):
+    return desk.run("cited", url, *options, **more)
+
+
+def events(desk, claim):
+    return sorted((each["event"], each["reason"]) for it in desk.json("chain", claim)["sources"]
+                  for each in it["page_notices"])
+
+
+def rows(desk, kind, *signer):
+    listed = desk.programs.document(desk.attempt("--json", *signer, "inbox").stdout)
+    return [row for each in listed["desks"] for row in each["waiting"] if row["kind"] == kind]
+
+
+def changed_claims(node, place):
+    """Follows the room's changes to their end."""
+    claims, has_more = set(), True
+    while has_more:
+        page = json.loads(node.get("/api/v1/changes?after={}&takedowns={}".format(*place))[1])
+        place[:], has_more = (page["next"], page["takedowns_next"]), page["has_more"]
+        claims |= set(page["claims"])
+    return claims
+
+
+def one_command_marks_ten_checks_in_three_rooms(folder, start):
+    harbor, coast, inland = desks = [new_desk(folder, name, is_open=False)
+                                     for name in ("harbor", "coast", "inland")]
+    ten = [check_on(harbor, f"Claim {number}.", FORMS[number % 3]) for number in range(6)]
+    for number in range(4):
+        claim = harbor.add_claim(f"Report {number}.")
+        report = source(harbor, claim, "--url", f"https://paper.example/{number}")
+        harbor.run("link", report, "rests-on", ten[0][1])
+        ten.append((claim, report, harbor.add_verdict(claim, "false", "No.", "--cite", report)))
+    other = check_on(harbor, "Another.", STUDY + "-2")[0]
+    theirs = check_on(coast, "Theirs.", STUDY)
+    for desk in desks:
+        desk.trust(*(each.team for each in desks if each is not desk))
+    first = start(harbor, "--allow", "open", "--http", "127.0.0.1:0")
+    nodes = [first] + [start(desk, "--allow", "open", "--http", "127.0.0.1:0", "--peer",
+                             first.address()) for desk in (coast, inland)]
+    marked = {claim for claim, *_ in ten}
+    claims = marked | {other, theirs[0]}
+
+    def having(words):
+        return [{claim for claim in claims if words in node.get(f"/claim/{claim}/")[1]}
+                for node in nodes]
+
+    until(lambda: having(b"A study of") == [claims] * 3, "every room has every check")
+    place = [0, 0]
+    changed_claims(nodes[2], place)
+    site = harbor.folder / "site"
+    harbor.run("site", site, "--url", "https://a.example/")
+    before = {file: file.stat().st_mtime_ns for file in site.glob("claim/*/index.html")}
+    signed = notice(harbor, "--retracted", "--reason", REASON)
+    began = time.monotonic()
+    until(lambda: having(STALE) == [marked] * 3, "every room marks the ten, and no other")
+    check(time.monotonic() - began < 10, "within seconds")
+    same(having(TOLD), [marked | {theirs[0]}] * 3)
+    same(having(b"A study of"), [claims] * 3)
+    same(changed_claims(nodes[2], place), marked | {theirs[0]})
+    harbor.run("site", site, "--url", "https://a.example/")
+    same({file.parent.name for file, at in before.items() if file.stat().st_mtime_ns != at},
+         marked | {theirs[0]})
+    same(stale(harbor), {verdict: "page-retracted" for *_, verdict in ten})
+    same(harbor.json("chain", ten[0][0])["joint_standing"]["ratings"], {"false": 1})
+    same([[row["cause"] for row in rows(desk, "page-notice") + rows(desk, "stale")]
+          for desk in desks], [["own"], ["retracted"], []])
+    for words in ("chain", ten[9][0]), ("chain", ten[9][0], "--full"), \
+            ("verify", harbor.export("prove", ten[9][0])):
+        said = " ".join(harbor.run(*words).split())
+        check(REASON in said and "stale" in said, said)
+
+    same(stale(coast), {})
+    check(f"cited {STUDY} --adopt" in json.dumps(rows(coast, "page-notice")), "the step")
+    adopted = notice(coast, "--adopt")
+    same(stale(coast), {theirs[2]: "page-retracted"})
+    coast.refuses("which your desk lacks", "cited", STUDY, "--adopt", code=3)
+    retract(coast, adopted)
+    retract(harbor, signed)
+    until(lambda: having(TOLD) == having(STALE) == [set()] * 3, "withdrawing clears them")
+    same((stale(harbor), rows(harbor, "page-notice")), ({}, []))
+    same(changed_claims(nodes[2], place), marked | {theirs[0]})
+    for node in nodes:
+        node.end()
+
+
+def a_notice_is_corrected_and_reaches_later_checks(folder, _):
+    desk = new_desk(folder, is_open=False)
+    claim, _, verdict = check_on(desk, "Early.", STUDY)
+    notice(desk, "--moved", "https://new.example/s", "--reason", "Sold.")
+    check("https://new.example/s" in desk.run("chain", claim), "the new address")
+    same(stale(desk), {})
+    notice(desk, "--retracted", "--reason", "Invnted.")
+    later = check_on(desk, "Late.", STUDY)[0]
+    fixed = notice(desk, "--retracted", "--reason", REASON)
+    desk.refuses("already", "cited", STUDY, "--retracted", "--reason", REASON, code=1)
+    notice(desk, "--gone", "--reason", "404.", "--archive", "https://archive.example/1")
+    same(events(desk, later), [("gone", "404."), ("retracted", REASON)])
+    same(stale(desk), {verdict: "page-retracted"})
+    check("stale" not in desk.run("verify", desk.export("prove", later)), "a later verdict")
+    desk.run("takedown", fixed, "--yes")
+    same(found_in(desk.export("prove", claim), {REASON, "Invnted"}), set())
+    desk.run("retract", fixed, "--erase", "--reason", "No.", "--yes")
+    same((events(desk, claim), stale(desk)), ([("gone", "404.")], {}))
+    same(found_in(desk.export(), {REASON, "Invnted"}), set())
+    desk.run("check")
+    for words in (["journal.example", "--gone"], [STUDY, "--gone", "--retracted"],
+                  [STUDY, "--adopt"], [STUDY, "--moved", STUDY], [STUDY]):
+        desk.run("cited", *words, "--reason", "So.", code=2)
+
+
+def a_draft_and_its_file_stay_in_the_desk(folder, _):
+    desk = new_ledger(folder, "desk").keep_files()
+    desk.new_team("Harbor", is_open=False)
+    claim = check_on(desk, "Early.", STUDY)[0]
+    desk.add_member("ben", "checker", "--signoffs", "1")
+    file = desk.write("banner.txt", "A private banner.")
+    notice(desk, "--retracted", "--reason", "Draft.", by="ben")
+    draft = notice(desk, "--retracted", "--reason", "Zora invented it.", "--capture", file,
+                   by="ben")
+    same((events(desk, claim), len(rows(desk, "publish", "--as", "harbor"))), ([], 1))
+    same(found_in(desk.export(), {"Zora"}), set())
+    desk.by("harbor", "endorse", draft)
+    same(events(desk, claim), [("retracted", "Zora invented it.")])
+    same(found_in(desk.export("export", "--all", "--captures"), {"Zora", "banner"}), {"Zora"})
+    desk.run("retract", draft, "--reason", "No.", by="ben", code=3)
+    desk.by("harbor", "blackout", claim, "--words", "Zora", "--reason", "Privacy.", "--yes")
+    same([event for event, _ in events(desk, claim)], ["retracted"])
+    same(found_in(desk.export(), {"Zora"}), set())
+    same(list(stale(desk).values()), ["page-retracted"])
+
+
+if __name__ == "__main__":
+    main([one_command_marks_ten_checks_in_three_rooms,
+          a_notice_is_corrected_and_reaches_later_checks,
+          a_draft_and_its_file_stay_in_the_desk])
