@@ -130,6 +130,9 @@ enum assay_err capture_quotable_read(struct capture_quotable *file,
     file->text = &file->folded;
     if (err == ASSAY_OK && capture_pdf_is(media_type)) {
         capture_pdf_read_unsaved(&file->pdf, bytes);
+        file->pdf.folded =
+            (struct fmt_folded){.is_hyphenated = true, .is_lenient = true};
+        fmt_fold(&file->pdf.folded, assay_buffer_bytes(&file->pdf.text));
         file->text = &file->pdf.folded;
         file->problem =
             capture_quotable_is_pdf(file) ? nullptr : CAPTURE_PDF_NO_TEXT;

@@ -7,6 +7,7 @@ import subprocess
 import threading
 
 from driver import TIMEOUT_S, Clock, check, main, new_desk, same, until
+from driver.ledger import files_with
 from integration.website.sites import DAY, HTML, Site
 
 QUOTE = "The crossing takes 35 minutes."
@@ -15,6 +16,20 @@ LOGIN = '<title>Sign in</title><form><input type="password"><button>Sign in</but
 
 def article(title="Timetable", text=QUOTE):
     return 200, HTML, f"<title>{title}</title><article><p>{text}</p><p>Ferries run daily.</article>"
+
+
+def pdf(text=QUOTE):
+    drawn = f"BT /F1 12 Tf 72 700 Td ({text}) Tj ET"
+    return 200, {"Content-Type": "application/pdf"}, f"""%PDF-1.4
+1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj
+2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj
+3 0 obj<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 4 0 R
+/Resources<</Font<</F1<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>>endobj
+4 0 obj<</Length {len(drawn)}>>stream
+{drawn}
+endstream endobj
+trailer<</Root 1 0 R>>
+%%EOF"""
 
 
 class Story:
@@ -30,7 +45,7 @@ class Story:
         self.site.asked.clear()
 
     def cite(self, path):
-        self.site.routes[path] = article()
+        self.site.routes[path] = pdf() if path.endswith(".pdf") else article()
         page = self.desk.run("capture", self.site.url + path, "--allow-private").split()[0]
         return self.desk.run("source", "add", self.claim, "--stance", "refutes",
                              "--capture", page, "--quote", QUOTE)
@@ -87,6 +102,18 @@ def what_has_happened_to_pages_waits_in_the_inbox(folder, _):
     same(desk.json("cited", "--revisit", "--allow-private")["pages"], 0)
 
 
+def files_are_read_and_an_erased_address_is_forgotten(folder, _):
+    it = Story(folder, "/same.pdf", "/cut.pdf", "/consent", "/named")
+    it.site.routes.update({
+        "/cut.pdf": pdf("The crossing takes 30 minutes."),
+        "/consent": (200, HTML, "<title>Privacy</title><p>We use cookies.</p><button>OK</button>"),
+        "/named": (308, {"Location": "/kimchild"}, ""), "/kimchild": article()})
+    same(it.revisit(), {"/cut.pdf": "lost-quote", "/named": "moved"})
+    it.desk.run("retract", it.sources["/named"], "--erase", "--reason", "A child.", "--yes")
+    same(files_with(it.desk.path, "kimchild"), [])
+    same(set(it.rows()), {"/cut.pdf"})
+
+
 def a_stopped_run_goes_on_and_a_host_gets_its_pause(folder, _):
     def stall(request):
         if len(it.site.asked) == 3:
@@ -119,5 +146,6 @@ def a_stopped_run_goes_on_and_a_host_gets_its_pause(folder, _):
 if __name__ == "__main__":
     main([
         what_has_happened_to_pages_waits_in_the_inbox,
+        files_are_read_and_an_erased_address_is_forgotten,
         a_stopped_run_goes_on_and_a_host_gets_its_pause,
     ])
