@@ -102,6 +102,29 @@ static enum cli_exit report_open(const char *folder, enum assay_err err,
     return CLI_ENVIRONMENT;
 }
 
+/* A ledger on read-only media stays as it is. */
+static enum assay_err open_upgraded(struct cli_context *context,
+                                    const char *folder, enum store_mode mode,
+                                    struct assay_fault *fault_out)
+{
+    struct store_ledger *writable = nullptr;
+    const enum assay_err err =
+        store_ledger_open(folder, mode, &context->ledger, fault_out);
+
+    if (err != ASSAY_OK || mode == STORE_WRITE ||
+        !store_upgrade_lacks_notices(context->ledger)) {
+        return err;
+    }
+    store_ledger_close(context->ledger);
+    context->ledger = nullptr;
+    if (store_ledger_open(folder, STORE_WRITE, &writable, nullptr) ==
+        ASSAY_OK) {
+        (void)!store_upgrade_notices(writable, context->now_s);
+    }
+    store_ledger_close(writable);
+    return store_ledger_open(folder, mode, &context->ledger, fault_out);
+}
+
 enum cli_exit cli_context_open(struct cli_context *context,
                                enum store_mode mode)
 {
@@ -117,7 +140,7 @@ enum cli_exit cli_context_open(struct cli_context *context,
     if (folder == NULL) {
         return CLI_ENVIRONMENT;
     }
-    err = store_ledger_open(folder, mode, &context->ledger, &fault);
+    err = open_upgraded(context, folder, mode, &fault);
     if (err != ASSAY_OK) {
         code = report_open(folder, err, &fault);
     } else if (mode == STORE_WRITE &&

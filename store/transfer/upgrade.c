@@ -12,6 +12,7 @@
 #include "../teams/room_notes.h"
 #include "../write/batch_end.h"
 #include "../write/batch_internal.h"
+#include "protocol/kinds/page_notice.h"
 #include "system/array.h"
 
 #include <stdio.h>
@@ -144,6 +145,51 @@ static enum assay_err index_page_notices(struct store_view *view)
     return assay_allow_not_found(err);
 }
 
+static enum assay_err find_entry(void *view, const struct store_entry *entry)
+{
+    return store_index_has(view, entry);
+}
+
+bool store_upgrade_lacks_notices(struct store_ledger *ledger)
+{
+    const struct store_list_query all = {.list = STORE_LIST_KIND,
+                                         .kind = ASSAY_KIND_PAGE_NOTICE,
+                                         .newest_first = true};
+    struct assay_page_notice said;
+    struct store_view *view = nullptr;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    while (err == ASSAY_OK &&
+           (err = store_readable_list_next(view, &all, &lsn, &row)) ==
+               ASSAY_OK &&
+           !assay_page_notice_of(&row.record, &said)) {
+    }
+    const bool lacks =
+        err == ASSAY_OK &&
+        store_index_each_of_body(&row, find_entry, view) == ASSAY_E_NOT_FOUND;
+
+    store_view_end(view);
+    return lacks;
+}
+
+enum assay_err store_upgrade_notices(struct store_ledger *ledger,
+                                     uint64_t now_s)
+{
+    struct store_batch *batch = nullptr;
+
+    if (!store_upgrade_lacks_notices(ledger)) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = store_batch_begin(ledger, now_s, &batch);
+
+    return err == ASSAY_OK
+               ? store_batch_end(batch,
+                                 index_page_notices(store_batch_view(batch)))
+               : err;
+}
+
 bool store_upgrade_is_due(struct store_ledger *ledger)
 {
     MDB_val key = store_val(MARK, strlen(MARK));
@@ -172,12 +218,13 @@ static enum assay_err put_mark(struct store_ledger *ledger,
 enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s)
 {
     struct store_batch *batch = NULL;
+    enum assay_err err = store_upgrade_notices(ledger, now_s);
 
-    if (!store_upgrade_is_due(ledger)) {
-        return ASSAY_OK;
+    if (err != ASSAY_OK || !store_upgrade_is_due(ledger)) {
+        return err;
     }
     /* Damage must not stop a takedown, so this step waits for the repair. */
-    enum assay_err err = list_erasures(ledger, now_s);
+    err = list_erasures(ledger, now_s);
     const bool is_damaged = err == ASSAY_E_CORRUPT;
 
     if (err == ASSAY_OK || is_damaged) {
@@ -187,9 +234,6 @@ enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s)
         /* 0.6.0 kept the reasons that an erasure names, so all are met anew. */
         batch->has_ending = true;
         err = spare_former_partners(ledger, batch);
-    }
-    if (err == ASSAY_OK) {
-        err = index_page_notices(store_batch_view(batch));
     }
     if (err == ASSAY_OK && !is_damaged) {
         err = put_mark(ledger, batch);

@@ -20,7 +20,16 @@
  * view. */
 bool store_upgrade_is_due(struct store_ledger *ledger);
 
-/* Does nothing unless it is due. Errors are the view's and the batch's. */
+/* Whether the newest page notice is not in the list of its page. 0.6.0 leaves
+ * them so, and nothing shows them then. So this step needs no mark, and mirrors
+ * and programs that only read take it, too. The thread must have no view. */
+bool store_upgrade_lacks_notices(struct store_ledger *ledger);
+ASSAY_MUST_CHECK
+enum assay_err store_upgrade_notices(struct store_ledger *ledger,
+                                     uint64_t now_s);
+
+/* Takes that step, and the others if they are due. Errors are the view's and
+ * the batch's. */
 ASSAY_MUST_CHECK
 enum assay_err store_upgrade(struct store_ledger *ledger, uint64_t now_s);
 

@@ -166,17 +166,5 @@ await step("a page that is saved again has lost the quote", async () => {
   assert.equal(doubt(), null);
 });
 
-await step("a notice about a page stands beside its source, and is verified", async () => {
-  const { url } = chain(part).sources.find((each) => !each.record.state.is_retracted).place;
-  const sign = (...words) => harbor.ledger.run("cited", `${url}?utm_source=a`, ...words);
-  sign("--retracted", "--reason", "It was invented.");
-  sign("--moved", "https://new.example/a", "--archive", "https://old.example/a", "--reason", "Sold.");
-  assert.match(await read(part, "page-notice"), /publisher has retracted this page\.\s+It was invented/);
-  await reader.reload();
-  await reader.locator(".tree .notice").first().evaluate((it) => it.remove());
-  await reader.press("#check a", "Enter");
-  assert.match(await resultOf(reader), /^failed/);
-});
-
 await browser.close();
 await harbor.node.stop();

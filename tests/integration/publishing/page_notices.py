@@ -147,7 +147,7 @@ def a_draft_and_its_file_stay_in_the_desk(folder, _):
     same(events(desk, claim), [("retracted", "Zora invented it.")])
     same(found_in(desk.export("export", "--all", "--captures"), {"Zora", "banner"}), {"Zora"})
     desk.run("retract", draft, "--reason", "No.", by="ben", code=3)
-    desk.by("harbor", "blackout", claim, "--words", "Zora", "--reason", "Privacy.", "--yes")
+    desk.by("harbor", "blackout", claim, "--words", "Zora", "--yes")
     same([event for event, _ in events(desk, claim)], ["retracted"])
     same(found_in(desk.export(), {"Zora"}), set())
     same(list(stale(desk).values()), ["page-retracted"])
