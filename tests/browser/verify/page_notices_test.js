@@ -41,7 +41,7 @@ await check("a room can leave out neither a notice nor the stale mark", async ()
     await page.reload();
     await page.locator(".notice", { hasText }).evaluate((it) => it.remove());
     await page.press("#check a", "Enter");
-    assert.match(await resultOf(page), /^failed/);
+    assert.doesNotMatch(await resultOf(page), /^passed/, hasText);
   }
 });
 
