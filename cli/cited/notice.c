@@ -103,6 +103,24 @@ static enum assay_err count_verdict(void *context,
     return ASSAY_OK;
 }
 
+static void put_reach(const struct reach *reach, bool is_planned)
+{
+    const char *end = reach->count > 0
+                          ? "Their ratings stay."
+                          : "If you expected some, see: assay cited";
+
+    if (is_planned) {
+        cli_note(
+            "Once the notice is published, readers get it beside every "
+            "source with this page. Your verdicts that rest on it: %zu. %s",
+            reach->count, end);
+    } else {
+        cli_note("Your verdicts that rest on this page: %zu, of which stale: "
+                 "%zu. %s",
+                 reach->count, reach->stale_count, end);
+    }
+}
+
 /* A notice with a mistyped address would reach nothing, unnoticed. */
 static void tell_reach(struct cli_statement *statement,
                        const struct store_outcome *outcome, enum cli_exit code)
@@ -115,19 +133,15 @@ static void tell_reach(struct cli_statement *statement,
     struct store_view *view = nullptr;
 
     (void)outcome;
-    if (code == CLI_DONE &&
+    if ((code == CLI_DONE || code == CLI_TRIED) &&
         store_view_begin(statement->context->ledger, STORE_NOW, &view) ==
             ASSAY_OK &&
         search_cited_each(view, &asker, &page, count_verdict, &reach,
                           nullptr) == ASSAY_OK) {
-        cli_note(
-            "Your verdicts that rest on this page: %zu, of which stale: %zu. "
-            "%s",
-            reach.count, reach.stale_count,
-            reach.count > 0
-                ? "No rating has changed."
-                : "If you expected some, check the address with: assay cited");
+        put_reach(&reach, code == CLI_TRIED);
     }
+    /* The effect has no new records, so this stands before the question. */
+    statement->context->effect.has_shown |= code == CLI_TRIED;
     store_view_end(view);
 }
 

@@ -86,7 +86,10 @@ static enum cli_exit tell_only(struct cli_context *context,
     if (context->json) {
         return cli_doc_print(&doc, json_incref(context->effect.found));
     }
-    code = show(context, stdout, CLI_EFFECT_PLANNED);
+    code = context->effect.has_shown &&
+                   present_effect_is_empty(context->effect.found)
+               ? CLI_DONE
+               : show(context, stdout, CLI_EFFECT_PLANNED);
     (void)fflush(stdout);
     cli_note("This was a dry run. Nothing was saved.");
     return code;

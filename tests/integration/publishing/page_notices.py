@@ -110,6 +110,9 @@ def one_command_marks_ten_checks_in_three_rooms(folder, start):
 def a_notice_is_corrected_and_reaches_later_checks(folder, _):
     desk = new_desk(folder, is_open=False)
     claim, _, verdict = check_on(desk, "Early.", STUDY)
+    same(notice(desk, "--gone", "--reason", "Typo.", "--dry-run"), "")
+    seen = desk.on_terminal("cited", STUDY, "--gone", "--reason", "Typo.", typed=b"n\n", code=1)
+    check("rest on it: 1" in " ".join(seen.split()) and not events(desk, claim), seen)
     notice(desk, "--moved", "https://new.example/s", "--reason", "Sold.")
     check("https://new.example/s" in desk.run("chain", claim), "the new address")
     same(stale(desk), {})
