@@ -42,6 +42,7 @@ struct search {
     struct import_known *found;
     size_t count;
     bool has_rival;
+    bool has_lost_rival; /* To another row, by a guess. */
     bool has_live; /* Among the checks without a row that were looked at. */
 };
 
@@ -338,6 +339,8 @@ static void consider(struct search *search, struct import_known *version)
     }
     struct import_known *check = import_known_last(search->job, version);
 
+    search->has_lost_rival |=
+        check->entry != NULL && check->entry->pairing == IMPORT_PAIR_BY_MOVE;
     if (check->entry != NULL || check == found ||
         search->count >= CANDIDATES_MAX) {
         return;
@@ -473,7 +476,8 @@ static enum import_pairing pairing_of(const struct search *search)
                    : IMPORT_PAIR_SURE;
     }
     if (search->rule == MOVED_ROW || search->rule == MOVED_AND_RENAMED) {
-        return search->has_rival || search->rule != MOVED_ROW ||
+        return search->has_rival || search->has_lost_rival ||
+                       search->rule != MOVED_ROW ||
                        is_moved_by_another(search, check)
                    ? IMPORT_PAIR_BY_MOVE
                    : IMPORT_PAIR_SURE;
@@ -538,6 +542,7 @@ static bool seeks_pair(const struct import_entry *entry)
 static void begin(struct search *search, struct import_entry *entry)
 {
     search->entry = entry;
+    search->has_lost_rival = false;
     search->page = search->job->is_site && entry->check.is_verdict
                        ? import_page_of(search->job, entry->row)
                        : NULL;

@@ -477,6 +477,15 @@ def a_confirmation_is_for_one_file_or_one_map(folder, _):
     same(desk.json("import", other, "--map", f"{folder}/map")["new"], 1)
 
 
+def a_guess_leaves_no_sure_check_to_its_twin(folder, _):
+    """The rows have addresses, which the two checks of the same words lack."""
+    desk = desk_with_site(folder)
+    for reasons in "We asked the port.", "We asked the mayor.":
+        desk.add_verdict(desk.add_claim("The ferry is free."), "false", reasons)
+    feed = desk.run("export", "--feed", desk.team, "--url", "https://harbor.example/")
+    same(desk.json("import", desk.write("feed.json", feed), "--own", code=5)["changed"], 0)
+
+
 def only_a_map_keeps_the_confirmation_of_a_pipe(folder, _):
     desk = desk_with_site(folder)
     desk.run("import", "-", "--yes", "--map", f"{folder}/map", stdin=sheet([row(1)]))
@@ -565,6 +574,7 @@ if __name__ == "__main__":
         each_row_of_a_mixed_sheet_is_asked_about,
         a_new_sheet_waits_in_a_script,
         a_confirmation_is_for_one_file_or_one_map,
+        a_guess_leaves_no_sure_check_to_its_twin,
         only_a_map_keeps_the_confirmation_of_a_pipe,
         filler_and_sentences_are_read_as_people_mean_them,
         html_in_a_claim_gets_a_note,

@@ -234,7 +234,7 @@ def reasons_are_plain_unless_they_say_otherwise(folder, start):
     reasons = "**No.** See [the log](https://port.example/log)."
     pages = []
     for words in (), ("--markdown", "--headline", "It <never> ran"):
-        claim = add_claim(room, "--url", f"https://a.example/{len(words)}")
+        claim = room.by("ben", "claim", "add", "--text", f"Ferry {len(words)} ran.")
         room.by("ben", "verdict", "add", claim, "--rating", "false",
                 "--rationale", reasons, *words)
         pages.append(room.get(f"/claim/{claim}/")[1].decode())
