@@ -10,10 +10,10 @@
 
 enum cli_exit cli_subfolder_refuse(struct assay_bytes url)
 {
-    if (url.len == 0 || fmt_url_split(url).path.len == 0) {
+    if (url.len == 0 || store_url_split(url).path.len == 0) {
         return CLI_DONE;
     }
-    const struct assay_bytes site = fmt_url_site(url);
+    const struct assay_bytes site = store_url_site(url);
     char name[FMT_SHELL_WORD_MAX];
 
     (void)snprintf(name, sizeof(name), "checks.%.*s", (int)site.len, site.data);

@@ -65,7 +65,7 @@ static bool is_meant_as_address(const char *value)
     const struct assay_bytes text = fmt_chars_trimmed(assay_bytes_of(value));
     const size_t pos = assay_ascii_at(text, 0) == '<' ? 1 : 0;
 
-    return fmt_url_begins(text, pos) || assay_ascii_has(text, pos, "www.");
+    return store_url_begins(text, pos) || assay_ascii_has(text, pos, "www.");
 }
 
 static bool may_be_id(const char *called)
@@ -99,7 +99,7 @@ static bool is_path(const char *called, const char *value)
            (strstr(called, "URL") != NULL && strstr(called, "TEXT") == NULL &&
             !may_be_id(called) &&
             (!is_meant_as_address(value) ||
-             fmt_url_split(assay_bytes_of(value)).user.len > 0));
+             store_url_split(assay_bytes_of(value)).user.len > 0));
 }
 
 /* The locale's old code page; or NULL. */
@@ -220,10 +220,10 @@ static void drop_senders(const char *option_name, char *text)
     if (cli_values_is_exact(option_name)) {
         return;
     }
-    if (fmt_sender_find_code(assay_bytes_of(text), false).len > 0) {
-        cli_note("An address in --%s " FMT_SENDER_LEFT_OUT, option_name);
+    if (store_sender_find_code(assay_bytes_of(text), false).len > 0) {
+        cli_note("An address in --%s " STORE_SENDER_LEFT_OUT, option_name);
     }
-    fmt_sender_drop_in_text(text);
+    store_sender_drop_in_text(text);
 }
 
 static enum cli_exit convert_option(struct cli_values *values,
@@ -272,7 +272,8 @@ static enum cli_exit convert_positionals(struct cli_values *values,
         if (!is_path(called, *value)) {
             const enum fmt_option_form form =
                 is_url(called, *value) ? FMT_TEXT_URL : form_of(called);
-            const bool is_shared = fmt_sender_is_in_url(assay_bytes_of(*value));
+            const bool is_shared =
+                store_sender_is_in_url(assay_bytes_of(*value));
 
             code = convert(values, is_shared ? "the address" : "the argument",
                            form, value);

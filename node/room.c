@@ -354,7 +354,7 @@ enum assay_err node_room_host(struct node *node)
         node_log_event(&node->log, NODE_LOG_ERROR, "ledger-not-writable",
                        "reason", assay_err_phrase(err));
     }
-    if (fmt_url_split(assay_bytes_of(node->config.http.url)).path.len > 0) {
+    if (store_url_split(assay_bytes_of(node->config.http.url)).path.len > 0) {
         node_log_event(&node->log, NODE_LOG_WARN, "desk-in-subfolder", "reason",
                        "every page of this site can sign with members' keys; "
                        "give the desk a host name of its own");

@@ -108,7 +108,7 @@ static enum assay_err each_of_page_notice(const struct store_row *row,
     if (!assay_page_notice_of(&row->record, &notice)) {
         return ASSAY_OK;
     }
-    const struct assay_id key = fmt_url_post_key(notice.url);
+    const struct assay_id key = store_url_post_key(notice.url);
 
     store_entry_of_hash(STORE_TAG_PAGE, key.hash, row->lsn, &entry);
     return visit(context, &entry);

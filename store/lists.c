@@ -93,7 +93,7 @@ static bool is_about_page(const struct store_row *row,
     if (!assay_page_notice_of(&row->record, &notice)) {
         return false;
     }
-    const struct assay_id key = fmt_url_post_key(notice.url);
+    const struct assay_id key = store_url_post_key(notice.url);
 
     return assay_id_equal(&key, page);
 }

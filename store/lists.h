@@ -13,7 +13,7 @@ enum store_list {
     STORE_LIST_TEAM_CLAIMS,  /* Claims of a team: id is the team's. */
     STORE_LIST_SHA256,       /* Captures of these bytes: id holds the hash. */
     STORE_LIST_URL,          /* Captures of a URL: text is given. */
-    STORE_LIST_PAGE_NOTICES, /* About a page: id is its fmt_url_post_key. */
+    STORE_LIST_PAGE_NOTICES, /* About a page: id is its store_url_post_key. */
     STORE_LIST_BODILESS      /* Without their body, which was not erased. */
 };
 

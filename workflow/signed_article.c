@@ -59,7 +59,7 @@ struct workflow_article workflow_article_of(struct store_view *view,
         return article;
     }
     while (workflow_article_next_version(view, verdict, &index, &row, &body)) {
-        if (url.len == 0 || fmt_url_is_same(url, body.review_url)) {
+        if (url.len == 0 || store_url_is_same(url, body.review_url)) {
             choose_cited(view, &row.record.payload, &article);
         }
     }

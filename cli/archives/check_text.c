@@ -138,7 +138,7 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
     put_fact(term, job, "checked ",
              assay_bytes_of(cli_checks_day(table, texts[FMT_CHECK_PUBLISHED])));
     put_fact(term, job, "by ", texts[FMT_CHECK_DESK]);
-    put_fact(term, job, "on ", fmt_url_publisher(texts[FMT_CHECK_URL]));
+    put_fact(term, job, "on ", store_url_publisher(texts[FMT_CHECK_URL]));
     cli_end(term);
     put_headline(term, job, entry);
     if (entry->status == IMPORT_ROW_STATUS_WAITING &&

@@ -24,7 +24,7 @@
 
 static bool is_address(const char *text)
 {
-    return fmt_url_begins(assay_bytes_of(text), 0);
+    return store_url_begins(assay_bytes_of(text), 0);
 }
 
 static bool is_same_file(const char *path, const char *other)

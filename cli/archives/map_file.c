@@ -206,7 +206,7 @@ static bool is_covered(struct import_job *job, struct assay_bytes key,
                        const struct fmt_dictionary *row_answers)
 {
     const char *listed = fmt_map_said(&job->map, "rows", key);
-    const enum import_doubt doubt = import_doubt_of(fmt_url_cut(&key, " "));
+    const enum import_doubt doubt = import_doubt_of(store_url_cut(&key, " "));
     struct assay_bytes codes = listed != NULL ? assay_bytes_of(listed) : key;
 
     if (doubt == IMPORT_DOUBT_COUNT || codes.len == 0) {
@@ -217,7 +217,7 @@ static bool is_covered(struct import_job *job, struct assay_bytes key,
     bool are_all = true;
     while (are_all && codes.len > 0) {
         are_all = fmt_dictionary_find(&row_answers[doubt],
-                                      fmt_url_cut(&codes, " ")) != 0;
+                                      store_url_cut(&codes, " ")) != 0;
     }
     return are_all || (import_doubt_takes_always(doubt) &&
                        (has_answer(job, assay_bytes_of(always)) ||
@@ -240,9 +240,9 @@ static void close_answered(struct cli_map_file *file, struct import_job *job)
         struct assay_bytes line = assay_ascii_line(&rest);
         struct assay_bytes value = assay_ascii_trim(line);
 
-        if (fmt_url_skip(&value, "answer ")) {
+        if (store_url_skip(&value, "answer ")) {
             const struct assay_bytes key =
-                assay_ascii_trim(fmt_url_cut(&value, "="));
+                assay_ascii_trim(store_url_cut(&value, "="));
 
             if (!assay_ascii_is(assay_ascii_trim(value), "?")) {
                 fmt_dictionary_put(&earlier, key, 1);

@@ -388,7 +388,7 @@ static bool follow_typed(struct cli_import *import,
                          struct assay_bytes typed)
 {
     struct fmt_table *table = &import->job->table;
-    const struct assay_bytes word = fmt_url_cut(&typed, " ");
+    const struct assay_bytes word = store_url_cut(&typed, " ");
     const struct assay_bytes rest = assay_ascii_trim(typed);
 
     const enum import_answer answer = import_answer_of(question->doubt, word);

@@ -146,7 +146,7 @@ static void add_places(const struct signing *signing, struct assay_claim *claim)
         struct assay_place place = old->places[i];
         char copy[ASSAY_URL_MAX + 1];
         const struct assay_bytes url =
-            fmt_sender_drop(workflow_check_address(view, &place), copy, NULL);
+            store_sender_drop(workflow_check_address(view, &place), copy, NULL);
         bool stays = url.len == 0;
 
         for (size_t k = 0; k < urls->count; k++) {
@@ -416,8 +416,9 @@ static struct assay_id sign_report(const struct signing *signing)
 
     /* A changed check may inherit an archive's name from its old version. */
     if (texts[FMT_CHECK_DESK].len == 0 ||
-        fmt_url_is_archive(texts[FMT_CHECK_DESK])) {
-        const struct assay_bytes site = fmt_url_publisher(texts[FMT_CHECK_URL]);
+        store_url_is_archive(texts[FMT_CHECK_DESK])) {
+        const struct assay_bytes site =
+            store_url_publisher(texts[FMT_CHECK_URL]);
 
         texts[FMT_CHECK_DESK] =
             site.len > 0 ? import_cells_shorten(table, site, ASSAY_NAME_MAX)

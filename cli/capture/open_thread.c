@@ -131,7 +131,7 @@ enum cli_exit cli_thread_open(struct cli_context *context,
     struct assay_id id;
 
     *thread_out = (struct fmt_thread){0};
-    if (fmt_url_begins(name, 0)) {
+    if (store_url_begins(name, 0)) {
         return open_address(source, thread_out);
     }
     if (!assay_ascii_has(name, 0, "capture1") ||

@@ -146,7 +146,7 @@ static const char *rating_lead(enum cli_problem_kind kind)
 static void put_subject(struct cli_term *term, enum cli_problem_kind kind,
                         const struct cli_problem *problem)
 {
-    const struct assay_bytes site = fmt_url_site(problem->url);
+    const struct assay_bytes site = store_url_site(problem->url);
 
     if (problem->rating != 0) {
         cli_put(term, CLI_PLAIN, rating_lead(kind));

@@ -56,7 +56,7 @@ static void put_stance(struct cli_term *term,
 static struct assay_bytes address_of(const struct store_place *place)
 {
     const struct assay_bytes url = store_place_url(place);
-    const struct assay_bytes site = fmt_url_site(url);
+    const struct assay_bytes site = store_url_site(url);
 
     return site.len > 0
                ? assay_ascii_slice(url, (size_t)(site.data - url.data), url.len)
@@ -68,7 +68,7 @@ static void put_name(struct cli_term *term, const struct store_place *place,
                      size_t reserved, bool shows_quote)
 {
     const struct assay_bytes title = store_place_title(place);
-    const struct assay_bytes site = fmt_url_site(store_place_url(place));
+    const struct assay_bytes site = store_url_site(store_place_url(place));
     const struct assay_bytes quote = cli_place_words(&place->place).exact;
     const size_t site_width = cli_text_width(term, site);
     size_t room = cli_room_left(term);

@@ -152,7 +152,7 @@ static void write_url(FILE *out, struct assay_bytes url)
 {
     static const char unsafe[] = "\"\\<>";
 
-    if (!fmt_url_begins(url, 0)) {
+    if (!store_url_begins(url, 0)) {
         return;
     }
     (void)fputs(", URL=\"", out);

@@ -41,7 +41,7 @@ static enum cli_exit read_addresses(const struct cli_args *args,
     const char *typed = cli_args_positional(args, 0);
 
     notice->url = assay_bytes_of(typed);
-    if (fmt_url_host(notice->url).len == 0) {
+    if (store_url_host(notice->url).len == 0) {
         cli_report("a notice is about one page, and %s is not the address of "
                    "one. Give it as your sources have it, with https://.",
                    typed);

@@ -119,7 +119,7 @@ static const char *find_job(const struct cli_args *args, enum job *job_out)
                               cli_args_has(args, "open") ? "open" : "text");
     }
     *job_out = JOB_FILE;
-    if (fmt_url_begins(assay_bytes_of(word), 0)) {
+    if (store_url_begins(assay_bytes_of(word), 0)) {
         *job_out = cli_args_has(args, "browser") ? JOB_BROWSER : JOB_FETCH;
     }
     return word;

@@ -59,8 +59,8 @@ static enum cli_exit read_old(const struct cli_statement *statement,
     for (size_t i = 0; i < correction->claim.place_count; i++) {
         struct assay_place *place = &correction->claim.places[i];
 
-        if (fmt_sender_is_in_url(place->url)) {
-            cli_note("An address of the claim " FMT_SENDER_LEFT_OUT);
+        if (store_sender_is_in_url(place->url)) {
+            cli_note("An address of the claim " STORE_SENDER_LEFT_OUT);
         }
         place->url = fmt_url_without_private(place->url, correction->urls[i]);
     }

@@ -81,7 +81,7 @@ static enum cli_exit run_add(struct cli_context *context,
     const char *text = cli_args_positional(args, 0);
     struct assay_key key;
 
-    return text != NULL && fmt_url_begins(assay_bytes_of(text), 0)
+    return text != NULL && store_url_begins(assay_bytes_of(text), 0)
                ? cli_host_link_use(context, args)
                : cli_statement_make(context, args, &form, &key);
 }

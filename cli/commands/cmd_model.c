@@ -92,7 +92,7 @@ static enum cli_exit choose(const struct cli_args *args,
         return CLI_DONE;
     }
     *choice = (struct search_choice){};
-    if (what == NULL || !fmt_url_begins(assay_bytes_of(what), 0)) {
+    if (what == NULL || !store_url_begins(assay_bytes_of(what), 0)) {
         return install(model, what);
     }
     if (!copy_text(choice->url, sizeof(choice->url), what) ||

@@ -95,7 +95,7 @@ static enum cli_exit find_node(const struct cli_context *context,
     if (assay_desk_parse_node(id, key_out)) {
         return CLI_DONE;
     }
-    if (!fmt_url_begins(assay_bytes_of(text), 0)) {
+    if (!store_url_begins(assay_bytes_of(text), 0)) {
         cli_report("\"%s\" is not a complete node id. Node ids start with "
                    "node1. See: assay peers",
                    text);
@@ -204,7 +204,7 @@ static enum cli_exit run_remove(struct cli_context *context,
         store_suppliers_note(ledger, context->now_s, &request.as.node, NULL);
     }
     store_ledger_close(ledger);
-    if (fmt_url_begins(assay_bytes_of(text), 0)) {
+    if (store_url_begins(assay_bytes_of(text), 0)) {
         return forget(context, &request.as.node);
     }
     if (is_kept(context, &request.as.node) ||

@@ -279,7 +279,7 @@ static enum cli_exit run(struct cli_context *context,
     struct cli_sync_address address;
     char id[ASSAY_ID_TEXT_MAX];
 
-    if (text == NULL || !fmt_url_begins(assay_bytes_of(text), 0)) {
+    if (text == NULL || !store_url_begins(assay_bytes_of(text), 0)) {
         return sync_and_renew(context, args, text);
     }
     if (cli_rooms_find(context, text, &node)) {

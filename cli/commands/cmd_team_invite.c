@@ -125,7 +125,7 @@ static enum cli_exit take_room(struct inviting *inviting, const char *url)
 
 static bool is_loopback(const char *url)
 {
-    const struct assay_bytes host = fmt_url_host(assay_bytes_of(url));
+    const struct assay_bytes host = store_url_host(assay_bytes_of(url));
 
     return assay_ascii_has(host, 0, "127.") ||
            assay_ascii_has(host, 0, "[::1]");

@@ -83,7 +83,7 @@ static enum cli_exit run_add(struct cli_context *context,
 {
     const char *text = cli_args_positional(args, 0);
 
-    if (fmt_url_begins(assay_bytes_of(text), 0)) {
+    if (store_url_begins(assay_bytes_of(text), 0)) {
         return cli_rooms_add(context, args, NULL);
     }
     enum cli_exit code =

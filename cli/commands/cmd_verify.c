@@ -20,7 +20,7 @@ static bool is_path(const char *text)
     if (stat(text, &about) == 0) {
         return true;
     }
-    if (fmt_url_begins(assay_bytes_of(text), 0)) {
+    if (store_url_begins(assay_bytes_of(text), 0)) {
         return false;
     }
     if (cli_hint_begins_as_id(text)) {

@@ -155,7 +155,7 @@ static const char *read_text(struct cli_manifest_reader *reader,
                           remark.words);
     } else {
         if (form == FMT_TEXT_LONG || form == FMT_TEXT_TITLE) {
-            fmt_sender_drop_in_text(converted);
+            store_sender_drop_in_text(converted);
         }
         note_assumed(reader, &remark);
         text = keep(reader, value, converted);

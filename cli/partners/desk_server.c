@@ -32,7 +32,7 @@ static enum cli_exit log_in(struct cli_desk_server *server,
                             const struct cli_signer *signer)
 {
     const char *room = server->link.room;
-    const struct fmt_url url = fmt_url_split(assay_bytes_of(room));
+    const struct store_url url = store_url_split(assay_bytes_of(room));
     char grant[ASSAY_ID_TEXT_MAX];
     json_t *hello = nullptr;
     json_t *answer = nullptr;
@@ -104,7 +104,7 @@ enum cli_exit cli_desk_server_find(struct cli_context *context,
         const struct store_known_node *node = &known.list[i];
 
         if (is_announced(&servers, &node->key) &&
-            fmt_url_begins(assay_bytes_of(node->address), 0)) {
+            store_url_begins(assay_bytes_of(node->address), 0)) {
             server->is_there = true;
             server->node = node->key;
             server->link.job.allows_private = node->allows_private;

@@ -87,7 +87,8 @@ static enum cli_exit check_node_is_free(const struct cli_context *context,
                                         const struct store_known_node *node)
 {
     const struct store_known_nodes kept = cli_rooms_kept(context);
-    const struct assay_bytes site = fmt_url_site(assay_bytes_of(node->address));
+    const struct assay_bytes site =
+        store_url_site(assay_bytes_of(node->address));
     enum cli_exit code = CLI_DONE;
 
     for (size_t i = 0; i < kept.count; i++) {
@@ -95,7 +96,7 @@ static enum cli_exit check_node_is_free(const struct cli_context *context,
 
         if (assay_key_equal(&kept.list[i].key, &node->key) &&
             other[0] != '\0' &&
-            !assay_bytes_equal(fmt_url_site(assay_bytes_of(other)), site)) {
+            !assay_bytes_equal(store_url_site(assay_bytes_of(other)), site)) {
             cli_report("that room names the same node as %s, which this ledger "
                        "already syncs from. To use the new address instead, "
                        "first run: assay peer remove %s",

@@ -34,7 +34,7 @@ static bool is_named_like_picture(const char *text)
 
     if (ending == NULL ||
         (strchr(text, ' ') != NULL && stat(text, &(struct stat){0}) != 0) ||
-        fmt_url_begins(assay_bytes_of(text), 0) ||
+        store_url_begins(assay_bytes_of(text), 0) ||
         strncmp(text, "www.", strlen("www.")) == 0) {
         return false;
     }

@@ -76,7 +76,7 @@ static void find_hits(struct finding *finding)
 
     for (struct assay_bytes rest = assay_buffer_bytes(&finding->typed.text);
          rest.len > 0;) {
-        const struct assay_bytes word = fmt_url_cut(&rest, " ");
+        const struct assay_bytes word = store_url_cut(&rest, " ");
 
         if (word.len > strlen(longest)) {
             (void)snprintf(longest, sizeof(longest), "%.*s", (int)word.len,

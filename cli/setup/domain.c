@@ -71,7 +71,7 @@ enum cli_exit cli_domain_read(const char *typed,
     if (strchr(typed, '@') != NULL || !fmt_url_clean(text, url, &remark)) {
         return take_host(typed, ASSAY_BYTES_NONE, name_out);
     }
-    const struct fmt_url parts = fmt_url_split(assay_bytes_of(url));
+    const struct store_url parts = store_url_split(assay_bytes_of(url));
     const enum cli_exit code = cli_subfolder_refuse(assay_bytes_of(url));
 
     return code == CLI_DONE ? take_host(typed, parts.host, name_out) : code;

@@ -130,7 +130,7 @@ static bool is_of_url(const struct cli_cells *cells, size_t start,
                       uint32_t code_point)
 {
     if (!cells->is_in_url) {
-        return fmt_url_begins(cells->text, start);
+        return store_url_begins(cells->text, start);
     }
     return code_point < ASCII_END || iswalnum((wint_t)code_point) != 0;
 }

@@ -190,7 +190,7 @@ static void write_room(const struct cli_room *room,
     struct assay_id team;
 
     cli_verify_mark(term, has_answered ? CLI_STEP_GOOD : CLI_STEP_UNKNOWN);
-    cli_put_text(term, CLI_PLAIN, room->is_given ? url : fmt_url_site(url),
+    cli_put_text(term, CLI_PLAIN, room->is_given ? url : store_url_site(url),
                  CLI_LINE);
     cli_put(term, CLI_PLAIN, states[room->state].phrase);
     for (size_t cursor = 0;

@@ -272,7 +272,8 @@ static bool has_withdrawn_page(const struct assay_proof *proof,
 
 static bool is_same_page(struct assay_bytes a, struct assay_bytes b)
 {
-    const struct assay_id keys[] = {fmt_url_post_key(a), fmt_url_post_key(b)};
+    const struct assay_id keys[] = {store_url_post_key(a),
+                                    store_url_post_key(b)};
 
     return a.len > 0 && assay_id_equal(&keys[0], &keys[1]);
 }

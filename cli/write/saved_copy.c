@@ -48,13 +48,13 @@ static bool is_own_page(const struct search *search,
 /* A copy in the Wayback Machine may have other words than the page. */
 static bool is_same_page(struct assay_bytes a, struct assay_bytes b)
 {
-    const struct assay_id keys[] = {fmt_url_key(a, FMT_URL_PAGE),
-                                    fmt_url_key(b, FMT_URL_PAGE),
-                                    fmt_url_post_key(a), fmt_url_post_key(b)};
+    const struct assay_id keys[] = {
+        store_url_key(a, STORE_URL_PAGE), store_url_key(b, STORE_URL_PAGE),
+        store_url_post_key(a), store_url_post_key(b)};
     struct assay_bytes dates[2];
 
-    (void)fmt_url_original(a, &dates[0]);
-    (void)fmt_url_original(b, &dates[1]);
+    (void)store_url_original(a, &dates[0]);
+    (void)store_url_original(b, &dates[1]);
     return assay_bytes_equal(dates[0], dates[1]) &&
            (assay_id_equal(&keys[0], &keys[1]) ||
             assay_id_equal(&keys[2], &keys[3]));

@@ -255,7 +255,7 @@ static bool on_end(void *context, const char *name)
     (void)name;
     if (reader->field == LINK && reader->url.len == 0) {
         set_text(&reader->url, text);
-    } else if (reader->field == GUID && fmt_url_begins(text, 0)) {
+    } else if (reader->field == GUID && store_url_begins(text, 0)) {
         set_text(&reader->guid, text);
     } else if (reader->field == PUBLISHED) {
         reader->entry.published_s = fmt_listing_time(text);
@@ -316,7 +316,7 @@ static bool has_only_addresses(struct assay_bytes rest)
         const struct assay_bytes line =
             assay_ascii_trim(assay_ascii_line(&rest));
 
-        if (line.len > 0 && (!fmt_url_begins(line, 0) ||
+        if (line.len > 0 && (!store_url_begins(line, 0) ||
                              assay_ascii_until(line, 0, " \t,;") < line.len)) {
             return false;
         }
@@ -371,7 +371,7 @@ static enum assay_err read_document(struct fmt_listing *listing,
         return read_decoded(listing, bytes);
     }
     /* Plugins often print an empty line before the declaration. */
-    (void)fmt_url_skip(&bytes, "\xef\xbb\xbf");
+    (void)store_url_skip(&bytes, "\xef\xbb\xbf");
     bytes = assay_ascii_trim(bytes);
     if (assay_ascii_has(bytes, 0, "<")) {
         return assay_charset_is_utf8(bytes) ? read_xml(listing, bytes)

@@ -15,8 +15,8 @@ struct line {
 static struct line next_line(struct assay_bytes *rest)
 {
     struct assay_bytes whole = assay_ascii_line(rest);
-    struct assay_bytes value = fmt_url_cut(&whole, "#");
-    const struct assay_bytes name = fmt_url_cut(&value, ":");
+    struct assay_bytes value = store_url_cut(&whole, "#");
+    const struct assay_bytes name = store_url_cut(&value, ":");
 
     return (struct line){assay_ascii_trim(name), assay_ascii_trim(value)};
 }
@@ -24,7 +24,7 @@ static struct line next_line(struct assay_bytes *rest)
 static bool names_agent(struct line line, const char *agent)
 {
     return assay_ascii_is(line.name, "user-agent") &&
-           assay_ascii_is(fmt_url_cut(&line.value, "/ \t"), agent);
+           assay_ascii_is(store_url_cut(&line.value, "/ \t"), agent);
 }
 
 enum form { PATTERN, PATH, PATH_WITH_PLAIN_QUERY };
@@ -41,7 +41,7 @@ static void add_plain(struct assay_buffer *out, struct assay_bytes text,
 
     for (size_t pos = 0; pos < text.len;) {
         const size_t begin = pos;
-        const uint8_t byte = fmt_url_next_byte(text, &pos);
+        const uint8_t byte = store_url_next_byte(text, &pos);
         const bool is_sign = (byte == '*' && !is_pattern) ||
                              (byte == '$' && (!is_pattern || pos < text.len));
         const char *reserved = begin > query ? "#&=*$%" : "/?#&=*$%";
@@ -108,7 +108,7 @@ enum assay_err fmt_robots_read(struct fmt_robots *robots,
     bool has_rules = false;
 
     text = assay_ascii_slice(text, 0, FMT_ROBOTS_SIZE_MAX);
-    (void)fmt_url_skip(&text, "\xef\xbb\xbf");
+    (void)store_url_skip(&text, "\xef\xbb\xbf");
     for (struct assay_bytes rest = text; rest.len > 0;) {
         group = names_agent(next_line(&rest), agent) ? agent : group;
     }
@@ -159,16 +159,16 @@ static bool matches(struct assay_bytes pattern, struct assay_bytes path)
 bool fmt_robots_allow(const struct fmt_robots *robots, struct assay_bytes url)
 {
     struct assay_bytes rules = assay_buffer_bytes(&robots->rules);
-    struct assay_bytes rest = fmt_url_split(url).rest;
+    struct assay_bytes rest = store_url_split(url).rest;
     struct assay_buffer path = {0};
     struct assay_buffer plain = {0};
     size_t longest = 0;
     bool is_allowed = true;
 
-    (void)fmt_url_skip(&rest, "/");
+    (void)store_url_skip(&rest, "/");
     assay_buffer_add_byte(&path, '/');
     assay_buffer_add_byte(&plain, '/');
-    rest = fmt_url_cut(&rest, "#");
+    rest = store_url_cut(&rest, "#");
     /* A "*" can lead into the query, where the pattern still has its escapes.
      */
     add_plain(&path, rest, PATH);

@@ -33,12 +33,12 @@ static void read_head(struct fmt_signposts *signposts, struct assay_bytes head)
 {
     while (head.len > 0) {
         struct assay_bytes line = assay_ascii_line(&head);
-        const bool is_link = fmt_url_skip(&line, "link:");
+        const bool is_link = store_url_skip(&line, "link:");
 
         while (is_link && line.len > 0) {
-            (void)fmt_url_cut(&line, "<");
-            const struct assay_bytes url = fmt_url_cut(&line, ">");
-            if (has(fmt_url_cut(&line, ","), WORDPRESS)) {
+            (void)store_url_cut(&line, "<");
+            const struct assay_bytes url = store_url_cut(&line, ">");
+            if (has(store_url_cut(&line, ","), WORDPRESS)) {
                 add(&signposts->wordpress, url);
             }
         }
@@ -75,8 +75,8 @@ static void read_link(struct fmt_signposts *signposts,
 static bool is_below(struct assay_bytes link, struct assay_bytes own)
 {
     const bool is_whole =
-        fmt_url_begins(link, 0) || assay_ascii_has(link, 0, "/");
-    const struct assay_bytes path = fmt_url_split(link).path;
+        store_url_begins(link, 0) || assay_ascii_has(link, 0, "/");
+    const struct assay_bytes path = store_url_split(link).path;
 
     own.len -= own.len > 0 && own.data[own.len - 1] == '/';
     return is_whole && path.len > own.len + 1 && path.data[own.len] == '/' &&
@@ -87,7 +87,7 @@ enum assay_err fmt_signposts_read(struct fmt_signposts *signposts,
                                   const char *url, struct assay_bytes head,
                                   struct assay_bytes page)
 {
-    const struct assay_bytes path = fmt_url_split(assay_bytes_of(url)).path;
+    const struct assay_bytes path = store_url_split(assay_bytes_of(url)).path;
     struct assay_html_tokenizer tokenizer = {.source = page};
     struct assay_html_token token;
     struct assay_buffer value = {0};

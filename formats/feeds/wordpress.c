@@ -10,7 +10,7 @@
 
 static json_t *load(struct assay_bytes json)
 {
-    (void)fmt_url_skip(&json, "\xef\xbb\xbf");
+    (void)store_url_skip(&json, "\xef\xbb\xbf");
     return json_loadb((const char *)json.data, json.len, 0, NULL);
 }
 

@@ -84,7 +84,7 @@ bool fmt_phone_next(struct assay_bytes text, struct fmt_range *number)
 {
     while (number->end < text.len) {
         number->begin = number->end;
-        if (fmt_url_begins(text, number->begin)) {
+        if (store_url_begins(text, number->begin)) {
             number->end = assay_ascii_until(text, number->begin, " \n\t)");
         } else if (uc_decimal_value(assay_text_next(text, &number->end)) >= 0 &&
                    read_number(text, number) &&

@@ -44,7 +44,7 @@ static size_t word_count(struct assay_bytes text)
     size_t count = 0;
 
     while (text.len > 0) {
-        const struct assay_bytes word = fmt_url_cut(&text, " \n");
+        const struct assay_bytes word = store_url_cut(&text, " \n");
 
         if (word.len > 0 && assay_ascii_find(word, 0, "://") == word.len) {
             count += word.data[0] >= 0xe0 ? 1 + word.len / BYTES_OF_WORD : 1;
@@ -65,7 +65,7 @@ enum fmt_cell_kind fmt_cell_kind(const struct fmt_map *map, const char *cell)
          fmt_dictionary_find(&map->words, text) != 0)) {
         return FMT_CELL_RATING;
     }
-    if (fmt_url_begins(text, 0)) {
+    if (store_url_begins(text, 0)) {
         return FMT_CELL_ADDRESS;
     }
     if (is_date(text)) {
@@ -85,7 +85,7 @@ bool fmt_cell_is_number(struct assay_bytes text)
     size_t digits = 0;
     size_t points = 0;
 
-    (void)fmt_url_skip(&text, "-");
+    (void)store_url_skip(&text, "-");
     for (size_t i = 0; i < text.len && i < FMT_DIGITS_MAX; i++) {
         digits += fmt_chars_is_one_of(text.data[i], DIGITS);
         points += text.data[i] == '.';

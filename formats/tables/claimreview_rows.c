@@ -296,7 +296,7 @@ static void fill_author(struct fmt_markup *markup, const json_t *review,
         const struct assay_bytes name = text_of(author, FMT_FIELD_DESK);
         const struct assay_bytes url = text_of(author, FMT_FIELD_URL);
         const bool has_url =
-            fmt_url_begins(url, 0) && url.len <= ASSAY_NAME_MAX;
+            store_url_begins(url, 0) && url.len <= ASSAY_NAME_MAX;
 
         if (name.len <= ASSAY_NAME_MAX &&
             (assay_ascii_find(type, 0, "organization") < type.len ||

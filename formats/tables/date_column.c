@@ -139,7 +139,7 @@ static enum fmt_date_order order_named(const char *name)
 
     for (struct assay_bytes rest = assay_bytes_of(name);
          rest.len > 0 && !has_year;) {
-        const struct assay_bytes word = fmt_url_cut(&rest, " ./-_,:([])\n");
+        const struct assay_bytes word = store_url_cut(&rest, " ./-_,:([])\n");
 
         /* In Turkish, the month is "AA". */
         if (fmt_dictionary_is_among(days, before) &&

@@ -53,7 +53,7 @@ static bool is_in_address(struct assay_bytes cell, size_t pos, bool was_inside)
 
     return was_inside
                ? byte > ' ' && byte != '"'
-               : assay_ascii_lower(byte) == 'h' && fmt_url_begins(cell, pos);
+               : assay_ascii_lower(byte) == 'h' && store_url_begins(cell, pos);
 }
 
 /* Adds the cell with the pairs in its addresses in another spelling. */

@@ -49,7 +49,7 @@ static size_t dotted_meaning(const struct fmt_map *map, struct assay_bytes name)
 {
     struct assay_bytes rest = name;
 
-    while (fmt_dictionary_is_among(wrappers, fmt_url_cut(&rest, ".")) &&
+    while (fmt_dictionary_is_among(wrappers, store_url_cut(&rest, ".")) &&
            rest.len > 0) {
         name = rest;
     }

@@ -95,10 +95,10 @@ static bool is_listed(const char *list, struct assay_bytes word)
 static uint32_t scripts_of(struct assay_bytes tag)
 {
     const size_t script_len = 4;
-    const struct assay_bytes language = fmt_url_cut(&tag, "-_");
+    const struct assay_bytes language = store_url_cut(&tag, "-_");
     uint32_t bits = 0;
 
-    if (fmt_url_cut(&tag, "-_").len == script_len &&
+    if (store_url_cut(&tag, "-_").len == script_len &&
         !assay_ascii_is(language, "zh")) {
         return 0;
     }
@@ -154,7 +154,7 @@ static struct counts count(struct assay_bytes text, uint32_t bits)
     for (size_t pos = 0; pos < text.len;) {
         const size_t end = pos;
 
-        if (fmt_url_begins(text, pos)) {
+        if (store_url_begins(text, pos)) {
             begin = pos = assay_ascii_until(text, pos, " \n");
             continue;
         }
@@ -175,7 +175,7 @@ bool fmt_language_fits(struct assay_bytes text, struct assay_bytes tag)
 {
     const uint32_t bits = scripts_of(tag);
     const struct counts counts = count(text, bits);
-    const struct assay_bytes language = fmt_url_cut(&tag, "-_");
+    const struct assay_bytes language = store_url_cut(&tag, "-_");
     /* These languages have most of the shared words. */
     const bool is_near = is_listed(" af da de nb nl nn no sv ", language);
     const size_t english =

@@ -66,7 +66,7 @@ static bool ends_address(struct assay_bytes line, size_t pos)
     const size_t len = sign_len(line, pos, SEPARATORS);
 
     return sign_len(line, pos, " \t\"<>\u00a0\u3000“”«»。") > 0 ||
-           (len > 0 && (fmt_url_begins(line, pos + len) ||
+           (len > 0 && (store_url_begins(line, pos + len) ||
                         assay_ascii_at(line, pos + len) == ' '));
 }
 
@@ -81,9 +81,9 @@ static bool has_word_beside(struct assay_bytes line, size_t begin, size_t end)
     while (before > 0 && line.data[before - 1] != ' ') {
         before--;
     }
-    return (has_before && !fmt_url_begins(line, before)) ||
+    return (has_before && !store_url_begins(line, before)) ||
            (next < line.len && line.data[next] != '[' &&
-            !fmt_url_begins(line, next));
+            !store_url_begins(line, next));
 }
 
 /* An address keeps the brackets that it opens itself. */
@@ -150,7 +150,7 @@ static void add_addresses(struct sources *sources, struct assay_bytes line)
                                       .is_cited = true};
 
     for (size_t pos = 0; pos < line.len; pos++) {
-        if (fmt_url_begins(line, pos)) {
+        if (store_url_begins(line, pos)) {
             const size_t end = address_end(line, pos);
 
             source.url = assay_ascii_slice(line, pos, end);

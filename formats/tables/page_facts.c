@@ -293,12 +293,12 @@ static bool has_type(const json_t *thing, const char *part)
 
 static bool is_this_page(const struct reader *reader, struct assay_bytes url)
 {
-    if (!fmt_url_begins(url, 0) || reader->url[0] == '\0') {
+    if (!store_url_begins(url, 0) || reader->url[0] == '\0') {
         return true;
     }
-    const struct assay_id given = fmt_url_key(url, FMT_URL_PAGE);
+    const struct assay_id given = store_url_key(url, STORE_URL_PAGE);
     const struct assay_id own =
-        fmt_url_key(assay_bytes_of(reader->url), FMT_URL_PAGE);
+        store_url_key(assay_bytes_of(reader->url), STORE_URL_PAGE);
     return memcmp(&given, &own, sizeof(own)) == 0;
 }
 
@@ -356,10 +356,10 @@ static const char *own_url(struct reader *reader, const char *fetched)
     }
     named = resolved(
         reader, fetched[0] != '\0' ? fetched : best(reader, BASE, BASE), named);
-    const struct fmt_url parts = fmt_url_split(assay_bytes_of(named));
+    const struct store_url parts = store_url_split(assay_bytes_of(named));
     const bool is_believed =
         parts.path.len + parts.query.len > 0 &&
-        fmt_url_is_same_site(assay_bytes_of(named), assay_bytes_of(fetched));
+        store_url_is_same_site(assay_bytes_of(named), assay_bytes_of(fetched));
     return fetched[0] == '\0' || is_believed ? named : fetched;
 }
 
@@ -415,7 +415,7 @@ struct fmt_page_facts fmt_page_facts(struct fmt_table *table,
 void fmt_page_resolve(const char *base, struct assay_bytes link,
                       struct assay_buffer *out)
 {
-    const struct fmt_url url = fmt_url_split(assay_bytes_of(base));
+    const struct store_url url = store_url_split(assay_bytes_of(base));
     const size_t end = assay_ascii_until(link, 0, "?#");
     struct assay_buffer path = {0};
 
@@ -425,7 +425,7 @@ void fmt_page_resolve(const char *base, struct assay_bytes link,
         return;
     }
     assay_buffer_add(out, url.scheme);
-    if (fmt_url_skip(&link, "//")) {
+    if (store_url_skip(&link, "//")) {
         assay_buffer_add(out, link);
         return;
     }

@@ -86,7 +86,7 @@ static const char *letters_of(struct assay_bytes text, char *out, size_t size)
     size_t len = 0;
 
     for (size_t pos = 0; pos < text.len && len + 1 < size;) {
-        const int byte = assay_ascii_lower(fmt_url_next_byte(text, &pos));
+        const int byte = assay_ascii_lower(store_url_next_byte(text, &pos));
 
         if (byte > '~' || assay_ascii_is_letter(byte) ||
             assay_ascii_hex(byte) >= 0) {
@@ -110,20 +110,20 @@ static bool names_article(struct assay_bytes text,
         return true;
     }
     /* Some sites add their name alone to every link, as the referrer. */
-    return strstr(carried, letters_of(fmt_url_site(url), own, sizeof(own))) !=
+    return strstr(carried, letters_of(store_url_site(url), own, sizeof(own))) !=
                NULL &&
            (strstr(carried, "http") != NULL ||
-            strstr(carried, letters_of(fmt_url_split(url).rest, own,
+            strstr(carried, letters_of(store_url_split(url).rest, own,
                                        sizeof(own))) != NULL);
 }
 
 /* The address in a parameter, still encoded; or no bytes. */
 static struct assay_bytes carried_address(struct assay_bytes url)
 {
-    for (struct assay_bytes rest = fmt_url_split(url).query; rest.len > 0;) {
-        struct assay_bytes value = fmt_url_cut(&rest, "&");
+    for (struct assay_bytes rest = store_url_split(url).query; rest.len > 0;) {
+        struct assay_bytes value = store_url_cut(&rest, "&");
 
-        (void)fmt_url_cut(&value, "=");
+        (void)store_url_cut(&value, "=");
         if (assay_ascii_has(value, 0, "http")) {
             return value;
         }
@@ -134,11 +134,11 @@ static struct assay_bytes carried_address(struct assay_bytes url)
 static bool shares_article(struct assay_bytes url,
                            const struct fmt_page_facts *facts)
 {
-    (void)fmt_url_cut(&url, "?#");
+    (void)store_url_cut(&url, "?#");
     while (url.len > 0) {
-        const struct assay_bytes pair = fmt_url_cut(&url, "&");
+        const struct assay_bytes pair = store_url_cut(&url, "&");
 
-        if (!fmt_url_is_tracking(pair) && names_article(pair, facts)) {
+        if (!store_url_is_tracking(pair) && names_article(pair, facts)) {
             return true;
         }
     }
@@ -147,8 +147,8 @@ static bool shares_article(struct assay_bytes url,
 
 static bool leads_away(struct assay_bytes url, const char *page_url)
 {
-    const struct assay_bytes site = fmt_url_site(url);
-    const struct assay_bytes own = fmt_url_site(assay_bytes_of(page_url));
+    const struct assay_bytes site = store_url_site(url);
+    const struct assay_bytes own = store_url_site(assay_bytes_of(page_url));
 
     return assay_text_is_url(url) && site.len > 0 &&
            !fmt_posts_is_within(site, own) && !fmt_posts_is_within(own, site);
@@ -158,22 +158,22 @@ static bool leads_away(struct assay_bytes url, const char *page_url)
 static bool is_post(struct assay_bytes url)
 {
     return fmt_posts_is_post(
-        carried_address(url).len > 0 ? fmt_url_cut(&url, "?") : url);
+        carried_address(url).len > 0 ? store_url_cut(&url, "?") : url);
 }
 
 /* A network's own documents lie deeper than "/user/name". */
 static bool is_profile(struct assay_bytes url)
 {
-    struct assay_bytes path = fmt_url_split(url).path;
+    struct assay_bytes path = store_url_split(url).path;
 
-    (void)fmt_url_cut(&path, "/");
-    (void)fmt_url_cut(&path, "/");
+    (void)store_url_cut(&path, "/");
+    (void)store_url_cut(&path, "/");
     return path.len == 0 && fmt_posts_is_network(url);
 }
 
 static bool is_player(struct assay_bytes url)
 {
-    const struct assay_bytes path = fmt_url_split(url).path;
+    const struct assay_bytes path = store_url_split(url).path;
 
     return assay_ascii_has(path, 0, "embed/") ||
            assay_ascii_has(path, 0, "video/");
@@ -217,7 +217,7 @@ static struct assay_bytes address_of(struct links *links,
 
     whole->len = 0;
     for (size_t pos = 0; pos < inner.len;) {
-        assay_buffer_add_byte(whole, fmt_url_next_byte(inner, &pos));
+        assay_buffer_add_byte(whole, store_url_next_byte(inner, &pos));
     }
     if (whole->len == 0 || !is_post(assay_buffer_bytes(whole))) {
         whole->len = 0;
@@ -236,7 +236,7 @@ static void add_link(struct links *links, const struct fmt_outline_link *link)
     if (!is_source(links, link, url)) {
         return;
     }
-    const struct assay_id key = fmt_url_key(url, FMT_URL_CITATION);
+    const struct assay_id key = store_url_key(url, STORE_URL_CITATION);
     if (system_array_has_id(links->keys, links->count, &key)) {
         return;
     }

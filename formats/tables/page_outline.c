@@ -70,7 +70,7 @@ struct walk {
 static bool is_listed(const char *list, struct assay_bytes word)
 {
     for (struct assay_bytes rest = assay_bytes_of(list); rest.len > 0;) {
-        const struct assay_bytes listed = fmt_url_cut(&rest, " ");
+        const struct assay_bytes listed = store_url_cut(&rest, " ");
 
         if (listed.len == word.len && fmt_posts_is_within(word, listed)) {
             return true;
@@ -83,7 +83,7 @@ static bool has_listed(const char *list, struct assay_bytes text,
                        const char *separators)
 {
     while (text.len > 0) {
-        if (is_listed(list, fmt_url_cut(&text, separators))) {
+        if (is_listed(list, store_url_cut(&text, separators))) {
             return true;
         }
     }
@@ -102,10 +102,10 @@ static struct assay_bytes attribute(struct walk *walk,
 static bool has_name(const char *words, struct assay_bytes names)
 {
     while (names.len > 0) {
-        const struct assay_bytes name = fmt_url_cut(&names, " \t\r\n");
+        const struct assay_bytes name = store_url_cut(&names, " \t\r\n");
         struct assay_bytes rest = name;
 
-        if (!is_listed(descriptions, fmt_url_cut(&rest, "-_")) &&
+        if (!is_listed(descriptions, store_url_cut(&rest, "-_")) &&
             has_listed(words, name, "-_")) {
             return true;
         }

@@ -8,7 +8,7 @@
 /* On these sites, every address with a path is a post or a copy. */
 static const char short_sites[] =
     "youtu.be fb.watch vm.tiktok.com vt.tiktok.com "
-    "redd.it " FMT_URL_ARCHIVE_TODAY " perma.cc ghostarchive.org";
+    "redd.it " STORE_URL_ARCHIVE_TODAY " perma.cc ghostarchive.org";
 
 static const char networks[] =
     "facebook.com fb.com instagram.com threads.net threads.com twitter.com "
@@ -25,7 +25,7 @@ static const char marks[] =
 static bool is_on(struct assay_bytes host, const char *sites)
 {
     for (struct assay_bytes rest = assay_bytes_of(sites); rest.len > 0;) {
-        if (fmt_posts_is_within(host, fmt_url_cut(&rest, " "))) {
+        if (fmt_posts_is_within(host, store_url_cut(&rest, " "))) {
             return true;
         }
     }
@@ -35,7 +35,7 @@ static bool is_on(struct assay_bytes host, const char *sites)
 static bool has_mark(struct assay_bytes text)
 {
     for (struct assay_bytes rest = assay_bytes_of(marks); rest.len > 0;) {
-        const struct assay_bytes mark = fmt_url_cut(&rest, " ");
+        const struct assay_bytes mark = store_url_cut(&rest, " ");
 
         for (size_t pos = 0; pos + mark.len < text.len; pos++) {
             if (memcmp(text.data + pos, mark.data, mark.len) == 0 &&
@@ -50,20 +50,20 @@ static bool has_mark(struct assay_bytes text)
 /* As on Telegram: "channel/123". */
 static bool is_numbered(struct assay_bytes path)
 {
-    (void)fmt_url_skip(&path, "s/");
-    (void)fmt_url_cut(&path, "/");
+    (void)store_url_skip(&path, "s/");
+    (void)store_url_cut(&path, "/");
     return assay_ascii_at(path, 0) >= '0' && assay_ascii_at(path, 0) <= '9';
 }
 
 bool fmt_posts_is_network(struct assay_bytes url)
 {
-    return is_on(fmt_url_split(url).host, networks);
+    return is_on(store_url_split(url).host, networks);
 }
 
 bool fmt_posts_is_post(struct assay_bytes url)
 {
     struct assay_bytes copy;
-    const struct fmt_url parts = fmt_url_original(url, &copy);
+    const struct store_url parts = store_url_original(url, &copy);
 
     if (is_on(parts.host, short_sites)) {
         return parts.path.len > 0;

@@ -61,8 +61,8 @@ static bool is_about(const struct fmt_table *table, struct assay_bytes url,
     if (url.len == 0 || own.len == 0) {
         return url.len == 0 || table->row_count == 1;
     }
-    const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
-    const struct assay_id own_key = fmt_url_key(own, FMT_URL_PAGE);
+    const struct assay_id key = store_url_key(url, STORE_URL_PAGE);
+    const struct assay_id own_key = store_url_key(own, STORE_URL_PAGE);
     return memcmp(&key, &own_key, sizeof(key)) == 0;
 }
 

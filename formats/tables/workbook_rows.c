@@ -134,7 +134,7 @@ static const char *text_for(struct fmt_table *table, enum fmt_field field,
     struct assay_bytes links = assay_bytes_of(cell->links ? cell->links : "");
     char day[FMT_WORKBOOK_DAY_MAX];
 
-    if ((is_list || field == FMT_FIELD_URL) && fmt_url_begins(links, 0) &&
+    if ((is_list || field == FMT_FIELD_URL) && store_url_begins(links, 0) &&
         (!shows_address(cell->text) ||
          (is_list && assay_ascii_until(links, 0, "\n") < links.len))) {
         return fmt_table_keep(table,

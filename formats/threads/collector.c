@@ -135,7 +135,7 @@ static struct assay_bytes clean_url(struct fmt_collector *collector,
     char copy[ASSAY_URL_MAX + 1];
 
     if (url == NULL ||
-        fmt_url_encode(fmt_sender_drop(assay_bytes_of(url), copy, NULL), true,
+        fmt_url_encode(store_sender_drop(assay_bytes_of(url), copy, NULL), true,
                        &encoded) != ASSAY_OK ||
         !assay_text_is_url(assay_buffer_bytes(&encoded))) {
         encoded.len = 0;

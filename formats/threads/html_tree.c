@@ -146,7 +146,7 @@ static bool has_class(const struct fmt_tree *node, const char *name)
     struct assay_bytes classes = fmt_tree_attribute(node, "class");
 
     while (classes.len > 0) {
-        if (assay_ascii_is(fmt_url_cut(&classes, " \t\r\n"), name)) {
+        if (assay_ascii_is(store_url_cut(&classes, " \t\r\n"), name)) {
             return true;
         }
     }

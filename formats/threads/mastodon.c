@@ -75,7 +75,7 @@ static void name_server(struct fmt_collector *collector,
     const char *origin = fmt_value_origin(collector, "");
     struct assay_bytes archived = ASSAY_BYTES_NONE;
     const struct assay_bytes host =
-        fmt_url_original(assay_bytes_of(origin), &archived).host;
+        store_url_original(assay_bytes_of(origin), &archived).host;
 
     if (fmt_value_is_elsewhere(collector, facts->url)) {
         facts->url = fmt_collector_format(collector, "%s/@%s/%s", origin,

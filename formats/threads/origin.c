@@ -17,15 +17,15 @@ static const struct {
 
 static bool is_same_host(struct assay_bytes a, struct assay_bytes b)
 {
-    (void)fmt_url_skip(&a, "www.");
-    (void)fmt_url_skip(&b, "www.");
+    (void)store_url_skip(&a, "www.");
+    (void)store_url_skip(&b, "www.");
     return a.len > 0 && a.len == b.len &&
            strncasecmp((const char *)a.data, (const char *)b.data, a.len) == 0;
 }
 
 static bool is_expected(struct assay_bytes host, struct assay_bytes link)
 {
-    const struct assay_bytes site = fmt_url_host(link);
+    const struct assay_bytes site = store_url_host(link);
 
     for (size_t i = 0; i < sizeof(apis) / sizeof(apis[0]); i++) {
         if (is_same_host(site, assay_bytes_of(apis[i].site)) &&

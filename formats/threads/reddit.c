@@ -59,10 +59,10 @@ static void add_post(struct fmt_collector *collector,
     if (is_removed(assay_bytes_of(facts.author))) {
         facts.author = NULL;
     }
-    if (fmt_url_begins(assay_bytes_of(facts.url), 0) &&
+    if (store_url_begins(assay_bytes_of(facts.url), 0) &&
         fmt_value_is_elsewhere(collector, facts.url)) {
         facts.url = fmt_collector_copy(
-            collector, fmt_url_split(assay_bytes_of(facts.url)).rest);
+            collector, store_url_split(assay_bytes_of(facts.url)).rest);
     }
     facts.is_translated = fmt_value_asks_translation(collector);
     if (facts.url[0] == '/') {
@@ -141,7 +141,7 @@ static size_t count_media(const struct fmt_tree *data)
 /* A post that is no link has its own address there. */
 static bool is_link(const char *url)
 {
-    return fmt_url_begins(assay_bytes_of(url), 0) &&
+    return store_url_begins(assay_bytes_of(url), 0) &&
            strstr(url, "/comments/") == NULL;
 }
 
@@ -286,7 +286,7 @@ static const char *id_of(struct fmt_collector *collector,
     struct assay_bytes last = ASSAY_BYTES_NONE;
 
     while (link.len > 0) {
-        last = fmt_url_cut(&link, "/");
+        last = store_url_cut(&link, "/");
     }
     if (last.len == 0 || !fmt_tree_is(thing, ".comment")) {
         return "";

@@ -214,11 +214,11 @@ void fmt_thread_read_document(struct fmt_collector *collector,
  */
 static void set_address(struct fmt_collector *collector, struct assay_bytes url)
 {
-    const struct assay_bytes host = fmt_url_split(url).host;
+    const struct assay_bytes host = store_url_split(url).host;
     const bool is_text = assay_text_check(host, NULL) == ASSAY_OK;
     struct assay_buffer lower = {0};
 
-    for (size_t i = 0; fmt_url_begins(url, 0) && i < host.len; i++) {
+    for (size_t i = 0; store_url_begins(url, 0) && i < host.len; i++) {
         const int byte = is_text ? assay_ascii_lower(host.data[i]) : '?';
 
         assay_buffer_add_byte(&lower, (uint8_t)byte);
@@ -377,16 +377,17 @@ void fmt_thread_clear(struct fmt_thread *thread)
 /* Bluesky's addresses name an author by a handle, or by the DID in the id. */
 static bool names_id(struct assay_bytes url, const struct fmt_post *post)
 {
-    const struct fmt_url asked = fmt_url_split(url);
+    const struct store_url asked = store_url_split(url);
     struct assay_bytes path = asked.path;
     struct assay_bytes id = post->id;
 
-    return fmt_url_skip(&id, "at://") && fmt_url_skip(&path, "profile/") &&
-           assay_bytes_equal(asked.host, fmt_url_split(post->url).host) &&
-           assay_bytes_equal(fmt_url_cut(&id, "/"), fmt_url_cut(&path, "/")) &&
-           fmt_url_skip(&id, "app.bsky.feed.post/") &&
-           fmt_url_skip(&path, "post/") &&
-           assay_bytes_equal(id, fmt_url_cut(&path, "/"));
+    return store_url_skip(&id, "at://") && store_url_skip(&path, "profile/") &&
+           assay_bytes_equal(asked.host, store_url_split(post->url).host) &&
+           assay_bytes_equal(store_url_cut(&id, "/"),
+                             store_url_cut(&path, "/")) &&
+           store_url_skip(&id, "app.bsky.feed.post/") &&
+           store_url_skip(&path, "post/") &&
+           assay_bytes_equal(id, store_url_cut(&path, "/"));
 }
 
 const struct fmt_post *fmt_thread_post_at(const struct fmt_thread *thread,
@@ -401,10 +402,10 @@ const struct fmt_post *fmt_thread_post_at(const struct fmt_thread *thread,
             return &thread->posts[i];
         }
     }
-    const struct assay_id wanted = fmt_url_post_key(url);
+    const struct assay_id wanted = store_url_post_key(url);
 
     for (size_t i = 0; i < thread->post_count; i++) {
-        const struct assay_id key = fmt_url_post_key(thread->posts[i].url);
+        const struct assay_id key = store_url_post_key(thread->posts[i].url);
 
         if (assay_id_equal(&key, &wanted)) {
             return &thread->posts[i];

@@ -95,7 +95,7 @@ const char *fmt_value_after(struct fmt_collector *collector, const char *text,
     struct assay_bytes rest =
         assay_bytes_of(at != NULL ? at + strlen(mark) : "");
 
-    return fmt_collector_copy(collector, fmt_url_cut(&rest, "/?&#"));
+    return fmt_collector_copy(collector, store_url_cut(&rest, "/?&#"));
 }
 
 const char *fmt_value_origin(struct fmt_collector *collector, const char *usual)
@@ -104,9 +104,9 @@ const char *fmt_value_origin(struct fmt_collector *collector, const char *usual)
         return usual;
     }
     const struct assay_bytes whole = assay_bytes_of(collector->url);
-    const struct fmt_url url = fmt_url_split(whole);
+    const struct store_url url = store_url_split(whole);
     struct assay_bytes archived = ASSAY_BYTES_NONE;
-    const struct assay_bytes site = fmt_url_original(whole, &archived).host;
+    const struct assay_bytes site = store_url_original(whole, &archived).host;
 
     if (!fmt_collector_spend(collector, whole.len) || url.scheme.len == 0) {
         return usual;
@@ -138,7 +138,7 @@ bool fmt_value_is_elsewhere(const struct fmt_collector *collector,
                             const char *url)
 {
     return collector->served_by.len > 0 &&
-           !assay_ascii_is(fmt_url_host(assay_bytes_of(url)),
+           !assay_ascii_is(store_url_host(assay_bytes_of(url)),
                            (const char *)collector->served_by.data);
 }
 
@@ -155,10 +155,11 @@ bool fmt_value_loses_link(struct fmt_collector *collector, const char *text,
 {
     struct assay_bytes rest = assay_bytes_of(url);
 
-    if (!fmt_url_skip(&rest, "https://") && !fmt_url_skip(&rest, "http://")) {
+    if (!store_url_skip(&rest, "https://") &&
+        !store_url_skip(&rest, "http://")) {
         return false;
     }
-    (void)fmt_url_skip(&rest, "www.");
+    (void)store_url_skip(&rest, "www.");
     rest.len -= rest.len > 0 && rest.data[rest.len - 1] == '/';
     return fmt_collector_spend(collector, strlen(text)) &&
            assay_quote_find(assay_bytes_of(text),

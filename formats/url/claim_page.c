@@ -6,11 +6,11 @@
 
 static bool read_id(struct assay_bytes path, struct fmt_claim_page *page)
 {
-    if (!fmt_url_skip(&path, "claim/") && !fmt_url_skip(&path, "card/") &&
-        !fmt_url_skip(&path, "api/v1/claims/")) {
+    if (!store_url_skip(&path, "claim/") && !store_url_skip(&path, "card/") &&
+        !store_url_skip(&path, "api/v1/claims/")) {
         return false;
     }
-    const struct assay_bytes id = fmt_url_cut(&path, "/");
+    const struct assay_bytes id = store_url_cut(&path, "/");
 
     if (id.len >= sizeof(page->id) ||
         assay_id_parse(id, &page->prefix, NULL) != ASSAY_OK ||
@@ -25,7 +25,7 @@ static bool read_id(struct assay_bytes path, struct fmt_claim_page *page)
 bool fmt_claim_page_read(struct assay_bytes url,
                          struct fmt_claim_page *page_out)
 {
-    const struct fmt_url parts = fmt_url_split(url);
+    const struct store_url parts = store_url_split(url);
     struct assay_bytes path = parts.path;
     struct fmt_claim_page page;
 
@@ -36,22 +36,22 @@ bool fmt_claim_page_read(struct assay_bytes url,
             *page_out = page;
             return true;
         }
-        (void)fmt_url_cut(&path, "/");
+        (void)store_url_cut(&path, "/");
     }
     return false;
 }
 
 bool fmt_room_drop_language(struct assay_bytes *folder)
 {
-    struct assay_bytes path = fmt_url_split(*folder).path;
+    struct assay_bytes path = store_url_split(*folder).path;
     struct assay_bytes last = ASSAY_BYTES_NONE;
 
     while (path.len > 0) {
-        last = fmt_url_cut(&path, "/");
+        last = store_url_cut(&path, "/");
     }
     const size_t len = last.len;
 
-    if (!assay_text_is_lang(last) || fmt_url_cut(&last, "-").len > 3) {
+    if (!assay_text_is_lang(last) || store_url_cut(&last, "-").len > 3) {
         return false;
     }
     folder->len -= len + 1;

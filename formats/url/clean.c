@@ -56,16 +56,16 @@ static void add_encoded(struct url *url, struct assay_bytes part)
 
 /* Adds what follows the host. The path of an archived copy has the address of
  * the original, whose user is left out, too. */
-static void add_rest(struct url *url, const struct fmt_url *parts)
+static void add_rest(struct url *url, const struct store_url *parts)
 {
     const struct assay_bytes rest = parts->rest;
     size_t from = 0;
 
     url->had_user = parts->scheme.len > 0 && parts->user.len > 0;
     for (size_t at = 1; at <= parts->path.len && at < ASSAY_URL_MAX; at++) {
-        if (rest.data[at - 1] == '/' && fmt_url_begins(rest, at)) {
-            const struct fmt_url inner =
-                fmt_url_split(assay_ascii_slice(rest, at, rest.len));
+        if (rest.data[at - 1] == '/' && store_url_begins(rest, at)) {
+            const struct store_url inner =
+                store_url_split(assay_ascii_slice(rest, at, rest.len));
 
             add_encoded(url,
                         assay_ascii_slice(rest, from, at + inner.scheme.len));
@@ -78,7 +78,7 @@ static void add_rest(struct url *url, const struct fmt_url *parts)
 
 static struct url encoded(struct assay_bytes text)
 {
-    const struct fmt_url parts = fmt_url_split(text);
+    const struct store_url parts = store_url_split(text);
     struct url url = {.len = 0};
 
     /* Without a scheme it is a relative link, whose "@" ends no user. */
@@ -230,7 +230,7 @@ static bool add_host_and_port(struct url *url, struct assay_bytes given)
 }
 
 /* Leaves the user out. False if the host is not valid. */
-static bool add_parts(struct url *url, const struct fmt_url *parts)
+static bool add_parts(struct url *url, const struct store_url *parts)
 {
     add_encoded(url, parts->scheme.len > 0 ? parts->scheme
                                            : assay_bytes_of("https://"));
@@ -257,7 +257,7 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
         return false;
     }
     text += strncmp(text, "//", 2) == 0 ? 2 : 0;
-    const struct fmt_url parts = fmt_url_split(assay_bytes_of(text));
+    const struct store_url parts = store_url_split(assay_bytes_of(text));
     if (parts.scheme.len == 0 && !begins_with_host(text)) {
         return fmt_remark_set(remark,
                               "is not an http or https URL. Give a web "
@@ -276,9 +276,9 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
                                       "the address from the browser.");
     }
     memcpy(url_out, url.text, url.len + 1);
-    (void)fmt_sender_drop(assay_bytes_of(url_out), url_out, NULL);
-    if (fmt_sender_is_in_url(assay_bytes_of(url.text))) {
-        (void)fmt_remark_set(remark, FMT_SENDER_LEFT_OUT "%s",
+    (void)store_sender_drop(assay_bytes_of(url_out), url_out, NULL);
+    if (store_sender_is_in_url(assay_bytes_of(url.text))) {
+        (void)fmt_remark_set(remark, STORE_SENDER_LEFT_OUT "%s",
                              url.had_user ? " So was a user name or password."
                                           : "");
     } else if (url.had_user) {
@@ -292,7 +292,7 @@ enum assay_err fmt_url_encode(struct assay_bytes text, bool keeps_fragment,
                               struct assay_buffer *url_out)
 {
     const struct url url =
-        encoded(keeps_fragment ? text : fmt_url_cut(&text, "#"));
+        encoded(keeps_fragment ? text : store_url_cut(&text, "#"));
 
     url_out->len = 0;
     if (url.len > ASSAY_URL_MAX) {
@@ -336,7 +336,7 @@ bool fmt_url_has_private(struct assay_bytes text)
     char copy[ASSAY_URL_MAX + 1];
 
     return fmt_url_has_user(text) ||
-           fmt_sender_drop(text, copy, NULL).len < text.len;
+           store_sender_drop(text, copy, NULL).len < text.len;
 }
 
 struct assay_bytes fmt_url_without_private(struct assay_bytes url,
@@ -347,5 +347,5 @@ struct assay_bytes fmt_url_without_private(struct assay_bytes url,
     if (bare.had_user) {
         url = assay_bytes_of(memcpy(copy, bare.text, sizeof(bare.text)));
     }
-    return fmt_sender_drop(url, copy, NULL);
+    return store_sender_drop(url, copy, NULL);
 }

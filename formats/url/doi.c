@@ -45,7 +45,7 @@ struct assay_bytes fmt_doi_find(struct assay_bytes text,
 
     for (size_t pos = 0; pos < text.len && plain.len < ASSAY_URL_MAX;) {
         copy[plain.len++] =
-            (uint8_t)assay_ascii_lower(fmt_url_next_byte(text, &pos));
+            (uint8_t)assay_ascii_lower(store_url_next_byte(text, &pos));
     }
     for (size_t pos = 0; pos < plain.len; pos++) {
         if (copy[pos] == '1' && begins_at(plain, pos)) {

@@ -13,7 +13,7 @@ bool fmt_url_is_platform(struct assay_bytes url)
         "youtube.com",  "tiktok.com",      "medium.com",
         "linkedin.com", "vk.com",          "threads.net",
         "bsky.app",     "sites.google.com"};
-    const struct assay_bytes site = fmt_url_site(url);
+    const struct assay_bytes site = store_url_site(url);
 
     for (size_t i = 0; i < sizeof(sites) / sizeof(sites[0]); i++) {
         if (assay_ascii_is(site, sites[i])) {
@@ -26,12 +26,12 @@ bool fmt_url_is_platform(struct assay_bytes url)
 /* The value of "id", as in facebook.com/profile.php?id=7. */
 static struct assay_bytes account_of(struct assay_bytes url)
 {
-    struct assay_bytes query = fmt_url_split(url).query;
+    struct assay_bytes query = store_url_split(url).query;
 
     while (query.len > 0) {
-        struct assay_bytes pair = fmt_url_cut(&query, "&");
+        struct assay_bytes pair = store_url_cut(&query, "&");
 
-        if (fmt_url_skip(&pair, "id=")) {
+        if (store_url_skip(&pair, "id=")) {
             return pair;
         }
     }
@@ -41,10 +41,10 @@ static struct assay_bytes account_of(struct assay_bytes url)
 enum fmt_url_nearness fmt_url_nearness_to(struct assay_bytes url,
                                           struct assay_bytes own)
 {
-    const struct assay_bytes path = fmt_url_split(url).path;
-    struct assay_bytes folder = fmt_url_split(own).path;
+    const struct assay_bytes path = store_url_split(url).path;
+    struct assay_bytes folder = store_url_split(own).path;
 
-    if (!fmt_url_is_same_site(url, own)) {
+    if (!store_url_is_same_site(url, own)) {
         return FMT_URL_ELSEWHERE;
     }
     if (fmt_url_is_platform(url) &&

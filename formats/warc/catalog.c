@@ -38,13 +38,13 @@ static bool make_key(struct assay_bytes text,
     struct assay_hasher hasher;
     uint8_t hash[ASSAY_HASH_SIZE];
     char copy[ASSAY_URL_MAX + 1];
-    bool is_url = fmt_url_encode(fmt_sender_drop(text, copy, NULL), false,
+    bool is_url = fmt_url_encode(store_sender_drop(text, copy, NULL), false,
                                  &buffer) == ASSAY_OK &&
                   assay_text_is_url(assay_buffer_bytes(&buffer));
 
     if (is_url) {
         struct assay_bytes url = assay_buffer_bytes(&buffer);
-        size_t path = url.len - fmt_url_split(url).rest.len;
+        size_t path = url.len - store_url_split(url).rest.len;
 
         for (size_t pos = 0; pos < path; pos++) {
             buffer.data[pos] = (uint8_t)assay_ascii_lower(buffer.data[pos]);

@@ -49,8 +49,8 @@ enum assay_err fmt_exchange_set_url(struct fmt_exchange *exchange,
     if (err != ASSAY_OK) {
         return err;
     }
-    url->len = fmt_sender_drop(assay_buffer_bytes(url), (char *)url->data,
-                               &exchange->sender)
+    url->len = store_sender_drop(assay_buffer_bytes(url), (char *)url->data,
+                                 &exchange->sender)
                    .len;
     return assay_buffer_err(&exchange->sender);
 }

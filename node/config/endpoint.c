@@ -144,7 +144,7 @@ static enum assay_err read_room(struct assay_bytes text,
                                 struct node_address *address,
                                 struct assay_fault *fault_out)
 {
-    const struct fmt_url url = fmt_url_split(text);
+    const struct store_url url = store_url_split(text);
     const bool has_port = last_colon(url.host) < url.host.len &&
                           url.host.data[url.host.len - 1] != ']';
     char endpoint[NODE_ENDPOINT_TEXT_MAX + sizeof(":443")];
@@ -199,7 +199,7 @@ enum assay_err node_address_place(const struct assay_key *node,
 {
     struct node_address address = {.node = *node};
     const enum assay_err err =
-        fmt_url_begins(text, 0)
+        store_url_begins(text, 0)
             ? read_room(text, &address, fault_out)
             : node_endpoint_parse(text, false, &address.at, fault_out);
 

@@ -47,7 +47,8 @@ bool node_hosts_have(const struct node_config_http *config,
     const struct assay_bytes name = name_of(host);
 
     return is_same(name, assay_bytes_of(own_address)) ||
-           is_same(name, name_of(fmt_url_host(assay_bytes_of(config->url)))) ||
+           is_same(name,
+                   name_of(store_url_host(assay_bytes_of(config->url)))) ||
            assay_ascii_is(name, "localhost") ||
            assay_ascii_is(name, "127.0.0.1") || assay_ascii_is(name, "::1") ||
            is_listed(&config->hosts, name) ||
@@ -66,7 +67,7 @@ bool node_hosts_is_former(const struct node_config_http *config,
     const struct assay_bytes name = name_of(assay_bytes_of(host));
 
     return is_listed(&config->former_names, name) &&
-           !is_same(name, name_of(fmt_url_host(assay_bytes_of(config->url))));
+           !is_same(name, name_of(store_url_host(assay_bytes_of(config->url))));
 }
 
 bool node_hosts_is_cross_site(const struct node_config_http *config,
@@ -80,7 +81,7 @@ bool node_hosts_is_cross_site(const struct node_config_http *config,
     }
     /* Without TLS, browsers send only Origin. */
     return origin != NULL &&
-           !is_same(fmt_url_host(assay_bytes_of(origin)), host) &&
-           !is_same(fmt_url_host(assay_bytes_of(origin)),
-                    fmt_url_host(assay_bytes_of(config->url)));
+           !is_same(store_url_host(assay_bytes_of(origin)), host) &&
+           !is_same(store_url_host(assay_bytes_of(origin)),
+                    store_url_host(assay_bytes_of(config->url)));
 }

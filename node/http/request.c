@@ -58,7 +58,7 @@ static bool is_ambiguous(struct web_pairs headers)
 static struct node_refusal read_target(struct node_request *request)
 {
     const struct assay_bytes host =
-        fmt_url_host(assay_bytes_of(request->target));
+        store_url_host(assay_bytes_of(request->target));
     char *path = strdup(host.len > 0 ? (const char *)host.data + host.len
                                      : request->target);
 

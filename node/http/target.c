@@ -14,7 +14,7 @@ static bool decode(char *text, char plus)
 
     fmt_chars_replace(text, "+", plus);
     for (size_t pos = 0; pos < given.len; to++) {
-        *to = (char)fmt_url_next_byte(given, &pos);
+        *to = (char)store_url_next_byte(given, &pos);
         if (*to == '\0') {
             return false;
         }

@@ -140,7 +140,7 @@ void node_certificates_prepare(void *state,
 {
     const struct node_list *servers = &shared->config->certificates;
     const struct assay_bytes host =
-        fmt_url_host(assay_bytes_of(shared->config->http.url));
+        store_url_host(assay_bytes_of(shared->config->http.url));
     struct node_certificates *certificates = state;
 
     certificates->count = 0;

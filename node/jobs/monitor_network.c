@@ -305,7 +305,7 @@ static void look_at_website(const struct survey *survey,
                             const struct present_follow *follow,
                             struct workflow_conditions *conditions)
 {
-    const struct assay_bytes host = fmt_url_host(assay_bytes_of(follow->url));
+    const struct assay_bytes host = store_url_host(assay_bytes_of(follow->url));
     struct workflow_condition condition = {.desk = follow->team,
                                            .since_s = survey->now_s};
     struct website *site = NULL;

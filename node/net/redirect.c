@@ -45,7 +45,7 @@ static enum assay_err resolve(const struct node_address *from,
 static bool find_room(struct assay_bytes url, const struct assay_key *node,
                       struct node_address *room_out)
 {
-    const struct assay_bytes path = fmt_url_split(url).path;
+    const struct assay_bytes path = store_url_split(url).path;
     size_t name_at = path.len;
 
     while (name_at > 0 && path.data[name_at - 1] != '/') {
@@ -55,7 +55,7 @@ static bool find_room(struct assay_bytes url, const struct assay_key *node,
     const struct assay_bytes name = {url.data + url.len - name_len, name_len};
     const struct assay_bytes room = {url.data, url.len - name_len};
 
-    return fmt_url_begins(url, 0) &&
+    return store_url_begins(url, 0) &&
            (name.len == 0 ||
             assay_bytes_equal(name, assay_bytes_of(NODE_WEBSOCKET_PATH))) &&
            node_address_place(node, room, room_out, NULL) == ASSAY_OK;

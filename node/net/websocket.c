@@ -59,11 +59,11 @@ unsigned node_websocket_status(struct assay_bytes head)
 {
     uint64_t status = 0;
 
-    if (!fmt_url_skip(&head, "http/1.")) {
+    if (!store_url_skip(&head, "http/1.")) {
         return 0;
     }
-    (void)fmt_url_cut(&head, " \r\n");
-    return fmt_chars_number(fmt_url_cut(&head, " \r\n"), 3, &status)
+    (void)store_url_cut(&head, " \r\n");
+    return fmt_chars_number(store_url_cut(&head, " \r\n"), 3, &status)
                ? (unsigned)status
                : 0;
 }
@@ -77,9 +77,9 @@ bool node_websocket_is_accepted(struct assay_bytes head, const char *key)
         return false;
     }
     while (head.len > 0) {
-        struct assay_bytes line = fmt_url_cut(&head, "\n");
+        struct assay_bytes line = store_url_cut(&head, "\n");
 
-        if (fmt_url_skip(&line, "sec-websocket-accept:")) {
+        if (store_url_skip(&line, "sec-websocket-accept:")) {
             return assay_bytes_equal(assay_ascii_trim(line),
                                      assay_bytes_of(accept));
         }

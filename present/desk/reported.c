@@ -71,7 +71,7 @@ static enum assay_err list_sites(struct search *search)
 
         if (!assay_id_equal(&teams[i], search->desk) &&
             store_team_profile(search->view, &teams[i], &profile) == ASSAY_OK &&
-            profile.url.len > 0 && !fmt_url_is_archive(profile.url)) {
+            profile.url.len > 0 && !store_url_is_archive(profile.url)) {
             const struct site site = {teams[i], profile.url};
 
             SYSTEM_ARRAY_ADD(&search->sites, site);
@@ -90,7 +90,7 @@ static void add_mentions(struct search *search, const struct assay_id *team,
         if ((team == NULL || assay_id_equal(team, &sites[i].team)) &&
             fmt_url_nearness_to(url, sites[i].url) == FMT_URL_INSIDE) {
             const struct mention mention = {
-                fmt_url_clean_key(url, FMT_URL_PAGE), sites[i].team, lsn};
+                store_url_clean_key(url, STORE_URL_PAGE), sites[i].team, lsn};
 
             SYSTEM_ARRAY_ADD(&search->mentions, mention);
         }

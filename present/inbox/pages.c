@@ -43,7 +43,7 @@ static bool answers(const struct assay_page_notice *notice, uint64_t signed_s,
 {
     if (finding->change == WEBSITE_PAGE_MOVED &&
         notice->event == ASSAY_PAGE_MOVED &&
-        fmt_url_is_same(notice->new_url, finding->moved_to)) {
+        store_url_is_same(notice->new_url, finding->moved_to)) {
         return true;
     }
     return signed_s >= finding->since_s ||

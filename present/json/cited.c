@@ -33,7 +33,7 @@ static enum assay_err add_resting(void *context,
     fmt_doc_put_id(doc, entry, "source", ASSAY_ID_SOURCE, source->item.id.hash);
     fmt_doc_put_text(
         doc, entry, "url",
-        fmt_sender_drop(store_place_url(&source->place), url, nullptr));
+        store_sender_drop(store_place_url(&source->place), url, nullptr));
     fmt_doc_put_text(doc, entry, "title", store_place_title(&source->place));
     fmt_doc_put_bool(doc, entry, "is_traced", resting->is_traced);
     fmt_doc_put_bool(doc, entry, "is_only_origin", resting->is_only_origin);

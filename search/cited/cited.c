@@ -148,8 +148,8 @@ bool search_cited_by_name(struct assay_bytes name,
 bool search_cited_read(struct assay_bytes text, struct search_cited *cited_out)
 {
     text = assay_ascii_trim(text);
-    const struct fmt_url url = fmt_url_split(text);
-    const struct assay_bytes site = fmt_url_plain_site(text);
+    const struct store_url url = store_url_split(text);
+    const struct assay_bytes site = store_url_plain_site(text);
 
     *cited_out = (struct search_cited){.scope = SEARCH_CITED_DOI};
     if ((assay_ascii_has(text, 0, "10.") || assay_ascii_has(text, 0, "doi:") ||

@@ -39,7 +39,7 @@ static void add_use(struct counting *tally,
         return;
     }
     if (tally->is_by_site) {
-        address = fmt_url_plain_site(address);
+        address = store_url_plain_site(address);
         search_address_site_key(address, use.key);
     } else {
         title = store_place_title(&support->sources[index]->place);

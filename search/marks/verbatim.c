@@ -34,7 +34,8 @@ static bool is_same_address(struct assay_bytes a, struct assay_bytes b)
     if (a.len == 0 || b.len == 0) {
         return false;
     }
-    const struct assay_id keys[] = {fmt_url_post_key(a), fmt_url_post_key(b)};
+    const struct assay_id keys[] = {store_url_post_key(a),
+                                    store_url_post_key(b)};
 
     return assay_id_equal(&keys[0], &keys[1]);
 }

@@ -96,7 +96,7 @@ static struct assay_bytes address_in(struct assay_bytes run)
 {
     size_t begin = 0;
 
-    while (begin < run.len && !fmt_url_begins(run, begin)) {
+    while (begin < run.len && !store_url_begins(run, begin)) {
         begin++;
     }
     run = assay_ascii_slice(

@@ -154,7 +154,7 @@ static size_t len_before_link(struct assay_bytes run)
         return run.len;
     }
     for (size_t pos = 0; pos < run.len; pos++) {
-        if (fmt_url_begins(run, pos) ||
+        if (store_url_begins(run, pos) ||
             assay_ascii_has(run, pos, "pic.twitter.") ||
             assay_ascii_has(run, pos, "pic.x.")) {
             return pos;

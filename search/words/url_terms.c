@@ -26,7 +26,7 @@ static struct assay_bytes trimmed(struct assay_bytes text)
 static void add_decoded(struct assay_bytes part, struct assay_buffer *out)
 {
     for (size_t pos = 0; pos < part.len;) {
-        assay_buffer_add_byte(out, fmt_url_next_byte(part, &pos));
+        assay_buffer_add_byte(out, store_url_next_byte(part, &pos));
     }
 }
 
@@ -50,14 +50,14 @@ bool search_address_is(struct assay_bytes text)
             return false;
         }
     }
-    if (fmt_url_begins(text, 0)) {
-        return text.len > fmt_url_split(text).scheme.len;
+    if (store_url_begins(text, 0)) {
+        return text.len > store_url_split(text).scheme.len;
     }
-    if (fmt_url_skip(&text, "www.")) {
+    if (store_url_skip(&text, "www.")) {
         return text.len > 0;
     }
     /* example.org/post, but not 2.5/10. */
-    const struct assay_bytes host = fmt_url_cut(&text, "/");
+    const struct assay_bytes host = store_url_cut(&text, "/");
     return text.len > 0 && host.len > 3 &&
            memchr(host.data, '.', host.len - 2) != NULL && host.data[0] > '9' &&
            host.data[host.len - 1] >= 'a';
@@ -74,7 +74,7 @@ static void write_key(struct assay_id key,
 void search_address_key(struct assay_bytes url,
                         char key_out[SEARCH_ADDRESS_KEY_SIZE])
 {
-    write_key(fmt_url_post_key(trimmed(url)), key_out);
+    write_key(store_url_post_key(trimmed(url)), key_out);
 }
 
 bool search_address_thread_key(struct assay_bytes url,
@@ -82,7 +82,7 @@ bool search_address_thread_key(struct assay_bytes url,
 {
     struct assay_id key;
 
-    if (!fmt_url_thread_key(trimmed(url), &key)) {
+    if (!store_url_thread_key(trimmed(url), &key)) {
         return false;
     }
     write_key(key, key_out);
@@ -132,7 +132,7 @@ static void add_word(struct assay_buffer *out, const char *key)
 
 void search_address_add_wider(struct assay_bytes url, struct assay_buffer *out)
 {
-    struct assay_bytes site = fmt_url_plain_site(url);
+    struct assay_bytes site = store_url_plain_site(url);
     char key[SEARCH_ADDRESS_KEY_SIZE];
 
     if (search_address_doi_key(url, key)) {
@@ -141,7 +141,7 @@ void search_address_add_wider(struct assay_bytes url, struct assay_buffer *out)
     do {
         search_address_site_key(site, key);
         add_word(out, key);
-        (void)fmt_url_cut(&site, ".");
+        (void)store_url_cut(&site, ".");
     } while (assay_ascii_until(site, 0, ".") < site.len);
 }
 
@@ -154,13 +154,13 @@ bool search_address_title(struct assay_bytes url, struct assay_buffer *out)
 {
     const size_t start = out->len;
     struct assay_bytes copy;
-    struct assay_bytes path = fmt_url_original(trimmed(url), &copy).path;
+    struct assay_bytes path = store_url_original(trimmed(url), &copy).path;
     struct assay_bytes best = ASSAY_BYTES_NONE;
     size_t best_count = 2;
 
     while (path.len > 0) {
-        struct assay_bytes part = fmt_url_cut(&path, "/");
-        const struct assay_bytes name = fmt_url_cut(&part, ".");
+        struct assay_bytes part = store_url_cut(&path, "/");
+        const struct assay_bytes name = store_url_cut(&part, ".");
 
         add_decoded(name, out);
         const size_t count = count_words(

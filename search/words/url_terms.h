@@ -21,7 +21,7 @@ void search_address_key(struct assay_bytes url,
 bool search_address_thread_key(struct assay_bytes url,
                                char key_out[SEARCH_ADDRESS_KEY_SIZE]);
 
-/* The same for a site, as fmt_url_plain_site names it. */
+/* The same for a site, as store_url_plain_site names it. */
 void search_address_site_key(struct assay_bytes site,
                              char key_out[SEARCH_ADDRESS_KEY_SIZE]);
 

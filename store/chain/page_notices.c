@@ -33,7 +33,7 @@ static enum assay_err find_correction(struct store_view *view,
 /* All blacked-out addresses of a site look alike. */
 static bool names_page(struct assay_bytes url)
 {
-    return url.len > 0 && !assay_bytes_equal(fmt_url_split(url).rest,
+    return url.len > 0 && !assay_bytes_equal(store_url_split(url).rest,
                                              assay_bytes_of(STORE_BARRED_PATH));
 }
 
@@ -66,10 +66,10 @@ struct store_page_notices store_page_notices_of(struct store_view *view,
     struct store_page_notices search = {.view = view};
 
     if (names_page(url)) {
-        search.keys[search.key_count++] = fmt_url_post_key(url);
+        search.keys[search.key_count++] = store_url_post_key(url);
     }
     if (names_page(other_url) && !assay_bytes_equal(url, other_url)) {
-        search.keys[search.key_count] = fmt_url_post_key(other_url);
+        search.keys[search.key_count] = store_url_post_key(other_url);
         search.key_count += !assay_id_equal(&search.keys[0], &search.keys[1]);
     }
     return search;

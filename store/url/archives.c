@@ -6,7 +6,7 @@
 
 #include <strings.h>
 
-static const char archives[] = FMT_URL_ARCHIVE_TODAY
+static const char archives[] = STORE_URL_ARCHIVE_TODAY
     " archive.org web.archive.org wayback.archive.org wayback.archive-it.org "
     "perma.cc ghostarchive.org webcitation.org arquivo.pt megalodon.jp "
     "webarchive.loc.gov webarchive.org.uk webarchive.nationalarchives.gov.uk "
@@ -45,7 +45,7 @@ static struct assay_bytes cut_inner_host(struct assay_bytes *rest)
     while (rest->len > 0) {
         const size_t end = assay_ascii_until(*rest, 0, "/:?=&#%");
         const struct assay_bytes part = assay_ascii_slice(*rest, 0, end);
-        const struct assay_bytes host = fmt_url_site(part);
+        const struct assay_bytes host = store_url_site(part);
         const size_t mark_len =
             assay_ascii_at(*rest, end) == '%' ? strlen("%2F") : 1;
 
@@ -60,9 +60,9 @@ static struct assay_bytes cut_inner_host(struct assay_bytes *rest)
     return *rest;
 }
 
-bool fmt_url_is_archive(struct assay_bytes text)
+bool store_url_is_archive(struct assay_bytes text)
 {
-    const struct assay_bytes site = fmt_url_site(text);
+    const struct assay_bytes site = store_url_site(text);
 
     for (const char *name = archives; *name != '\0';) {
         const size_t len = strcspn(name, " ");
@@ -76,12 +76,12 @@ bool fmt_url_is_archive(struct assay_bytes text)
     return false;
 }
 
-struct assay_bytes fmt_url_publisher(struct assay_bytes text)
+struct assay_bytes store_url_publisher(struct assay_bytes text)
 {
-    struct assay_bytes site = fmt_url_site(text);
-    struct assay_bytes rest = fmt_url_split(text).rest;
+    struct assay_bytes site = store_url_site(text);
+    struct assay_bytes rest = store_url_split(text).rest;
 
-    while (fmt_url_is_archive(site)) {
+    while (store_url_is_archive(site)) {
         site = cut_inner_host(&rest);
     }
     return site;

@@ -10,17 +10,17 @@
 
 static struct assay_bytes plain_host(struct assay_bytes host)
 {
-    (void)(fmt_url_skip(&host, "www.") || fmt_url_skip(&host, "m.") ||
-           fmt_url_skip(&host, "mobile."));
+    (void)(store_url_skip(&host, "www.") || store_url_skip(&host, "m.") ||
+           store_url_skip(&host, "mobile."));
     return host;
 }
 
 static struct assay_bytes parameter(struct assay_bytes query, const char *start)
 {
     while (query.len > 0) {
-        struct assay_bytes pair = fmt_url_cut(&query, "&");
+        struct assay_bytes pair = store_url_cut(&query, "&");
 
-        if (fmt_url_skip(&pair, start)) {
+        if (store_url_skip(&pair, start)) {
             return pair;
         }
     }
@@ -30,7 +30,7 @@ static struct assay_bytes parameter(struct assay_bytes query, const char *start)
 /* The number of a post on X, or the code of a video on YouTube, is all that
  * counts of its address. Returns the place in it: "photo/2", or the query,
  * which may name a time or a comment. */
-static struct assay_bytes reduce_to_post(struct fmt_url *url)
+static struct assay_bytes reduce_to_post(struct store_url *url)
 {
     struct assay_bytes path = url->path;
     struct assay_bytes post = ASSAY_BYTES_NONE;
@@ -38,23 +38,24 @@ static struct assay_bytes reduce_to_post(struct fmt_url *url)
                       assay_ascii_is(url->host, "twitter.com");
 
     while (is_x && path.len > 0 && post.len == 0) {
-        if (assay_ascii_is(fmt_url_cut(&path, "/"), "status")) {
-            post = fmt_url_cut(&path, "/");
+        if (assay_ascii_is(store_url_cut(&path, "/"), "status")) {
+            post = store_url_cut(&path, "/");
         }
     }
     if (assay_ascii_is(url->host, "youtu.be")) {
         post = path;
     } else if (assay_ascii_is(url->host, "youtube.com")) {
-        post = fmt_url_skip(&path, "shorts/") || fmt_url_skip(&path, "embed/")
-                   ? path
-                   : parameter(url->query, "v=");
+        post =
+            store_url_skip(&path, "shorts/") || store_url_skip(&path, "embed/")
+                ? path
+                : parameter(url->query, "v=");
     }
     if (post.len == 0) {
         return post;
     }
     const struct assay_bytes place = is_x ? path : url->query;
-    *url = (struct fmt_url){.host = assay_bytes_of(is_x ? "x.com" : "youtu.be"),
-                            .path = post};
+    *url = (struct store_url){
+        .host = assay_bytes_of(is_x ? "x.com" : "youtu.be"), .path = post};
     return place;
 }
 
@@ -62,7 +63,7 @@ static void hash_part(struct assay_hasher *hasher, struct assay_bytes part,
                       bool is_caseless)
 {
     for (size_t pos = 0; pos < part.len;) {
-        uint8_t byte = fmt_url_next_byte(part, &pos);
+        uint8_t byte = store_url_next_byte(part, &pos);
 
         byte = is_caseless ? (uint8_t)assay_ascii_lower(byte) : byte;
         assay_hasher_add(hasher, (struct assay_bytes){&byte, 1});
@@ -78,9 +79,9 @@ static void hash_query(struct assay_hasher *whole, struct assay_bytes query)
     struct assay_hasher hasher;
 
     while (query.len > 0) {
-        const struct assay_bytes pair = fmt_url_cut(&query, "&");
+        const struct assay_bytes pair = store_url_cut(&query, "&");
 
-        if (!fmt_url_is_tracking(pair)) {
+        if (!store_url_is_tracking(pair)) {
             assay_hasher_init(&hasher);
             hash_part(&hasher, pair, false);
             assay_hasher_end(&hasher, hash);
@@ -100,10 +101,11 @@ static void hash_place(struct assay_hasher *hasher, struct assay_bytes place)
     }
 }
 
-struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope)
+struct assay_id store_url_key(struct assay_bytes text,
+                              enum store_url_scope scope)
 {
     struct assay_bytes copy;
-    struct fmt_url url = fmt_url_original(text, &copy);
+    struct store_url url = store_url_original(text, &copy);
     const struct assay_bytes fragment = url.fragment;
     struct assay_hasher hasher;
     struct assay_id key;
@@ -113,8 +115,8 @@ struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope)
         url.path.len--;
     }
     /* Other fragments are places in one page. */
-    if (!fmt_url_skip(&url.fragment, "/") &&
-        !fmt_url_skip(&url.fragment, "!")) {
+    if (!store_url_skip(&url.fragment, "/") &&
+        !store_url_skip(&url.fragment, "!")) {
         url.fragment.len = 0;
     }
     const struct assay_bytes place = reduce_to_post(&url);
@@ -123,7 +125,7 @@ struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope)
     hash_part(&hasher, url.path, false);
     hash_part(&hasher, url.fragment, false);
     hash_query(&hasher, url.query);
-    if (scope == FMT_URL_CITATION) {
+    if (scope == STORE_URL_CITATION) {
         hash_part(&hasher, copy, false);
         hash_place(&hasher, place);
         hash_query(&hasher, fragment);
@@ -132,52 +134,52 @@ struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope)
     return key;
 }
 
-struct assay_id fmt_url_clean_key(struct assay_bytes text,
-                                  enum fmt_url_scope scope)
+struct assay_id store_url_clean_key(struct assay_bytes text,
+                                    enum store_url_scope scope)
 {
     char copy[ASSAY_URL_MAX + 1];
 
-    return fmt_url_key(fmt_sender_drop(text, copy, NULL), scope);
+    return store_url_key(store_sender_drop(text, copy, NULL), scope);
 }
 
-bool fmt_url_is_same(struct assay_bytes a, struct assay_bytes b)
+bool store_url_is_same(struct assay_bytes a, struct assay_bytes b)
 {
     if (assay_bytes_equal(a, b)) {
         return true;
     }
-    const struct assay_id keys[] = {fmt_url_clean_key(a, FMT_URL_CITATION),
-                                    fmt_url_clean_key(b, FMT_URL_CITATION)};
+    const struct assay_id keys[] = {store_url_clean_key(a, STORE_URL_CITATION),
+                                    store_url_clean_key(b, STORE_URL_CITATION)};
     return assay_id_equal(&keys[0], &keys[1]);
 }
 
-bool fmt_url_is_same_site(struct assay_bytes a, struct assay_bytes b)
+bool store_url_is_same_site(struct assay_bytes a, struct assay_bytes b)
 {
-    a = plain_host(fmt_url_split(a).host);
-    b = plain_host(fmt_url_split(b).host);
+    a = plain_host(store_url_split(a).host);
+    b = plain_host(store_url_split(b).host);
     return a.len > 0 && a.len == b.len &&
            strncasecmp((const char *)a.data, (const char *)b.data, a.len) == 0;
 }
 
-struct assay_bytes fmt_url_plain_site(struct assay_bytes text)
+struct assay_bytes store_url_plain_site(struct assay_bytes text)
 {
     struct assay_bytes copy;
-    struct assay_bytes host = plain_host(fmt_url_original(text, &copy).host);
+    struct assay_bytes host = plain_host(store_url_original(text, &copy).host);
 
-    return assay_ascii_at(host, 0) == '[' ? host : fmt_url_cut(&host, ":");
+    return assay_ascii_at(host, 0) == '[' ? host : store_url_cut(&host, ":");
 }
 
-struct fmt_url fmt_url_original(struct assay_bytes text,
-                                struct assay_bytes *copy_out)
+struct store_url store_url_original(struct assay_bytes text,
+                                    struct assay_bytes *copy_out)
 {
-    struct fmt_url url = fmt_url_split(text);
+    struct store_url url = store_url_split(text);
     const bool is_copy = assay_ascii_is(url.host, "web.archive.org") &&
-                         fmt_url_skip(&url.rest, "/web/");
+                         store_url_skip(&url.rest, "/web/");
 
-    *copy_out = is_copy ? fmt_url_cut(&url.rest, "/") : ASSAY_BYTES_NONE;
-    return is_copy ? fmt_url_split(url.rest) : url;
+    *copy_out = is_copy ? store_url_cut(&url.rest, "/") : ASSAY_BYTES_NONE;
+    return is_copy ? store_url_split(url.rest) : url;
 }
 
-bool fmt_url_is_tracking(struct assay_bytes pair)
+bool store_url_is_tracking(struct assay_bytes pair)
 {
     static const char *const starts[] = {
         "utm_",     "fbclid=",         "gclid=",        "igsh",    "mibextid=",

@@ -13,34 +13,35 @@
 #include "protocol/id.h"
 #include "split.h"
 
-enum fmt_url_scope {
+enum store_url_scope {
     /* To find a page. Its copies in the Wayback Machine are the same page. */
-    FMT_URL_PAGE,
+    STORE_URL_PAGE,
     /* To cite one. The copy, a fragment and a video's minute count, too. */
-    FMT_URL_CITATION
+    STORE_URL_CITATION
 };
 
-struct assay_id fmt_url_key(struct assay_bytes text, enum fmt_url_scope scope);
+struct assay_id store_url_key(struct assay_bytes text,
+                              enum store_url_scope scope);
 
 /* The key of an address without its sender (senders.h). */
-struct assay_id fmt_url_clean_key(struct assay_bytes text,
-                                  enum fmt_url_scope scope);
+struct assay_id store_url_clean_key(struct assay_bytes text,
+                                    enum store_url_scope scope);
 
 /* Whether two addresses are the same citation, whoever has shared them. */
-bool fmt_url_is_same(struct assay_bytes a, struct assay_bytes b);
+bool store_url_is_same(struct assay_bytes a, struct assay_bytes b);
 
 /* Each is an address or the name of a site. */
-bool fmt_url_is_same_site(struct assay_bytes a, struct assay_bytes b);
+bool store_url_is_same_site(struct assay_bytes a, struct assay_bytes b);
 
 /* The site of a page, without a port; of an archived copy, the original's. */
-struct assay_bytes fmt_url_plain_site(struct assay_bytes text);
+struct assay_bytes store_url_plain_site(struct assay_bytes text);
 
 /* Splits an address; of a copy in the Wayback Machine, that of the original.
  * *copy_out is then the copy's date, and else empty. */
-struct fmt_url fmt_url_original(struct assay_bytes text,
-                                struct assay_bytes *copy_out);
+struct store_url store_url_original(struct assay_bytes text,
+                                    struct assay_bytes *copy_out);
 
 /* Whether a parameter, such as "fbclid=1", says nothing about the page. */
-bool fmt_url_is_tracking(struct assay_bytes pair);
+bool store_url_is_tracking(struct assay_bytes pair);
 
 #endif

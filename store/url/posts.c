@@ -52,8 +52,8 @@ static const struct site sites[] = {
     {YOUTUBE, "redirect?q=@", "$"},
     {VK " away.vk.com", "away.php?to=@", "$"},
     {"out.reddit.com", "...?url=@", "$"},
-    {FMT_URL_ARCHIVE_TODAY, "@ */@ submit?url=@", "$"},
-    {FMT_URL_ARCHIVE_TODAY, "$ wip/$", "archive.today/$"},
+    {STORE_URL_ARCHIVE_TODAY, "@ */@ submit?url=@", "$"},
+    {STORE_URL_ARCHIVE_TODAY, "$ wip/$", "archive.today/$"},
     {FACEBOOK, "share/p|v|r/$ share/$", "facebook.com/share/$"},
     {FACEBOOK,
      "photo|photo.php?fbid=# */photos|videos|posts/# */photos|videos|posts/*/# "
@@ -180,7 +180,7 @@ static bool ends_with(struct assay_bytes text, struct assay_bytes end)
 static bool is_one_of(struct assay_bytes word, struct assay_bytes list)
 {
     while (list.len > 0) {
-        const struct assay_bytes entry = fmt_url_cut(&list, "| ");
+        const struct assay_bytes entry = store_url_cut(&list, "| ");
         const size_t dot = entry.data[0] == '.' ? 1 : 0;
 
         if (ends_with(word, assay_ascii_slice(entry, dot, entry.len)) &&
@@ -228,13 +228,13 @@ static bool fits_part(struct assay_bytes form, struct assay_bytes part,
     return true;
 }
 
-static bool fits_path(struct assay_bytes form, const struct fmt_url *url,
+static bool fits_path(struct assay_bytes form, const struct store_url *url,
                       struct fit *fit)
 {
     struct assay_bytes path = url->path;
 
     while (form.len > 0 && !assay_ascii_is(form, "...")) {
-        const struct assay_bytes part = fmt_url_cut(&form, "/");
+        const struct assay_bytes part = store_url_cut(&form, "/");
 
         if (assay_ascii_is(part, ">") || assay_ascii_is(part, "@")) {
             return path.len > 0 &&
@@ -244,18 +244,18 @@ static bool fits_path(struct assay_bytes form, const struct fmt_url *url,
                                                url->rest.len),
                              fit);
         }
-        if (!fits_part(part, fmt_url_cut(&path, "/"), fit)) {
+        if (!fits_part(part, store_url_cut(&path, "/"), fit)) {
             return false;
         }
     }
     return form.len > 0 || path.len == 0;
 }
 
-static bool fits(struct assay_bytes form, const struct fmt_url *url,
+static bool fits(struct assay_bytes form, const struct store_url *url,
                  struct fit *fit)
 {
-    const struct assay_bytes path = fmt_url_cut(&form, "?");
-    const struct assay_bytes name = fmt_url_cut(&form, "=");
+    const struct assay_bytes path = store_url_cut(&form, "?");
+    const struct assay_bytes name = store_url_cut(&form, "=");
     struct assay_bytes query = url->query;
 
     *fit = (struct fit){.is_escaped = name.len > 0};
@@ -263,9 +263,9 @@ static bool fits(struct assay_bytes form, const struct fmt_url *url,
         return false;
     }
     while (name.len > 0 && query.len > 0) {
-        struct assay_bytes value = fmt_url_cut(&query, "&");
+        struct assay_bytes value = store_url_cut(&query, "&");
 
-        if (is_one_of(fmt_url_cut(&value, "="), name)) {
+        if (is_one_of(store_url_cut(&value, "="), name)) {
             return fits_part(form, value, fit);
         }
     }
@@ -277,10 +277,10 @@ static void put_query(struct address *out, struct assay_bytes query,
                       const char *list, bool is_listed)
 {
     for (const char *mark = "?"; query.len > 0;) {
-        const struct assay_bytes pair = fmt_url_cut(&query, "&");
+        const struct assay_bytes pair = store_url_cut(&query, "&");
         struct assay_bytes value = pair;
 
-        if (is_one_of(fmt_url_cut(&value, "="), assay_bytes_of(list)) ==
+        if (is_one_of(store_url_cut(&value, "="), assay_bytes_of(list)) ==
                 is_listed &&
             !assay_ascii_is(pair, "outputtype=amp")) {
             put(out, mark, pair);
@@ -301,7 +301,7 @@ static void put_result(struct address *out, const char *result,
         }
         for (size_t pos = 0; pos < kept->text.len;) {
             const int byte = fit->is_escaped
-                                 ? fmt_url_next_byte(kept->text, &pos)
+                                 ? store_url_next_byte(kept->text, &pos)
                                  : kept->text.data[pos++];
 
             put_byte(out, kept->sign == '~' ? assay_ascii_lower(byte) : byte);
@@ -333,12 +333,13 @@ static void write_domain(struct assay_bytes host, char out[DOMAIN_SIZE])
 
 /* Writes the usual address, if a site of the table has a form that fits. */
 static const struct site *look_up(const struct site *table, size_t count,
-                                  struct fmt_url url, struct address *out)
+                                  struct store_url url, struct address *out)
 {
     char domain[DOMAIN_SIZE];
     struct fit fit;
 
-    (void)(fmt_url_skip(&url.host, "www.") || fmt_url_skip(&url.host, "m."));
+    (void)(store_url_skip(&url.host, "www.") ||
+           store_url_skip(&url.host, "m."));
     write_domain(url.host, domain);
     for (size_t i = 0; i < count; i++) {
         const bool is_any = table[i].hosts[0] == '*';
@@ -349,7 +350,7 @@ static const struct site *look_up(const struct site *table, size_t count,
             assay_bytes_of(is_host ? table[i].forms : "");
 
         while (forms.len > 0) {
-            if (fits(fmt_url_cut(&forms, " "), &url, &fit)) {
+            if (fits(store_url_cut(&forms, " "), &url, &fit)) {
                 put(out, "", is_any ? url.host : ASSAY_BYTES_NONE);
                 put_result(out, table[i].result, &fit, url.query);
                 return &table[i];
@@ -360,7 +361,7 @@ static const struct site *look_up(const struct site *table, size_t count,
 }
 
 /* Only an article has an AMP form; /tags/amp is about amplifiers. */
-static void put_without_amp(struct address *out, struct fmt_url url)
+static void put_without_amp(struct address *out, struct store_url url)
 {
     struct assay_bytes path = url.path;
     const char *type = "";
@@ -369,7 +370,8 @@ static void put_without_amp(struct address *out, struct fmt_url url)
         path.len--;
     }
     if (assay_ascii_until(path, 0, "-0123456789") < path.len) {
-        (void)(fmt_url_skip(&url.host, "amp.") || fmt_url_skip(&path, "amp/"));
+        (void)(store_url_skip(&url.host, "amp.") ||
+               store_url_skip(&path, "amp/"));
         if (ends_with(path, assay_bytes_of(".amp.html"))) {
             type = ".html";
             path.len -= strlen(type);
@@ -410,7 +412,7 @@ static struct assay_bytes post_number(struct assay_bytes fragment)
 static void put_post(struct address *out, struct assay_bytes page,
                      struct assay_bytes fragment)
 {
-    const struct fmt_url url = fmt_url_split(page);
+    const struct store_url url = store_url_split(page);
     const struct assay_bytes number = post_number(fragment);
     struct fit fit;
 
@@ -424,8 +426,8 @@ static void put_post(struct address *out, struct assay_bytes page,
         put(out, "/t/", fit.values[0].text);
         put(out, "/", assay_ascii_is(number, "1") ? ASSAY_BYTES_NONE : number);
     } else {
-        put(out, "", fmt_url_cut(&page, "#"));
-        put(out, "#!", number); /* fmt_url_key heeds this kind of fragment. */
+        put(out, "", store_url_cut(&page, "#"));
+        put(out, "#!", number); /* store_url_key heeds this kind of fragment. */
     }
 }
 
@@ -438,7 +440,7 @@ static struct assay_id key_of(struct assay_bytes text, bool is_of_thread)
     struct assay_bytes copy;
 
     for (size_t i = 0; i < WRAPPERS_MAX; i++) {
-        const struct fmt_url url = fmt_url_original(text, &copy);
+        const struct store_url url = store_url_original(text, &copy);
 
         fragment = url.fragment;
         steps[i].len = 0;
@@ -449,26 +451,26 @@ static struct assay_id key_of(struct assay_bytes text, bool is_of_thread)
         }
     }
     plain->len = 0;
-    put_without_amp(plain, fmt_url_original(text, &copy));
+    put_without_amp(plain, store_url_original(text, &copy));
     (void)take(plain, &text);
     last.len = 0;
     if (is_of_thread) {
-        (void)look_up(threads, COUNT(threads), fmt_url_split(text), &last);
+        (void)look_up(threads, COUNT(threads), store_url_split(text), &last);
     } else if (fragment.len > 0) {
         put_post(&last, text, fragment);
     }
     if (last.len > 0) {
         (void)take(&last, &text);
     }
-    return fmt_url_clean_key(text, FMT_URL_PAGE);
+    return store_url_clean_key(text, STORE_URL_PAGE);
 }
 
-struct assay_id fmt_url_post_key(struct assay_bytes text)
+struct assay_id store_url_post_key(struct assay_bytes text)
 {
     return key_of(text, false);
 }
 
-bool fmt_url_thread_key(struct assay_bytes text, struct assay_id *key_out)
+bool store_url_thread_key(struct assay_bytes text, struct assay_id *key_out)
 {
     if (assay_ascii_until(text, 0, "#") == text.len &&
         assay_ascii_find(text, 0, "/t/") == text.len &&

@@ -11,13 +11,13 @@
 #include "protocol/bytes.h"
 #include "protocol/id.h"
 
-/* As fmt_url_clean_key for a page, but also the same for a site's other
+/* As store_url_clean_key for a page, but also the same for a site's other
  * addresses of a post, for a link through a redirector, and for an article's
  * AMP form. */
-struct assay_id fmt_url_post_key(struct assay_bytes text);
+struct assay_id store_url_post_key(struct assay_bytes text);
 
 /* That key for the thread in which a post stands; false unless the post's
  * address tells it. A fragment such as #post-12 names a post, too. */
-bool fmt_url_thread_key(struct assay_bytes text, struct assay_id *key_out);
+bool store_url_thread_key(struct assay_bytes text, struct assay_id *key_out);
 
 #endif

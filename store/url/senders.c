@@ -206,9 +206,9 @@ static bool is_archived(const char *link, const char *host)
 
 /* The page is the last address before the last question mark. It borrows from
  * link. */
-static struct fmt_service_page page_of(const struct reading *reading,
-                                       const struct pair *pair,
-                                       char link[ASSAY_URL_MAX + 1])
+static struct store_service_page page_of(const struct reading *reading,
+                                         const struct pair *pair,
+                                         char link[ASSAY_URL_MAX + 1])
 {
     decode_link(reading, pair, link);
     char *query = strrchr(link, '?');
@@ -220,7 +220,7 @@ static struct fmt_service_page page_of(const struct reading *reading,
     for (char *scheme; (scheme = strstr(host, "://")) != NULL;) {
         host = scheme + strlen("://");
     }
-    return (struct fmt_service_page){
+    return (struct store_service_page){
         .host = {(const uint8_t *)host, strcspn(host, ":/")},
         .path = host + strcspn(host, "/"),
         .has_own_query = query != NULL && !is_archived(link, host)};
@@ -230,28 +230,28 @@ static bool names_sender(const struct reading *reading, const struct pair *pair)
 {
     char link[ASSAY_URL_MAX + 1];
 
-    if (!fmt_service_may_name_sender(pair->name)) {
+    if (!store_service_may_name_sender(pair->name)) {
         return false;
     }
-    const struct fmt_service_page page = page_of(reading, pair, link);
-    const struct fmt_service_page tiktok = {
+    const struct store_service_page page = page_of(reading, pair, link);
+    const struct store_service_page tiktok = {
         .host = assay_bytes_of("tiktok.com"), .path = ""};
 
-    return fmt_service_names_sender(&page, pair->name) ||
+    return store_service_names_sender(&page, pair->name) ||
            (reading->is_tiktoks &&
-            fmt_service_names_sender(&tiktok, pair->name));
+            store_service_names_sender(&tiktok, pair->name));
 }
 
 static bool is_dropped(const struct reading *reading, const struct pair *pair)
 {
     char link[ASSAY_URL_MAX + 1];
-    const struct fmt_service_page page = page_of(reading, pair, link);
+    const struct store_service_page page = page_of(reading, pair, link);
 
     /* A text may go on with "AT&T". */
     return names_sender(reading, pair) ||
            (page.has_own_query &&
             (!reading->is_text || pair->value.data != NULL) &&
-            fmt_service_is_beside_post(&page, pair->name));
+            store_service_is_beside_post(&page, pair->name));
 }
 
 /* The beginning of a value, as far as every encoding spells it alike. */
@@ -293,9 +293,9 @@ static void cut(struct reading *reading, const struct pair *pair, char *text)
     reading->pos = pair->begin;
 }
 
-struct assay_bytes fmt_sender_drop(struct assay_bytes url,
-                                   char copy[ASSAY_URL_MAX + 1],
-                                   struct assay_buffer *codes)
+struct assay_bytes store_sender_drop(struct assay_bytes url,
+                                     char copy[ASSAY_URL_MAX + 1],
+                                     struct assay_buffer *codes)
 {
     struct reading reading = reading_of(url, false);
     struct pair pair;
@@ -320,7 +320,7 @@ struct assay_bytes fmt_sender_drop(struct assay_bytes url,
     return reading.bytes;
 }
 
-void fmt_sender_drop_in_text(char *text)
+void store_sender_drop_in_text(char *text)
 {
     struct reading reading = reading_of(assay_bytes_of(text), true);
     struct pair pair;
@@ -332,7 +332,7 @@ void fmt_sender_drop_in_text(char *text)
     }
 }
 
-bool fmt_sender_is_in_url(struct assay_bytes url)
+bool store_sender_is_in_url(struct assay_bytes url)
 {
     struct reading reading = reading_of(url, false);
     struct pair pair;
@@ -345,7 +345,7 @@ bool fmt_sender_is_in_url(struct assay_bytes url)
     return false;
 }
 
-struct assay_bytes fmt_sender_find_code(struct assay_bytes text, bool is_wary)
+struct assay_bytes store_sender_find_code(struct assay_bytes text, bool is_wary)
 {
     struct reading reading = reading_of(text, true);
     struct pair pair;
@@ -367,13 +367,13 @@ static size_t begin_of_link(struct assay_bytes text, size_t at)
     size_t begin = at;
 
     while (begin > 0 && at - begin < ASSAY_URL_MAX &&
-           is_in_link(text.data[begin - 1]) && !fmt_url_begins(text, begin)) {
+           is_in_link(text.data[begin - 1]) && !store_url_begins(text, begin)) {
         begin--;
     }
     return begin;
 }
 
-struct assay_bytes fmt_url_next_in_text(struct assay_bytes text, size_t *pos)
+struct assay_bytes store_url_next_in_text(struct assay_bytes text, size_t *pos)
 {
     while ((*pos = assay_ascii_until(text, *pos, "/")) < text.len) {
         const size_t begin = begin_of_link(text, *pos);

@@ -15,7 +15,7 @@
 #include "protocol/limits.h"
 
 /* Follows the name of whatever had the address, as a remark does. */
-#define FMT_SENDER_LEFT_OUT                                                    \
+#define STORE_SENDER_LEFT_OUT                                                  \
     "has a part that identifies the person who shared the link, which was "    \
     "left out."
 
@@ -24,22 +24,23 @@
  * codes is NULL, unless the address is one that is visited. It then gets a line
  * for each code that is left out, and short values stay: a site may redirect to
  * set such a flag. */
-struct assay_bytes fmt_sender_drop(struct assay_bytes url,
-                                   char copy[ASSAY_URL_MAX + 1],
-                                   struct assay_buffer *codes);
+struct assay_bytes store_sender_drop(struct assay_bytes url,
+                                     char copy[ASSAY_URL_MAX + 1],
+                                     struct assay_buffer *codes);
 
 /* The same for all addresses in a text, in place. */
-void fmt_sender_drop_in_text(char *text);
+void store_sender_drop_in_text(char *text);
 
 /* Whether a parameter is known to name a sender. */
-bool fmt_sender_is_in_url(struct assay_bytes url);
+bool store_sender_is_in_url(struct assay_bytes url);
 
 /* The first value of such a parameter in any bytes, if there is one. With
  * is_wary, also one that only looks like a code, in the address of a post. */
-struct assay_bytes fmt_sender_find_code(struct assay_bytes text, bool is_wary);
+struct assay_bytes store_sender_find_code(struct assay_bytes text,
+                                          bool is_wary);
 
 /* The next word of a text that may be a link, from *pos on, without the marks
  * of its sentence; none at the end. It may lack a scheme. */
-struct assay_bytes fmt_url_next_in_text(struct assay_bytes text, size_t *pos);
+struct assay_bytes store_url_next_in_text(struct assay_bytes text, size_t *pos);
 
 #endif

@@ -103,7 +103,7 @@ static bool is_name(struct assay_bytes name, struct assay_bytes word)
 static bool has_name(const struct row *row, struct assay_bytes name)
 {
     for (struct assay_bytes rest = assay_bytes_of(row->names); rest.len > 0;) {
-        if (is_name(name, fmt_url_cut(&rest, " "))) {
+        if (is_name(name, store_url_cut(&rest, " "))) {
             return true;
         }
     }
@@ -112,7 +112,7 @@ static bool has_name(const struct row *row, struct assay_bytes name)
 
 static bool is_host(struct assay_bytes host, struct assay_bytes listed)
 {
-    const bool has_subdomains = fmt_url_skip(&listed, ".");
+    const bool has_subdomains = store_url_skip(&listed, ".");
     const bool has_any_end = listed.data[listed.len - 1] == '.';
 
     do {
@@ -121,27 +121,27 @@ static bool is_host(struct assay_bytes host, struct assay_bytes listed)
                         : assay_bytes_equal(host, listed)) {
             return true;
         }
-        (void)fmt_url_cut(&host, ".");
+        (void)store_url_cut(&host, ".");
     } while (has_subdomains && host.len > 0);
     return false;
 }
 
 static bool fits(const struct row *row, const regex_t *path,
-                 const struct fmt_service_page *page)
+                 const struct store_service_page *page)
 {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
     struct assay_bytes hosts = assay_bytes_of(row->hosts);
     bool is_on_host = hosts.len == 0;
 
     while (!is_on_host && hosts.len > 0) {
-        is_on_host = is_host(page->host, fmt_url_cut(&hosts, " "));
+        is_on_host = is_host(page->host, store_url_cut(&hosts, " "));
     }
     return is_on_host && pthread_once(&once, compile_all) == 0 &&
            regexec(path, page->path, 0, nullptr, 0) == 0;
 }
 
-bool fmt_service_names_sender(const struct fmt_service_page *page,
-                              struct assay_bytes name)
+bool store_service_names_sender(const struct store_service_page *page,
+                                struct assay_bytes name)
 {
     for (size_t i = 0; i < COUNT(senders); i++) {
         if (has_name(&senders[i], name) &&
@@ -152,7 +152,7 @@ bool fmt_service_names_sender(const struct fmt_service_page *page,
     return false;
 }
 
-bool fmt_service_may_name_sender(struct assay_bytes name)
+bool store_service_may_name_sender(struct assay_bytes name)
 {
     for (size_t i = 0; i < COUNT(senders); i++) {
         if (has_name(&senders[i], name)) {
@@ -162,8 +162,8 @@ bool fmt_service_may_name_sender(struct assay_bytes name)
     return false;
 }
 
-bool fmt_service_is_beside_post(const struct fmt_service_page *page,
-                                struct assay_bytes name)
+bool store_service_is_beside_post(const struct store_service_page *page,
+                                  struct assay_bytes name)
 {
     for (size_t i = 0; i < COUNT(posts); i++) {
         if (fits(&posts[i], &post_paths[i], page)) {

@@ -10,7 +10,7 @@
 #include "protocol/buffer.h"
 
 /* A part that is missing is empty. */
-struct fmt_url {
+struct store_url {
     struct assay_bytes scheme; /* "http://" or "https://", in any case. */
     struct assay_bytes user;   /* With its password and the "@". */
     struct assay_bytes host;   /* With its port. */
@@ -20,26 +20,26 @@ struct fmt_url {
     struct assay_bytes fragment;
 };
 
-struct fmt_url fmt_url_split(struct assay_bytes text);
+struct store_url store_url_split(struct assay_bytes text);
 
 /* Whether http:// or https:// stands at pos. */
-bool fmt_url_begins(struct assay_bytes text, size_t pos);
+bool store_url_begins(struct assay_bytes text, size_t pos);
 
 /* The host of an address; no bytes if the text has no scheme, or has a user, as
  * "https://famous.example@other.example" has. */
-struct assay_bytes fmt_url_host(struct assay_bytes text);
+struct assay_bytes store_url_host(struct assay_bytes text);
 
 /* The host without "www.", as people name a site. */
-struct assay_bytes fmt_url_site(struct assay_bytes text);
+struct assay_bytes store_url_site(struct assay_bytes text);
 
 /* Returns what comes before the first mark, and leaves what follows the
  * mark. */
-struct assay_bytes fmt_url_cut(struct assay_bytes *part, const char *marks);
+struct assay_bytes store_url_cut(struct assay_bytes *part, const char *marks);
 
 /* Removes a beginning, in any case, if the part has it. */
-bool fmt_url_skip(struct assay_bytes *part, const char *start);
+bool store_url_skip(struct assay_bytes *part, const char *start);
 
 /* Reads one byte, which may be percent-encoded. */
-uint8_t fmt_url_next_byte(struct assay_bytes part, size_t *pos);
+uint8_t store_url_next_byte(struct assay_bytes part, size_t *pos);
 
 #endif

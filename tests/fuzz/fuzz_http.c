@@ -19,7 +19,7 @@ static void read_headers(const char *text)
 
     (void)node_headers_coding(text);
     (void)node_headers_have_tag(text, assay_bytes_of("\"a\""));
-    (void)fmt_url_host(assay_bytes_of(text));
+    (void)store_url_host(assay_bytes_of(text));
     if (node_headers_range(text, &part) == 206) {
         ASSAY_CHECK(part.len > 0 && part.first + part.len <= whole.len);
     }

@@ -92,7 +92,7 @@ static struct assay_bytes text_of(const json_t *object, const char *name)
 
 static struct assay_bytes site_of(struct assay_bytes url)
 {
-    return url.len > 0 ? fmt_url_site(url) : ASSAY_BYTES_NONE;
+    return url.len > 0 ? store_url_site(url) : ASSAY_BYTES_NONE;
 }
 
 /* From the verdict's ClaimReview, so that the two never differ. */

@@ -52,7 +52,7 @@ static void read_position(struct listing *listing)
 
     if (token.len == 0) {
         listing->skip = web_call_number(listing->call, "offset");
-    } else if (!fmt_chars_number(fmt_url_cut(&token, "."), SKIP_DIGITS_MAX,
+    } else if (!fmt_chars_number(store_url_cut(&token, "."), SKIP_DIGITS_MAX,
                                  &listing->skip) ||
                token.len >= sizeof(listing->cursor)) {
         refuse_token(listing->call);
@@ -72,10 +72,10 @@ static void read_filters(struct listing *listing)
 
     listing->query.words = web_call_text(call, "query");
     if (lang.len > 0) {
-        listing->query.lang = fmt_url_cut(&lang, "-");
+        listing->query.lang = store_url_cut(&lang, "-");
     }
-    listing->site = fmt_url_begins(site, 0) ? fmt_url_host(site) : site;
-    (void)fmt_url_skip(&listing->site, "www.");
+    listing->site = store_url_begins(site, 0) ? store_url_host(site) : site;
+    (void)store_url_skip(&listing->site, "www.");
     if (days > 0 && days < now_s / DAY_S) {
         listing->query.since_s = now_s - days * DAY_S;
     }

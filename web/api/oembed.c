@@ -33,8 +33,9 @@ static bool read_path(const struct present_room *room, struct assay_bytes path,
     target_out->language = web_languages_of_path(room->languages, path);
     path =
         assay_ascii_slice(path, strlen(target_out->language.folder), path.len);
-    return (fmt_url_skip(&path, "claim/") || fmt_url_skip(&path, "card/")) &&
-           web_query_id(fmt_url_cut(&path, "/"), ASSAY_ID_CLAIM,
+    return (store_url_skip(&path, "claim/") ||
+            store_url_skip(&path, "card/")) &&
+           web_query_id(store_url_cut(&path, "/"), ASSAY_ID_CLAIM,
                         &target_out->claim) &&
            (path.len == 0 || assay_ascii_is(path, "index.html") ||
             assay_ascii_is(path, WEB_OEMBED_FILE));

@@ -41,9 +41,9 @@ static json_t *json_of(struct fmt_doc *doc,
     json_t *object = fmt_doc_object(doc);
 
     /* A webhook's path is its secret. */
-    fmt_doc_put_text(doc, object, "address",
-                     notice_channel_is_webhook(channel) ? fmt_url_host(address)
-                                                        : address);
+    fmt_doc_put_text(
+        doc, object, "address",
+        notice_channel_is_webhook(channel) ? store_url_host(address) : address);
     fmt_doc_put_bool(doc, object, "needs_code", channel->code[0] != '\0');
     fmt_doc_put_bool(doc, object, "is_testing", channel->wants_test);
     fmt_doc_put_number(doc, object, "due", channel->due_s);
@@ -76,7 +76,7 @@ static bool is_url(const char *text)
     const struct assay_bytes url = assay_bytes_of(text);
 
     return url.len < NOTICE_ADDRESS_SIZE && assay_text_is_url(url) &&
-           fmt_url_host(url).len > 0;
+           store_url_host(url).len > 0;
 }
 
 static enum assay_err check_address(struct web_desk_call *call,

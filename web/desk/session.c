@@ -59,7 +59,7 @@ static bool read_token(const struct web_desk *desk, struct assay_bytes text,
 static bool is_own_origin(const struct web_desk_call *call, const char *origin)
 {
     const char *host = web_pairs_get(call->request->headers, "Host");
-    const struct fmt_url url = fmt_url_split(assay_bytes_of(origin));
+    const struct store_url url = store_url_split(assay_bytes_of(origin));
 
     return origin != NULL && url.scheme.len > 0 &&
            ((host != NULL && strcmp(origin + url.scheme.len, host) == 0) ||

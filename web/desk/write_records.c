@@ -384,7 +384,7 @@ enum assay_err web_desk_find_code(struct web_desk_call *call,
     *code_out = store_access_named(
         STORE_ACCESS_CODE, secret.len > 0 ? secret : assay_bytes_of(""));
     if (call->room->url != NULL &&
-        fmt_url_split(assay_bytes_of(call->room->url)).path.len > 0) {
+        store_url_split(assay_bytes_of(call->room->url)).path.len > 0) {
         return web_desk_refuse(
             call, WEB_SUBFOLDER,
             "This node is in a subfolder, where any other page of the site "

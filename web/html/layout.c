@@ -220,11 +220,11 @@ static struct web_language language_of_browser(const struct web_page *page)
     struct web_language language;
 
     while (list.len > 0) {
-        struct assay_bytes item = fmt_url_cut(&list, ",");
-        struct assay_bytes tag = assay_ascii_trim(fmt_url_cut(&item, ";"));
+        struct assay_bytes item = store_url_cut(&list, ",");
+        struct assay_bytes tag = assay_ascii_trim(store_url_cut(&item, ";"));
 
         if (web_page_find_language(page->room, tag, &language) ||
-            web_page_find_language(page->room, fmt_url_cut(&tag, "-"),
+            web_page_find_language(page->room, store_url_cut(&tag, "-"),
                                    &language)) {
             return language;
         }

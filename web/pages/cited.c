@@ -26,7 +26,7 @@ static void write_address(struct web_page *page,
 {
     char copy[ASSAY_URL_MAX + 1];
     const struct assay_bytes url =
-        fmt_sender_drop(store_place_url(place), copy, nullptr);
+        store_sender_drop(store_place_url(place), copy, nullptr);
 
     WEB_HTML(&page->html, "<p class='said'>");
     if (store_place_title(place).len > 0) {

@@ -49,7 +49,7 @@ static const char *kind_of(const struct store_place *place)
 static struct web_value title_of(const struct store_place *place)
 {
     struct assay_bytes url = store_place_url(place);
-    struct assay_bytes shown = fmt_url_site(url);
+    struct assay_bytes shown = store_url_site(url);
     if (store_place_title(place).len > 0) {
         return web_excerpt(store_place_title(place), TITLE_LEN_MAX);
     }
@@ -108,7 +108,7 @@ static void write_link(struct web_page *page, const struct store_place *place,
     WEB_HTML(&page->html, "</a>");
     if (store_place_title(place).len > 0) {
         WEB_HTML(&page->html, " <small>{}</small>",
-                 web_text(fmt_url_site(url)));
+                 web_text(store_url_site(url)));
     }
 }
 

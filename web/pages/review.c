@@ -40,7 +40,7 @@ static const struct store_verdict *find_own(struct web_page *page,
 /* A desk may name the claim's page as its article, in any language. */
 static bool is_this_page(const struct web_page *page, struct assay_bytes url)
 {
-    return page->room->url != NULL && fmt_url_skip(&url, page->room->url) &&
+    return page->room->url != NULL && store_url_skip(&url, page->room->url) &&
            assay_ascii_find(url, 0, page->path) < url.len;
 }
 
@@ -56,7 +56,7 @@ static void translate_rating(struct web_page *page,
     struct assay_buffer word = {0};
     struct web_html plain = {.out = &word, .is_unescaped = true};
 
-    if (!web_page_find_language(page->room, fmt_url_cut(&tag, "-"),
+    if (!web_page_find_language(page->room, store_url_cut(&tag, "-"),
                                 &plain.language) ||
         strcmp(plain.language.tag, "en") == 0) {
         return;

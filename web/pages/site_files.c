@@ -33,7 +33,7 @@
 static bool is_named(struct assay_bytes name, const char *beginning,
                      const char *ending)
 {
-    if (!fmt_url_skip(&name, beginning)) {
+    if (!store_url_skip(&name, beginning)) {
         return false;
     }
     size_t len = 0;
@@ -72,7 +72,7 @@ static bool answer_look(struct web_page *page, struct assay_bytes name)
 /* The path is "ID/preview-VERSION.png". */
 static bool answer_preview(struct web_page *page, struct assay_bytes path)
 {
-    const struct assay_bytes text = fmt_url_cut(&path, "/");
+    const struct assay_bytes text = store_url_cut(&path, "/");
     struct store_check *check = NULL;
     struct assay_id id;
 
@@ -201,8 +201,8 @@ static bool answer_sitemap(struct web_page *page, struct assay_bytes name)
         write_index(page);
         return true;
     }
-    if (!fmt_url_skip(&name, "sitemap-") || assay_ascii_at(name, 0) == '0' ||
-        !fmt_chars_number(fmt_url_cut(&name, "."), SITEMAP_DIGITS_MAX,
+    if (!store_url_skip(&name, "sitemap-") || assay_ascii_at(name, 0) == '0' ||
+        !fmt_chars_number(store_url_cut(&name, "."), SITEMAP_DIGITS_MAX,
                           &number) ||
         !assay_bytes_equal(name, assay_bytes_of("xml")) ||
         !has_sitemap(page, number)) {
@@ -224,10 +224,10 @@ bool web_site_file(struct web_page *page)
 {
     struct assay_bytes path = assay_bytes_of(page->path);
 
-    if (fmt_url_skip(&path, "claim/")) {
+    if (store_url_skip(&path, "claim/")) {
         return answer_preview(page, path);
     }
-    if (fmt_url_skip(&path, WEB_LOOK_FOLDER)) {
+    if (store_url_skip(&path, WEB_LOOK_FOLDER)) {
         return answer_look(page, path);
     }
     if (page->room->is_static && strcmp(page->path, WEB_MISSING_FILE) == 0) {

@@ -311,7 +311,7 @@ static void write_withdrawn(struct web_page *page,
     const struct store_item *item = &source->item;
     const struct web_value id = web_item_address(item);
     const struct assay_bytes site =
-        fmt_url_site(store_place_url(&source->place));
+        store_url_site(store_place_url(&source->place));
 
     WEB_HTML(&page->html,
              "<li id='{}' data-record='{}' class='struck'>"

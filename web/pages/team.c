@@ -36,7 +36,7 @@ static void write_heading(struct web_page *page, const struct assay_id *team,
     WEB_HTML(html, "</p><p class='said facts'>");
     if (profile->url.len > 0) {
         WEB_HTML(html, "<span><b>{team.site}</b> <a href='{}'>{}</a></span> ",
-                 web_url(profile->url), web_text(fmt_url_site(profile->url)));
+                 web_url(profile->url), web_text(store_url_site(profile->url)));
     }
     WEB_HTML(html, "<span><b>{team.contact}</b> ");
     web_part_contact(page, team);

@@ -216,7 +216,7 @@ static void write_reasons(struct web_page *page,
         WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
                  web_url(words->review_url),
                  WEB_SAY("verdict.article",
-                         web_text(fmt_url_site(words->review_url))));
+                         web_text(store_url_site(words->review_url))));
     }
     if (names_others(verdict, next, ASSAY_REL_RESTS_ON)) {
         write_basis(page, &verdict->item);

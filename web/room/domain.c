@@ -21,14 +21,14 @@ static struct assay_bytes url_of(struct store_view *view,
  * read as famous.example. */
 struct web_domain web_domain_split(struct assay_bytes url)
 {
-    const struct assay_bytes host = fmt_url_host(url);
+    const struct assay_bytes host = store_url_host(url);
 
     if (!assay_text_is_url(url) || host.len == 0 ||
         assay_ascii_until(host, 0, "%~") < host.len) {
         return (struct web_domain){0};
     }
     return (struct web_domain){
-        .origin = {url.data, url.len - fmt_url_split(url).rest.len},
+        .origin = {url.data, url.len - store_url_split(url).rest.len},
         .host = host};
 }
 

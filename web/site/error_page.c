@@ -44,7 +44,7 @@ static bool wants_page(const struct web_request *request)
 static const char *within_room(const char *path)
 {
     struct assay_bytes rest = assay_bytes_of(path);
-    const char *slash = fmt_url_skip(&rest, "/" STORE_DESKS_FOLDER)
+    const char *slash = store_url_skip(&rest, "/" STORE_DESKS_FOLDER)
                             ? strchr((const char *)rest.data, '/')
                             : NULL;
 

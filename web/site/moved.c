@@ -120,7 +120,7 @@ static enum assay_err find_at_root(struct store_ledger *ledger,
     enum assay_err err = store_own_teams_cached(ledger, view, &search.own);
 
     while (err == ASSAY_OK && path.len > 0) {
-        if (web_query_id(fmt_url_cut(&path, "/"), ASSAY_ID_RECORD, &id)) {
+        if (web_query_id(store_url_cut(&path, "/"), ASSAY_ID_RECORD, &id)) {
             note_record(&search, &id);
             search.concerns_home |= store_teams_have(&search.own, &id);
         }
@@ -152,7 +152,7 @@ static bool has_any_left_home(struct store_view *view)
  * So does the script that embeds a card. A request names its desk. */
 static bool stays(struct assay_bytes path)
 {
-    const struct assay_bytes first = fmt_url_cut(&path, "/");
+    const struct assay_bytes first = store_url_cut(&path, "/");
 
     return assay_bytes_equal(first, assay_bytes_of("desk")) ||
            assay_bytes_equal(first, assay_bytes_of("assets")) ||
@@ -166,8 +166,8 @@ static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
 {
     struct assay_id team;
 
-    if (fmt_url_skip(path, STORE_DESKS_FOLDER)) {
-        return web_query_id(fmt_url_cut(path, "/"), ASSAY_ID_TEAM, &team) &&
+    if (store_url_skip(path, STORE_DESKS_FOLDER)) {
+        return web_query_id(store_url_cut(path, "/"), ASSAY_ID_TEAM, &team) &&
                        has_moved(view, &team, hosting_out)
                    ? ASSAY_OK
                    : ASSAY_E_NOT_FOUND;

@@ -71,7 +71,7 @@ static void load_from_same_page(struct blackout_known *known,
     if (!capture_file_is(&file->record, &page) || page.url.len == 0) {
         return;
     }
-    const struct fmt_url url = fmt_url_split(page.url);
+    const struct store_url url = store_url_split(page.url);
 
     assay_buffer_add(&barred, url.scheme);
     assay_buffer_add(&barred, url.host);

@@ -24,7 +24,7 @@ struct walk {
 void blackout_decode_address(struct assay_bytes url, struct assay_buffer *out)
 {
     for (size_t pos = 0; pos < url.len;) {
-        assay_buffer_add_byte(out, fmt_url_next_byte(url, &pos));
+        assay_buffer_add_byte(out, store_url_next_byte(url, &pos));
     }
 }
 
@@ -61,9 +61,9 @@ static void look(void *context, struct assay_bytes *text,
 static struct assay_bytes bar_address(struct blackout *blackout,
                                       struct assay_bytes text)
 {
-    const struct fmt_url url = fmt_url_split(text);
+    const struct store_url url = store_url_split(text);
     char copy[ASSAY_URL_MAX + 1];
-    const struct assay_bytes clean = fmt_sender_drop(text, copy, NULL);
+    const struct assay_bytes clean = store_sender_drop(text, copy, NULL);
     struct assay_buffer out = {0};
 
     /* No copy repeats a sender, and without it the words may be gone. */
@@ -165,7 +165,7 @@ bool blackout_is_in_article_address(struct blackout *blackout,
 
 static bool is_short_link(struct blackout *blackout, struct assay_bytes url)
 {
-    const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
+    const struct assay_id key = store_url_key(url, STORE_URL_PAGE);
     const struct assay_buffer *keys = &blackout->short_links;
 
     return system_array_has_id(system_array_items(keys),

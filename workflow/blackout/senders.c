@@ -18,7 +18,7 @@ struct assay_bytes blackout_senders_find(struct store_ledger *ledger,
                                          enum fmt_option_form form,
                                          bool is_wary)
 {
-    const struct assay_bytes code = fmt_sender_find_code(text, is_wary);
+    const struct assay_bytes code = store_sender_find_code(text, is_wary);
 
     if (code.len > 0) {
         return code;
@@ -26,7 +26,7 @@ struct assay_bytes blackout_senders_find(struct store_ledger *ledger,
     if (form != FMT_TEXT_URL) {
         return capture_find_short_link(ledger, text);
     }
-    return fmt_sender_is_in_url(text) || capture_is_short_link(ledger, text)
+    return store_sender_is_in_url(text) || capture_is_short_link(ledger, text)
                ? text
                : ASSAY_BYTES_NONE;
 }

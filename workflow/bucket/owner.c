@@ -108,7 +108,8 @@ enum assay_err bucket_owner_read(struct bucket_session *session,
 
     *owner_out = (struct bucket_owner){.name = ""};
     if (err == ASSAY_OK && rest.len > 0) {
-        copy_word(fmt_url_cut(&rest, " "), owner_out->name, BUCKET_OWNER_SIZE);
+        copy_word(store_url_cut(&rest, " "), owner_out->name,
+                  BUCKET_OWNER_SIZE);
         copy_word(rest, owner_out->key_id.text, sizeof(owner_out->key_id.text));
     }
     assay_buffer_clear(&text);

@@ -120,7 +120,7 @@ static void note_tag(const struct assay_html_token *tag,
                          assay_ascii_is(name, "iframe") ||
                          (assay_ascii_is(name, "a") &&
                           assay_html_attribute(tag, "href", value) &&
-                          fmt_url_begins(assay_buffer_bytes(value), 0));
+                          store_url_begins(assay_buffer_bytes(value), 0));
 }
 
 static void read_signs(struct assay_bytes html, struct signs *signs)
@@ -210,8 +210,8 @@ static bool names_consent(struct assay_bytes text)
 bool capture_is_consent_address(struct assay_bytes asked,
                                 struct assay_bytes last)
 {
-    const struct fmt_url from = fmt_url_split(asked);
-    const struct fmt_url to = fmt_url_split(last);
+    const struct store_url from = store_url_split(asked);
+    const struct store_url to = store_url_split(last);
     const struct assay_bytes label =
         assay_ascii_slice(to.host, 0, assay_ascii_until(to.host, 0, "."));
     const bool has_way_back = mentions(to.query, "=http") ||
@@ -284,11 +284,11 @@ static bool is_worth_following(const struct signs *signs,
                                const struct fmt_exchange *exchange,
                                struct assay_bytes url)
 {
-    return fmt_url_begins(url, 0) && memchr(url.data, 0, url.len) == NULL &&
+    return store_url_begins(url, 0) && memchr(url.data, 0, url.len) == NULL &&
            !(signs->is_without_scripts &&
              assay_bytes_equal(
-                 fmt_url_site(url),
-                 fmt_url_site(assay_buffer_bytes(&exchange->url))));
+                 store_url_site(url),
+                 store_url_site(assay_buffer_bytes(&exchange->url))));
 }
 
 enum capture_hollow capture_hollow_of(struct store_ledger *ledger,

@@ -11,7 +11,7 @@
 
 static struct assay_id host_key(struct assay_bytes url)
 {
-    return fmt_url_key(fmt_url_host(url), FMT_URL_PAGE);
+    return store_url_key(store_url_host(url), STORE_URL_PAGE);
 }
 
 void capture_pace_note(struct capture_pace *pace,

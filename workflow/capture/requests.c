@@ -37,11 +37,11 @@ static void allow(const struct capture_proxy *proxy, const char *url)
 {
     struct assay_bytes text = assay_bytes_of(url);
 
-    (void)fmt_url_skip(&text, "ws://");
-    (void)fmt_url_skip(&text, "wss://");
-    struct assay_bytes host = fmt_url_split(text).host;
-    const char *end = fmt_url_skip(&host, "[") ? "]" : ":";
-    capture_proxy_allow(proxy, fmt_url_cut(&host, end));
+    (void)store_url_skip(&text, "ws://");
+    (void)store_url_skip(&text, "wss://");
+    struct assay_bytes host = store_url_split(text).host;
+    const char *end = store_url_skip(&host, "[") ? "]" : ":";
+    capture_proxy_allow(proxy, store_url_cut(&host, end));
 }
 
 enum assay_err capture_requests_watch(struct capture_devtools *devtools)

@@ -62,7 +62,7 @@ static bool has_value(const struct assay_buffer *text,
 
 static bool has_code(struct assay_bytes text)
 {
-    return fmt_sender_find_code(text, false).len > 0;
+    return store_sender_find_code(text, false).len > 0;
 }
 
 static enum assay_err collect(void *context, struct assay_bytes bytes)
@@ -109,7 +109,7 @@ static bool tells_of_sender(const struct fmt_exchange *answer,
 
 static void name_memo(struct assay_bytes url, char name_out[MEMO_SIZE])
 {
-    const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
+    const struct assay_id key = store_url_key(url, STORE_URL_PAGE);
     const size_t len = strlen(STORE_MEMO_SHORT_LINK);
 
     memcpy(name_out, STORE_MEMO_SHORT_LINK, len + 1);
@@ -199,7 +199,7 @@ struct assay_bytes capture_find_short_link(struct store_ledger *ledger,
                                            struct assay_bytes text)
 {
     for (size_t pos = 0; pos < text.len;) {
-        const struct assay_bytes link = fmt_url_next_in_text(text, &pos);
+        const struct assay_bytes link = store_url_next_in_text(text, &pos);
 
         if (capture_is_short_link(ledger, link)) {
             return link;
@@ -238,9 +238,9 @@ void capture_short_links_in_warc(struct store_ledger *ledger,
 
         pos = assay_ascii_until(warc, begin, "\r\n");
         const struct assay_bytes url = assay_ascii_slice(warc, begin, pos);
-        const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
+        const struct assay_id key = store_url_key(url, STORE_URL_PAGE);
 
-        if (fmt_sender_is_in_url(url)) {
+        if (store_sender_is_in_url(url)) {
             kept_len = keys->len;
         } else {
             SYSTEM_ARRAY_ADD(keys, key);

@@ -34,7 +34,8 @@ struct assay_bytes capture_find_short_link(struct store_ledger *ledger,
 uint32_t capture_short_links_version(struct store_ledger *ledger);
 
 /* Older versions kept the way to a sender in a page's WARC file. Adds the
- * FMT_URL_PAGE keys of its addresses to an array; nothing for another file. */
+ * STORE_URL_PAGE keys of its addresses to an array; nothing for another file.
+ */
 void capture_short_links_in_warc(struct store_ledger *ledger,
                                  const struct assay_capture *capture,
                                  struct assay_buffer *keys);

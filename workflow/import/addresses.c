@@ -134,7 +134,8 @@ static void look_at_page(struct import_job *job, struct import_page *page,
         stray.named = import_page_at(job, url);
         if (stray.named == NULL || stray.named == page ||
             entry->status != IMPORT_ROW_STATUS_NEW || entry->row->is_bare ||
-            !entry->check.is_verdict || !fmt_url_is_same_site(url, page->url)) {
+            !entry->check.is_verdict ||
+            !store_url_is_same_site(url, page->url)) {
             continue;
         }
         stray.is_canonical =

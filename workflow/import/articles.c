@@ -22,7 +22,7 @@ static struct assay_bytes said_of(const struct import_job *job,
 static bool is_source(const struct fmt_check *check, struct assay_bytes link)
 {
     for (size_t i = 0; i < check->source_count; i++) {
-        if (fmt_url_is_same(check->sources[i].url, link)) {
+        if (store_url_is_same(check->sources[i].url, link)) {
             return true;
         }
     }
@@ -41,8 +41,8 @@ static struct fmt_check_source source_of(struct import_job *job,
         source.url_as_given = link;
         source.url = import_job_keep(job, fmt_url_without_private(link, url));
     }
-    if (fmt_sender_is_in_url(link)) {
-        import_entry_note(entry, "An address " FMT_SENDER_LEFT_OUT);
+    if (store_sender_is_in_url(link)) {
+        import_entry_note(entry, "An address " STORE_SENDER_LEFT_OUT);
     }
     return source;
 }

@@ -433,18 +433,18 @@ static void note_private_parts(const struct reader *reader,
                                struct fmt_check *check)
 {
     const struct assay_bytes url = text_of(reader, FMT_FIELD_URL);
-    bool has_sender = fmt_sender_is_in_url(url);
+    bool has_sender = store_sender_is_in_url(url);
     struct assay_bytes places = text_of(reader, FMT_FIELD_APPEARANCES);
 
     check->url_as_given = fmt_url_has_private(url) ? url : ASSAY_BYTES_NONE;
     while (places.len > 0) {
-        has_sender |= fmt_sender_is_in_url(fmt_url_cut(&places, " \n"));
+        has_sender |= store_sender_is_in_url(store_url_cut(&places, " \n"));
     }
     for (size_t i = 0; i < check->source_count; i++) {
-        has_sender |= fmt_sender_is_in_url(check->sources[i].url_as_given);
+        has_sender |= store_sender_is_in_url(check->sources[i].url_as_given);
     }
     if (has_sender) {
-        import_entry_note(reader->entry, "An address " FMT_SENDER_LEFT_OUT);
+        import_entry_note(reader->entry, "An address " STORE_SENDER_LEFT_OUT);
     }
 }
 
@@ -529,7 +529,7 @@ void import_cells_read(struct import_job *job,
         assay_bytes_equal(texts[FMT_CHECK_SPEAKER], texts[FMT_CHECK_DESK])) {
         texts[FMT_CHECK_SPEAKER] = ASSAY_BYTES_NONE;
     }
-    if (fmt_url_is_archive(texts[FMT_CHECK_DESK])) {
+    if (store_url_is_archive(texts[FMT_CHECK_DESK])) {
         texts[FMT_CHECK_DESK] = ASSAY_BYTES_NONE;
     }
     entry->has_no_speaker = job->is_forced &&

@@ -220,7 +220,7 @@ void import_entries_check(struct import_job *job, struct import_entry *entry)
                             "The claim with its topics and appearances is "
                             "too long for a record. Remove some of them.");
     } else if (!check->is_verdict && check->texts[FMT_CHECK_DESK].len == 0 &&
-               fmt_url_publisher(check->texts[FMT_CHECK_URL]).len == 0) {
+               store_url_publisher(check->texts[FMT_CHECK_URL]).len == 0) {
         import_entry_note(entry,
                           "The archive's address doesn't say whose check this "
                           "is. To name the desk, add a column Desk.");

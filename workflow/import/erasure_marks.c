@@ -59,7 +59,7 @@ enum assay_err import_mark_key(enum import_mark sort,
     assay_hasher_add(&hasher, assay_bytes_of(labels[sort]));
     assay_hasher_add(&hasher, (struct assay_bytes){team->hash, ASSAY_ID_SIZE});
     if (sort != IMPORT_MARK_WORDING && url.len > 0) {
-        const struct assay_id address = fmt_url_key(url, FMT_URL_CITATION);
+        const struct assay_id address = store_url_key(url, STORE_URL_CITATION);
 
         assay_hasher_add(&hasher,
                          (struct assay_bytes){address.hash, ASSAY_ID_SIZE});
@@ -214,7 +214,7 @@ static void add_source(struct keys *keys, const struct assay_record *record)
     const struct assay_bytes url =
         workflow_check_address(keys->view, &source.place);
     char copy[ASSAY_URL_MAX + 1];
-    const struct assay_bytes clean = fmt_sender_drop(url, copy, NULL);
+    const struct assay_bytes clean = store_sender_drop(url, copy, NULL);
 
     is_ok(keys,
           store_wordings_list(keys->view, claim, STORE_EVER_PUBLIC, &wordings));

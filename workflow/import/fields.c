@@ -29,7 +29,7 @@ static bool text_agrees(struct import_job *job, enum fmt_check_text text,
                (text == FMT_CHECK_URL && fmt_claim_page_read(cell, &page));
     }
     if (text == FMT_CHECK_URL) {
-        return assay_bytes_equal(cell, held) || fmt_url_is_same(cell, held);
+        return assay_bytes_equal(cell, held) || store_url_is_same(cell, held);
     }
     if (text == FMT_CHECK_SAID || text == FMT_CHECK_PUBLISHED ||
         text == FMT_CHECK_LANG) {
@@ -237,7 +237,7 @@ bool import_list_has(const struct fmt_check_texts *list,
 
     for (size_t i = 0; !has && i < list->count; i++) {
         has = assay_bytes_equal(item, list->items[i]) ||
-              (are_addresses && fmt_url_is_same(item, list->items[i]));
+              (are_addresses && store_url_is_same(item, list->items[i]));
     }
     return has;
 }

@@ -284,12 +284,12 @@ static bool is_slug_of_claim(const struct judge *judge, struct assay_bytes step)
 
     step.len = assay_ascii_until(step, 0, ".");
     for (size_t pos = 0; pos < step.len && whole.len < sizeof(bytes);) {
-        bytes[whole.len++] = fmt_url_next_byte(step, &pos);
+        bytes[whole.len++] = store_url_next_byte(step, &pos);
     }
     const uint8_t *fault = whole.len > 0 ? u8_check(bytes, whole.len) : NULL;
     whole.len = fault != NULL ? (size_t)(fault - bytes) : whole.len;
     struct assay_bytes slug = whole;
-    (void)fmt_url_skip(&slug, SLUG_LABEL);
+    (void)store_url_skip(&slug, SLUG_LABEL);
     return is_claim_as_slug(judge, slug) ||
            ((abridges_claim(judge, slug) || shares_label(judge, whole)) &&
             !has_full_stop(judge->claim) && !is_somebodys_words(judge));
@@ -302,13 +302,13 @@ static bool is_headline(const struct judge *judge)
     const char *column =
         fmt_table_name(&judge->job->table, entry->row, FMT_FIELD_CLAIM);
     struct assay_bytes path =
-        fmt_url_split(entry->check.texts[FMT_CHECK_URL]).path;
+        store_url_split(entry->check.texts[FMT_CHECK_URL]).path;
     bool is_found =
         fmt_map_usual_field(&judge->job->map, column) == FMT_FIELD_TITLE ||
         has_title_that(judge, is_claim);
 
     while (!is_found && entry->title.len == 0 && path.len > 0) {
-        is_found = is_slug_of_claim(judge, fmt_url_cut(&path, "/"));
+        is_found = is_slug_of_claim(judge, store_url_cut(&path, "/"));
     }
     return is_found;
 }

@@ -57,7 +57,7 @@ static struct assay_id end(struct assay_hasher *hasher)
 static void add_unescaped(struct assay_hasher *hasher, struct assay_bytes part)
 {
     for (size_t pos = 0; pos < part.len;) {
-        add_byte(hasher, fmt_url_next_byte(part, &pos));
+        add_byte(hasher, store_url_next_byte(part, &pos));
     }
     add_byte(hasher, 0);
 }
@@ -65,7 +65,7 @@ static void add_unescaped(struct assay_hasher *hasher, struct assay_bytes part)
 static bool is_left_out(struct assay_bytes pair, enum import_key_form form)
 {
     return form == IMPORT_FORM_OLD_UNTRACKED
-               ? fmt_url_is_tracking(pair)
+               ? store_url_is_tracking(pair)
                : assay_ascii_has(pair, 0, "utm_") ||
                      assay_ascii_has(pair, 0, "fbclid=") ||
                      assay_ascii_has(pair, 0, "gclid=");
@@ -77,15 +77,15 @@ static struct assay_id address_key(struct assay_bytes url,
     struct assay_hasher hasher;
 
     if (form == IMPORT_FORM_CURRENT) {
-        return fmt_url_key(url, FMT_URL_CITATION);
+        return store_url_key(url, STORE_URL_CITATION);
     }
-    const struct fmt_url parts = fmt_url_split(url);
+    const struct store_url parts = store_url_split(url);
     struct assay_bytes site =
         assay_ascii_slice(url, parts.scheme.len, url.len - parts.rest.len);
     struct assay_bytes rest = parts.rest;
-    struct assay_bytes path = fmt_url_cut(&rest, "?#");
+    struct assay_bytes path = store_url_cut(&rest, "?#");
 
-    (void)fmt_url_skip(&site, "www.");
+    (void)store_url_skip(&site, "www.");
     path.len -= path.len > 0 && path.data[path.len - 1] == '/';
     begin(&hasher, "address");
     for (size_t i = 0; i < site.len; i++) {
@@ -93,7 +93,7 @@ static struct assay_id address_key(struct assay_bytes url,
     }
     add_unescaped(&hasher, path);
     while (rest.len > 0) {
-        const struct assay_bytes pair = fmt_url_cut(&rest, "&#");
+        const struct assay_bytes pair = store_url_cut(&rest, "&#");
 
         if (!is_left_out(pair, form)) {
             add_unescaped(&hasher, pair);
@@ -169,7 +169,7 @@ struct assay_bytes import_identity_without_senders(struct import_job *job,
     if (copy == NULL) {
         return text;
     }
-    fmt_sender_drop_in_text(memcpy(copy, text.data, text.len));
+    store_sender_drop_in_text(memcpy(copy, text.data, text.len));
     return assay_bytes_of(copy);
 }
 
@@ -264,7 +264,7 @@ void import_identity_keys(struct import_job *job, const struct fmt_check *check,
     char url[ASSAY_URL_MAX + 1];
 
     clean.texts[FMT_CHECK_URL] =
-        fmt_sender_drop(check->texts[FMT_CHECK_URL], url, NULL);
+        store_sender_drop(check->texts[FMT_CHECK_URL], url, NULL);
     keys_out[IMPORT_KEY_WORDING] = text_key(job, check->texts[FMT_CHECK_CLAIM]);
     import_identity_change_form(job, &clean, IMPORT_FORM_CURRENT, keys_out);
 }
@@ -285,7 +285,7 @@ struct assay_id import_identity_of_claim(const struct fmt_check *check)
         char url[ASSAY_URL_MAX + 1];
 
         add_text(&hasher,
-                 fmt_sender_drop(check->appearances.items[i], url, NULL));
+                 store_sender_drop(check->appearances.items[i], url, NULL));
     }
     return end(&hasher);
 }

@@ -77,8 +77,8 @@ static enum import_source_state source_on(struct import_job *job,
                                                 &cursor, &row))) {
         if (row.record.body.data != NULL &&
             assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
-            fmt_url_is_same(given->url,
-                            workflow_check_address(view, &source.place))) {
+            store_url_is_same(given->url,
+                              workflow_check_address(view, &source.place))) {
             *id_out = row.record.id;
             state = state_of(job, view, &row, false);
         }

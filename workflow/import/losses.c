@@ -119,10 +119,10 @@ static bool is_cited(const struct import_entry *entry, struct assay_bytes url)
     bool is_found = false;
 
     for (size_t i = 0; !is_found && i < entry->check.source_count; i++) {
-        is_found = fmt_url_is_same(entry->check.sources[i].url, url);
+        is_found = store_url_is_same(entry->check.sources[i].url, url);
     }
     while (!is_found && links.len > 0) {
-        is_found = fmt_url_is_same(assay_ascii_line(&links), url);
+        is_found = store_url_is_same(assay_ascii_line(&links), url);
     }
     return is_found;
 }

@@ -58,9 +58,9 @@ static bool has_own_address(const struct import_entry *entry)
 static struct assay_bytes site_of(const struct import_entry *entry)
 {
     const struct assay_bytes url = entry->check.texts[FMT_CHECK_URL];
-    const struct assay_bytes site = fmt_url_publisher(url);
+    const struct assay_bytes site = store_url_publisher(url);
 
-    return site.len > 0 ? site : fmt_url_site(url);
+    return site.len > 0 ? site : store_url_site(url);
 }
 
 /* The desk of a verdict whose address doesn't tell whose it is; else none. */
@@ -70,7 +70,7 @@ static struct assay_bytes desk_without_site(const struct import_entry *entry)
 
     return entry->status == IMPORT_ROW_STATUS_NEW && entry->check.is_verdict &&
                    (texts[FMT_CHECK_URL].len == 0 ||
-                    fmt_url_is_archive(texts[FMT_CHECK_URL]))
+                    store_url_is_archive(texts[FMT_CHECK_URL]))
                ? texts[FMT_CHECK_DESK]
                : ASSAY_BYTES_NONE;
 }
@@ -119,7 +119,8 @@ static void refuse_collection(struct import_job *job)
             continue;
         }
         first = first != NULL ? first : texts;
-        if (!fmt_url_is_same_site(first[FMT_CHECK_URL], texts[FMT_CHECK_URL]) &&
+        if (!store_url_is_same_site(first[FMT_CHECK_URL],
+                                    texts[FMT_CHECK_URL]) &&
             !import_identity_same_text(job, first[FMT_CHECK_DESK],
                                        texts[FMT_CHECK_DESK])) {
             fmt_table_refuse(&job->table,
@@ -200,7 +201,7 @@ static bool leads_away(const struct import_job *job,
                        const struct import_entry *entry, struct assay_bytes url)
 {
     return url.len > 0 && nearness_of(job, profile, url) != FMT_URL_INSIDE &&
-           !fmt_url_is_same_site(url, page_of(job, entry));
+           !store_url_is_same_site(url, page_of(job, entry));
 }
 
 /* An article may carry the markup of a check that it only cites. */
@@ -222,7 +223,7 @@ static bool is_embedded(struct import_job *job,
         return leads_away(job, profile, entry, home) &&
                !import_identity_same_text(job, name, profile->name);
     }
-    return !is_our_name(profile, name) && !is_in(name, fmt_url_site(page));
+    return !is_our_name(profile, name) && !is_in(name, store_url_site(page));
 }
 
 /* Whether a verdict has neither the desk's address nor its name. */

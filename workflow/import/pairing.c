@@ -140,7 +140,7 @@ static bool is_on_other_site(const struct search *search,
                              const struct import_known *check)
 {
     return search->page != NULL && check->page != NULL &&
-           !fmt_url_is_same_site(check->page->url, search->page->url);
+           !store_url_is_same_site(check->page->url, search->page->url);
 }
 
 /* Whether a check of another page, or of none, is this page's now. */
@@ -173,7 +173,8 @@ static bool has_own_place(const struct search *search, struct assay_bytes url)
 
     return import_known_live(search->job, &entry->keys[IMPORT_KEY_ADDRESS]) !=
                NULL ||
-           fmt_url_is_same(fmt_url_cut(&row, "#"), fmt_url_cut(&url, "#"));
+           store_url_is_same(store_url_cut(&row, "#"),
+                             store_url_cut(&url, "#"));
 }
 
 /* One claim may be checked twice, so more has to speak for a new address. */
@@ -206,7 +207,7 @@ static bool has_new_address(const struct search *search,
             was_speaker || may_be_speaker(search)) &&
            is_same_day(search) &&
            (row->is_verdict ||
-            fmt_url_is_same_site(url, row->texts[FMT_CHECK_URL]));
+            store_url_is_same_site(url, row->texts[FMT_CHECK_URL]));
 }
 
 /* Whether the page has one review, and had one check. */
@@ -272,8 +273,8 @@ static bool is_mended_elsewhere(const struct search *search,
 
     if (search->page != NULL) {
         return is_on_other_site(search, check) &&
-               assay_bytes_equal(fmt_url_split(check->page->url).path,
-                                 fmt_url_split(search->page->url).path) &&
+               assay_bytes_equal(store_url_split(check->page->url).path,
+                                 store_url_split(search->page->url).path) &&
                likeness_of(search, check) >= IMPORT_CLOSE;
     }
     const bool is_whole = search->paired_count > 0 &&
@@ -289,8 +290,8 @@ static bool is_mended_elsewhere(const struct search *search,
             (is_whole && row->texts[FMT_CHECK_URL].len > 0)) &&
            (row->texts[FMT_CHECK_URL].len == 0 ||
             (is_same_day(search) &&
-             fmt_url_is_same_site(row->texts[FMT_CHECK_URL],
-                                  held_text(search, FMT_CHECK_URL)))) &&
+             store_url_is_same_site(row->texts[FMT_CHECK_URL],
+                                    held_text(search, FMT_CHECK_URL)))) &&
            (likeness_of(search, check) >= IMPORT_CLOSE ||
             (is_whole && is_same_day(search) &&
              likeness_of(search, check) == IMPORT_RELATED));

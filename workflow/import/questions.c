@@ -106,7 +106,7 @@ static struct fmt_dictionary listed_answers(struct import_job *job,
             continue;
         }
         while (answer != IMPORT_ANSWER_OPEN && codes.len > 0) {
-            fmt_dictionary_put(&answers, fmt_url_cut(&codes, " "), answer);
+            fmt_dictionary_put(&answers, store_url_cut(&codes, " "), answer);
         }
     }
     fmt_table_fail(&job->table, answers.has_failed ? ASSAY_E_NOMEM : ASSAY_OK);
@@ -161,7 +161,7 @@ static void answer_known_rows(struct import_job *job,
         const char *key = key_of(job, doubt, rows[i].code);
         struct assay_bytes code = assay_bytes_of(key);
 
-        (void)fmt_url_cut(&code, " ");
+        (void)store_url_cut(&code, " ");
         rows[i].answer = answer_to(job, doubt, key);
         fill(&rows[i], of_all, IMPORT_STANDING_NONE);
         fill(&rows[i], (enum import_answer)fmt_dictionary_find(&listed, code),
@@ -463,7 +463,7 @@ struct fmt_dictionary import_row_answers(struct import_job *job,
             import_answer_of(doubt, assay_bytes_of(json_string_value(value)));
         struct assay_bytes code = assay_bytes_of(key);
 
-        if (import_doubt_of(fmt_url_cut(&code, " ")) == doubt &&
+        if (import_doubt_of(store_url_cut(&code, " ")) == doubt &&
             code.len == CODE_LEN && answer != IMPORT_ANSWER_OPEN) {
             fmt_dictionary_put(&answers, code, answer);
         }

@@ -122,7 +122,7 @@ static struct assay_id page_of(const struct fmt_check *check)
 {
     struct assay_bytes rest = check->texts[FMT_CHECK_URL];
 
-    return fmt_url_clean_key(fmt_url_cut(&rest, "#"), FMT_URL_CITATION);
+    return store_url_clean_key(store_url_cut(&rest, "#"), STORE_URL_CITATION);
 }
 
 static void note_words(struct import_job *job, struct import_known *known)
@@ -297,7 +297,7 @@ static bool is_in_removed_article(struct import_job *job,
     struct assay_bytes rest = check->texts[FMT_CHECK_URL];
     struct fmt_check page = {0};
 
-    page.texts[FMT_CHECK_URL] = fmt_url_cut(&rest, "#");
+    page.texts[FMT_CHECK_URL] = store_url_cut(&rest, "#");
     return rest.len > 0 && removal_by(job, &page, IMPORT_MARK_ARTICLE) != 0;
 }
 

@@ -205,18 +205,18 @@ static bool is_on_unnamed_site(struct import_job *job,
     const struct import_known *check =
         entry->pair != NULL ? entry->pair : job->checks;
 
-    if (fmt_url_is_same_site(page, job->site_url) ||
+    if (store_url_is_same_site(page, job->site_url) ||
         import_own_names(job, profile, page)) {
         return false;
     }
     if (entry->pair != NULL) {
         return check->page != NULL &&
-               !fmt_url_is_same_site(check->page->url, page);
+               !store_url_is_same_site(check->page->url, page);
     }
     while (check != NULL &&
            !(check->has_copy && check->state == IMPORT_LIVE &&
              check->page != NULL &&
-             fmt_url_is_same_site(check->page->url, job->site_url))) {
+             store_url_is_same_site(check->page->url, job->site_url))) {
         check = check->next;
     }
     return check != NULL;

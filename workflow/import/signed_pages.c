@@ -238,7 +238,7 @@ struct import_page *import_page_at(struct import_job *job,
     if (url.len == 0) {
         return NULL;
     }
-    const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
+    const struct assay_id key = store_url_key(url, STORE_URL_PAGE);
     struct import_slot *slot = import_job_slot(job, &key);
 
     if (slot != NULL && slot->page == NULL) {

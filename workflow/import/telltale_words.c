@@ -135,7 +135,7 @@ bool import_words_init(struct import_words *words)
         words->lists[i] = (struct fmt_dictionary){.entries = NULL};
         for (struct assay_bytes rest = assay_bytes_of(lists[i]);
              rest.len > 0;) {
-            put_phrase(&words->lists[i], fmt_url_cut(&rest, "|"));
+            put_phrase(&words->lists[i], store_url_cut(&rest, "|"));
         }
         has_failed |= words->lists[i].has_failed;
     }

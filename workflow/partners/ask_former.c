@@ -211,7 +211,7 @@ static bool hears(struct round *round, const struct partners_path *path)
 {
     struct assay_buffer *dead = &round->asking->dead;
     const struct assay_id *servers = system_array_items(dead);
-    const struct fmt_url url = fmt_url_split(assay_bytes_of(path->room));
+    const struct store_url url = store_url_split(assay_bytes_of(path->room));
     struct assay_id server;
 
     assay_hash(url.host, server.hash);

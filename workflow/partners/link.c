@@ -72,7 +72,7 @@ static struct assay_bytes next_step(struct assay_bytes *path)
 static enum partners_reason find_room(struct partners_link *link,
                                       const char *url, struct target *target)
 {
-    const struct fmt_url parts = fmt_url_split(assay_bytes_of(url));
+    const struct store_url parts = store_url_split(assay_bytes_of(url));
     struct assay_bytes path = parts.path;
     size_t len =
         (size_t)(parts.host.data - (const uint8_t *)url) + parts.host.len;

@@ -25,8 +25,8 @@ static bool read_key(const struct assay_record *record,
         verdict.review_url.len == 0) {
         return false;
     }
-    *key_out = fmt_url_clean_key(fmt_url_cut(&verdict.review_url, "#"),
-                                 FMT_URL_CITATION);
+    *key_out = store_url_clean_key(store_url_cut(&verdict.review_url, "#"),
+                                   STORE_URL_CITATION);
     return true;
 }
 

@@ -44,7 +44,7 @@ static enum assay_err add_if_gone(struct store_view *view,
         record->id, record->payload.kind,
         held->check.is_verdict ? workflow_article_of(view, record).url
                                : held->check.texts[FMT_CHECK_URL]};
-    const struct assay_id key = fmt_url_key(article.url, FMT_URL_PAGE);
+    const struct assay_id key = store_url_key(article.url, STORE_URL_PAGE);
 
     if (system_array_has(keys, &key, sizeof(key), compare_ids)) {
         SYSTEM_ARRAY_ADD(gone, article);

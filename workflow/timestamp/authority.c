@@ -43,7 +43,7 @@ static enum assay_err on_progress(void *context, uint64_t done, uint64_t total)
 static void note_redirect(struct timestamp_authority *authority,
                           const char *address)
 {
-    const struct fmt_url url = fmt_url_split(assay_bytes_of(address));
+    const struct store_url url = store_url_split(assay_bytes_of(address));
     struct assay_buffer shown = {0};
 
     assay_buffer_add(&shown, url.scheme);

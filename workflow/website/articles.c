@@ -55,7 +55,7 @@
 
 bool website_is_inside(const struct website_run *run, const char *url)
 {
-    const struct assay_bytes path = fmt_url_split(assay_bytes_of(url)).path;
+    const struct assay_bytes path = store_url_split(assay_bytes_of(url)).path;
     const size_t len = strlen(run->section);
 
     return len > 0 && path.len > len + 1 && path.data[len] == '/' &&

@@ -131,21 +131,21 @@ bool website_is_own(const struct website_run *run, const char *url)
 {
     const struct assay_bytes text = assay_bytes_of(url);
 
-    return fmt_url_is_same_site(text, assay_bytes_of(run->site->url)) ||
-           fmt_url_is_same_site(text, assay_bytes_of(run->host));
+    return store_url_is_same_site(text, assay_bytes_of(run->site->url)) ||
+           store_url_is_same_site(text, assay_bytes_of(run->host));
 }
 
 static void drop_tracking(struct assay_bytes url, char *out)
 {
     struct assay_bytes query = url;
-    size_t len = fmt_url_cut(&query, "?").len;
+    size_t len = store_url_cut(&query, "?").len;
     char mark = '?';
 
     memcpy(out, url.data, len);
     while (query.len > 0) {
-        const struct assay_bytes pair = fmt_url_cut(&query, "&");
+        const struct assay_bytes pair = store_url_cut(&query, "&");
 
-        if (!fmt_url_is_tracking(pair)) {
+        if (!store_url_is_tracking(pair)) {
             out[len++] = mark;
             memcpy(out + len, pair.data, pair.len);
             len += pair.len;
@@ -161,7 +161,7 @@ bool website_resolve(const char *base, const char *link,
     struct assay_buffer url = {0};
     /* robots.txt is about the path without its dot segments. */
     const bool is_whole =
-        fmt_url_begins(assay_bytes_of(link), 0) && strstr(link, "/.") == NULL;
+        store_url_begins(assay_bytes_of(link), 0) && strstr(link, "/.") == NULL;
     char *resolved = is_whole ? NULL : system_http_resolve(base, link);
     const struct assay_bytes text = assay_bytes_of(is_whole ? link : resolved);
     const bool is_url = text.len > 0 && !fmt_url_has_user(text) &&
@@ -511,7 +511,7 @@ static const struct website_origin *find_origin(struct website_run *run,
                                                 const char *url)
 {
     const size_t len =
-        strlen(url) - fmt_url_split(assay_bytes_of(url)).rest.len;
+        strlen(url) - store_url_split(assay_bytes_of(url)).rest.len;
     char name[WEBSITE_ORIGIN_SIZE];
 
     (void)snprintf(name, sizeof(name), "%.*s", (int)len, url);
@@ -574,8 +574,8 @@ static bool may_ask(void *context, const char *url)
 
     asking->has_left |= request->is_article &&
                         !website_is_own(asking->run, url) &&
-                        !fmt_url_is_same_site(assay_bytes_of(url),
-                                              assay_bytes_of(request->url));
+                        !store_url_is_same_site(assay_bytes_of(url),
+                                                assay_bytes_of(request->url));
     if (asking->has_left && !request->may_leave) {
         asking->refusal = WEBSITE_MISSING;
         return false;

@@ -135,7 +135,7 @@ static bool is_as_served(const struct assay_record *record,
 
 uint64_t website_cited_key(struct assay_bytes url)
 {
-    const struct assay_id key = fmt_url_post_key(url);
+    const struct assay_id key = store_url_post_key(url);
 
     return website_print(key.hash);
 }

@@ -28,9 +28,9 @@
 static struct assay_bytes sheet_number(struct assay_bytes pairs)
 {
     while (pairs.len > 0) {
-        struct assay_bytes pair = fmt_url_cut(&pairs, "&#?");
+        struct assay_bytes pair = store_url_cut(&pairs, "&#?");
 
-        if (fmt_url_skip(&pair, "gid=")) {
+        if (store_url_skip(&pair, "gid=")) {
             return pair;
         }
     }
@@ -39,21 +39,21 @@ static struct assay_bytes sheet_number(struct assay_bytes pairs)
 
 bool website_sheet_export(const char *url, char export_out[ASSAY_URL_MAX + 1])
 {
-    struct fmt_url parts = fmt_url_split(assay_bytes_of(url));
+    struct store_url parts = store_url_split(assay_bytes_of(url));
     const struct assay_bytes gid = sheet_number(parts.rest);
 
     if (!assay_ascii_is(parts.host, "docs.google.com") ||
-        !fmt_url_skip(&parts.path, "spreadsheets/")) {
+        !store_url_skip(&parts.path, "spreadsheets/")) {
         return false;
     }
-    if (fmt_url_skip(&parts.path, "u/")) { /* The number of an account. */
-        (void)fmt_url_cut(&parts.path, "/");
+    if (store_url_skip(&parts.path, "u/")) { /* The number of an account. */
+        (void)store_url_cut(&parts.path, "/");
     }
-    if (!fmt_url_skip(&parts.path, "d/")) {
+    if (!store_url_skip(&parts.path, "d/")) {
         return false;
     }
-    const bool is_published = fmt_url_skip(&parts.path, "e/");
-    const struct assay_bytes id = fmt_url_cut(&parts.path, "/");
+    const bool is_published = store_url_skip(&parts.path, "e/");
+    const struct assay_bytes id = store_url_cut(&parts.path, "/");
     if (assay_ascii_is(parts.path, "export") ||
         assay_ascii_has(parts.path, 0, "gviz/") ||
         assay_ascii_find(parts.query, 0, "output=") < parts.query.len) {
@@ -76,7 +76,7 @@ static void set_form(struct website_run *run, enum website_form form)
 void website_home_arrive(struct website_run *run,
                          const struct website_answer *answer)
 {
-    const struct assay_bytes host = fmt_url_host(assay_bytes_of(answer->url));
+    const struct assay_bytes host = store_url_host(assay_bytes_of(answer->url));
 
     (void)snprintf(run->host, sizeof(run->host), "%.*s", (int)host.len,
                    host.data);
@@ -87,7 +87,7 @@ void website_home_arrive(struct website_run *run,
 /* The folder of the address: without a file's name, "feed" or a last slash. */
 static void set_section(struct website_run *run, const char *url, bool is_feed)
 {
-    struct assay_bytes path = fmt_url_split(assay_bytes_of(url)).path;
+    struct assay_bytes path = store_url_split(assay_bytes_of(url)).path;
 
     path.len -= path.len > 0 && path.data[path.len - 1] == '/';
     size_t name = path.len;
@@ -222,7 +222,7 @@ static bool is_article(const struct website_reading *reading,
 static void take_page(struct website_run *run,
                       const struct website_answer *answer)
 {
-    const struct fmt_url url = fmt_url_split(assay_bytes_of(answer->url));
+    const struct store_url url = store_url_split(assay_bytes_of(answer->url));
     const struct website_reading reading = website_read_page(run, answer);
     struct fmt_signposts signposts = {.is_article = false};
     const enum assay_err err =
@@ -293,9 +293,9 @@ static void take_file(struct website_run *run,
 static bool is_html(const struct website_answer *answer)
 {
     struct assay_bytes body = assay_buffer_bytes(&answer->body);
-    const struct fmt_url url = fmt_url_split(assay_bytes_of(answer->url));
+    const struct store_url url = store_url_split(assay_bytes_of(answer->url));
 
-    (void)fmt_url_skip(&body, "\xef\xbb\xbf");
+    (void)store_url_skip(&body, "\xef\xbb\xbf");
     /* Scripts often send a spreadsheet as text/html. */
     return assay_ascii_has(assay_ascii_trim(body), 0, "<") ||
            (fmt_http_is_html(fmt_http_field(answer->head, "content-type")) &&
@@ -307,7 +307,8 @@ enum website_outcome website_home_take(struct website_run *run,
                                        const struct website_list *home,
                                        const struct website_answer *answer)
 {
-    const struct fmt_url given = fmt_url_split(assay_bytes_of(run->site->url));
+    const struct store_url given =
+        store_url_split(assay_bytes_of(run->site->url));
 
     if (!is_html(answer)) {
         if (!file_fits(run, answer->body.len)) {

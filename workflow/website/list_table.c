@@ -264,7 +264,7 @@ static void take_article(struct website_entries *entries,
         !website_is_own(entries->run, url)) {
         return;
     }
-    const struct fmt_url parts = fmt_url_split(assay_bytes_of(url));
+    const struct store_url parts = store_url_split(assay_bytes_of(url));
     const uint64_t key = website_key(assay_bytes_of(url));
     entries->print ^= key;
     if (search_sql_value(SEARCH_SQL(entries->run->sql,

@@ -430,7 +430,7 @@ static bool is_page(const struct website_answer *answer)
 {
     const struct assay_bytes type =
         fmt_http_field(answer->head, "content-type");
-    const struct fmt_url url = fmt_url_split(assay_bytes_of(answer->url));
+    const struct store_url url = store_url_split(assay_bytes_of(answer->url));
 
     /* Some sites send readers to the front page in place of a 404. */
     return url.path.len + url.query.len > 0 &&

@@ -70,13 +70,13 @@ static void add_citations(struct pass *pass, struct store_view *view,
 
     for (size_t i = 0; i < held->check.source_count; i++) {
         const struct assay_bytes url = held->check.sources[i].url;
-        struct citation citation = {.host = website_key(fmt_url_site(url)),
+        struct citation citation = {.host = website_key(store_url_site(url)),
                                     .page = website_cited_key(url),
                                     .source = ids[i]};
         struct assay_bytes copy;
 
         /* An archive's copy has the key of its page, but never changes. */
-        (void)fmt_url_original(url, &copy);
+        (void)store_url_original(url, &copy);
         if (copy.len == 0 &&
             store_view_by_id(view, &ids[i], &row) == ASSAY_OK) {
             citation.lsn = row.lsn;
@@ -263,7 +263,7 @@ static bool find_address(struct pass *pass, const struct assay_id *source,
         url = website_source_address(view, source);
     }
     if (url.len > 0) {
-        url = fmt_url_cut(&url, "#");
+        url = store_url_cut(&url, "#");
         (void)snprintf(url_out, ASSAY_URL_MAX + 1, "%.*s", (int)url.len,
                        (const char *)url.data);
     }

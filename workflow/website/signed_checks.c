@@ -68,7 +68,7 @@ static bool read_own_check(const struct reader *reader)
 
 static bool is_watched(const struct website_run *run, const char *url)
 {
-    const struct fmt_url parts = fmt_url_split(assay_bytes_of(url));
+    const struct store_url parts = store_url_split(assay_bytes_of(url));
 
     return (run->form != WEBSITE_IS_ARTICLE && website_is_own(run, url) &&
             parts.path.len + parts.query.len > 0) ||

@@ -235,7 +235,7 @@ uint64_t website_print(const uint8_t hash[ASSAY_HASH_SIZE])
 
 uint64_t website_key(struct assay_bytes url)
 {
-    const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
+    const struct assay_id key = store_url_key(url, STORE_URL_PAGE);
 
     return website_print(key.hash);
 }

@@ -419,7 +419,7 @@ static enum assay_err list_gone(struct tidying *tidying)
 
         while (search_sql_next(row)) {
             const struct assay_id key =
-                fmt_url_key(search_sql_bytes(row, 0), FMT_URL_PAGE);
+                store_url_key(search_sql_bytes(row, 0), STORE_URL_PAGE);
 
             assay_buffer_add(tidying->gone,
                              (struct assay_bytes){key.hash, ASSAY_ID_SIZE});

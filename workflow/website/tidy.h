@@ -27,8 +27,9 @@ enum assay_err website_prune(struct store_ledger *ledger, uint64_t now_s);
 uint64_t website_unsigned_size(struct store_ledger *ledger,
                                const struct assay_id *team);
 
-/* Adds the fmt_url_key of each page that a team's visits have found to be gone,
- * and not moved. Leaves out a state that can't be read. A view may be open. */
+/* Adds the store_url_key of each page that a team's visits have found to be
+ * gone, and not moved. Leaves out a state that can't be read. A view may be
+ * open. */
 void website_list_gone(struct store_ledger *ledger, const struct assay_id *team,
                        struct assay_buffer *keys);
 

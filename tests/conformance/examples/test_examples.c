@@ -55,16 +55,16 @@ static void addresses_are_cleaned_or_refused_with_a_reason(void **state)
 }
 
 /* Two addresses have the same key if they have the same label in a column. */
-static void expect_keys(enum fmt_url_scope scope, size_t column)
+static void expect_keys(enum store_url_scope scope, size_t column)
 {
     json_t *rows = load("urls.json", "compared");
 
     for (size_t i = 0; i < json_array_size(rows); i++) {
         for (size_t k = 0; k < i; k++) {
             struct assay_id a =
-                fmt_url_key(assay_bytes_of(cell(rows, i, 0)), scope);
+                store_url_key(assay_bytes_of(cell(rows, i, 0)), scope);
             struct assay_id b =
-                fmt_url_key(assay_bytes_of(cell(rows, k, 0)), scope);
+                store_url_key(assay_bytes_of(cell(rows, k, 0)), scope);
 
             if (assay_id_equal(&a, &b) !=
                 (strcmp(cell(rows, i, column), cell(rows, k, column)) == 0)) {
@@ -78,8 +78,8 @@ static void expect_keys(enum fmt_url_scope scope, size_t column)
 static void addresses_are_the_same_page_or_citation(void **state)
 {
     (void)state;
-    expect_keys(FMT_URL_PAGE, 1);
-    expect_keys(FMT_URL_CITATION, 2);
+    expect_keys(STORE_URL_PAGE, 1);
+    expect_keys(STORE_URL_CITATION, 2);
 }
 
 static void the_addresses_in_a_text_are_cleaned(void **state)
@@ -91,14 +91,14 @@ static void the_addresses_in_a_text_are_cleaned(void **state)
         char *text = strdup(cell(rows, i, 0));
 
         assert_non_null(text);
-        fmt_sender_drop_in_text(text);
+        store_sender_drop_in_text(text);
         assert_string_equal(text, cell(rows, i, 1));
         free(text);
     }
     json_decref(rows);
 }
 
-/* Marks and erasures store fmt_url_key, so a sender still counts there. */
+/* Marks and erasures store store_url_key, so a sender still counts there. */
 static void a_sender_makes_no_other_citation(void **state)
 {
     json_t *rows = load("urls.json", "shared");
@@ -107,10 +107,11 @@ static void a_sender_makes_no_other_citation(void **state)
     for (size_t i = 0; i < json_array_size(rows); i++) {
         const struct assay_bytes shared = assay_bytes_of(cell(rows, i, 0));
         const struct assay_bytes clean = assay_bytes_of(cell(rows, i, 1));
-        const struct assay_id keys[] = {fmt_url_key(shared, FMT_URL_CITATION),
-                                        fmt_url_key(clean, FMT_URL_CITATION)};
+        const struct assay_id keys[] = {
+            store_url_key(shared, STORE_URL_CITATION),
+            store_url_key(clean, STORE_URL_CITATION)};
 
-        assert_true(fmt_url_is_same(shared, clean));
+        assert_true(store_url_is_same(shared, clean));
         assert_false(assay_id_equal(&keys[0], &keys[1]));
     }
     json_decref(rows);

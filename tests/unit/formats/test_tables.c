@@ -330,7 +330,7 @@ static void dates(const char *name, const char *cells, const char *want)
     int len = snprintf(text, sizeof(text), "Claim,%s\n", name);
 
     while (rest.len > 0) {
-        const struct assay_bytes cell = fmt_url_cut(&rest, " ");
+        const struct assay_bytes cell = store_url_cut(&rest, " ");
 
         len += snprintf(text + len, sizeof(text) - (size_t)len, "A,%.*s\n",
                         (int)cell.len, (const char *)cell.data);

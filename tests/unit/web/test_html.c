@@ -76,7 +76,7 @@ static void only_web_addresses_become_links(void **state)
            "https://a.example/?a&amp;&#39;");
     expect("en", web_query(assay_bytes_of("a&ü \"")), "a%26%C3%BC%20%22");
     expect("en",
-           web_text(fmt_url_site(
+           web_text(store_url_site(
                assay_bytes_of("https://a.example@www.b.example/@c"))),
            "b.example");
 }

@@ -175,7 +175,7 @@ static void compare(enum format format, const struct full_check *sent,
 static json_t *at_path(json_t *value, const char *path)
 {
     for (struct assay_bytes rest = assay_bytes_of(path); rest.len > 0;) {
-        const struct assay_bytes key = fmt_url_cut(&rest, ".");
+        const struct assay_bytes key = store_url_cut(&rest, ".");
 
         value = json_object_getn(value, (const char *)key.data, key.len);
         value = json_is_array(value) ? json_array_get(value, 0) : value;
