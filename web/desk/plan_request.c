@@ -4,6 +4,7 @@
 #include "search/similar/changed_sense.h"
 #include "store/acts/admit.h"
 #include "store/acts/edit_again.h"
+#include "store/acts/page_notice.h"
 #include "store/acts/sign_again.h"
 #include "store/teams/grants.h"
 #include "system/arena.h"
@@ -317,6 +318,17 @@ static void challenge(const struct reader *reader)
                         read_ids(reader, "cites"));
 }
 
+static void page_notice(const struct reader *reader)
+{
+    struct assay_page_notice notice;
+
+    if (is_right(reader,
+                 assay_page_notice_read(read_body(reader, reader->in, "notice"),
+                                        &notice, nullptr) == ASSAY_OK)) {
+        store_act_page_notice(reader->act, &notice);
+    }
+}
+
 static void let_out(const struct reader *reader)
 {
     store_act_let_out(reader->act, read_ids(reader, "ids"));
@@ -459,6 +471,7 @@ static const struct planner {
     {"let-out", .read = let_out},
     {"link", .read = link_records},
     {"note", .read = note},
+    {"page-notice", .read = page_notice},
     {"profile", .read = profile},
     {"publish", .with_id = store_act_publish},
     {"review", .with_text = store_act_review},

@@ -8,6 +8,7 @@ import { Person } from "./person.js";
 import {
   PAGES, addPage, create, rate, site, startCheck, startDesk, step, takeIn,
 } from "./world.js";
+import { newLedger } from "../../driver/index.js";
 import { axe, fits, launch, newPage, screenshot } from "../harness.js";
 import { checkAt, resultOf } from "../verify/story.js";
 
@@ -123,6 +124,62 @@ await step("an edited study is no cause for doubt, a withdrawn one is", async ()
   await ann.sees("stale.withdrawn");
   await screenshot(ann.page, "origins-today");
   assert.match(await read(part, "stale"), /rests on a source that was withdrawn/);
+});
+
+async function signNotice(event, fields) {
+  await pressAt("express", "on-page.open");
+  await ann.front.locator(`[value=${event}]`).check();
+  await ann.fill(fields);
+  await ann.look("on-page");
+  await ann.confirm("on-page");
+}
+
+const ownNotices = () => chain(part).sources.find((it) => !it.record.state.is_retracted)
+  .page_notices.filter(({ record }) => record.speaker.team_name === "Harbor Desk")
+  .map(({ event, reason }) => `${event}: ${reason}`).sort();
+
+await step("the app says where else a page is cited, and adopts a notice", async () => {
+  const inland = newLedger("inland");
+  inland.run("key", "new", "--name", "ida");
+  const team = inland.run("team", "found", "--name", "Inland Desk", "--hold", "no");
+  const other = inland.run("claim", "add", "--text", "The bridge is free.", "--url", site);
+  inland.run("verdict", "add", other, "--rating", "false", "--rationale", "No.", "--cite",
+    inland.run("source", "add", other, "--stance", "refutes", "--url", `${site}express/`));
+  inland.run("cited", `${site}express?utm_source=a`, "--retracted", "--reason", "It is made up.");
+  inland.run("export", "--all", "-o", `${inland.folder}.assay`);
+  harbor.ledger.run("trust", "add", team);
+  harbor.ledger.run("import", `${inland.folder}.assay`);
+  await ann.open("today");
+  await ann.reads("It is made up.");
+  await ann.look("notice-in-inbox");
+  await ann.press("adopt-notice.open");
+  await ann.confirm("adopt-notice");
+  assert.deepEqual(ownNotices(), ["retracted: It is made up."]);
+  await ann.open(`claim=${part}`);
+  await ann.page.getByText("Also cited in one other check").click();
+  await ann.reads("The bridge is free.");
+  await ann.look("cited");
+});
+
+await step("a notice about a page stands beside its source, and is verified", async () => {
+  await signNotice("retracted", { "on-page.reason": "It was invented." });
+  await signNotice("moved", { "on-page.reason": "Sold.", "on-page.new-url": "https://new.example/a",
+    "on-page.archive": "https://old.example/a" });
+  assert.deepEqual(ownNotices(), ["moved: Sold.", "retracted: It was invented."]);
+  assert.match(await read(part, "page-notice"), /publisher has retracted this page\.\s+It was invented/);
+  await reader.reload();
+  await reader.locator(".tree .notice").first().evaluate((it) => it.remove());
+  await reader.press("#check a", "Enter");
+  assert.match(await resultOf(reader), /^failed/);
+  await reader.getByText("Checks that rest on this source").first().click();
+  await reader.getByText("The bridge is free.").waitFor();
+  await axe(reader);
+  await fits(reader);
+  await screenshot(reader, "origins-cited");
+  await pressAt("express", "on-page.undo.retracted");
+  await ann.page.getByRole("dialog").getByRole("textbox").fill("It was another study.");
+  await ann.confirm("withdraw");
+  assert.deepEqual(ownNotices(), ["moved: Sold."]);
 });
 
 await step("an update drops the citation that leads to the study, for good", async () => {

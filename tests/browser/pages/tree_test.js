@@ -42,7 +42,8 @@ async function treeOf(claim, outcome = "passed") {
   assert.equal(await checkAt(page, urlOf(claim)), outcome);
   return page.$$eval("h2:has(+ .tree), .tree, .tree + details > summary", (all) => all
     .filter((each) => each.checkVisibility())
-    .map((each) => each.innerText).join(" ").replace(/\s+/g, " "));
+    .map((each) => each.innerText).join(" ").replace(/\s+/g, " ")
+    .replaceAll(" Checks that rest on this source", ""));
 }
 
 async function failsAfter(claim, change) {

@@ -341,6 +341,8 @@ NOT_SEEN |= {"delivery", "recipient", "undelivered check"}
 NOT_SEEN |= {"desk that is behind"}
 # tests/integration/search/marks.py has these.
 NOT_SEEN |= {"assay-thread/1", "post", "part of a post", "mark"}
+# tests/integration/search/cited.py has these.
+NOT_SEEN |= {"assay-cited/1", "resting verdict", "assay-cited-ranking/1", "ranked page"}
 # tests/integration/threads/origins.py has this.
 NOT_SEEN |= {"post origin"}
 # tests/integration/publishing/origins.py has these.

@@ -117,6 +117,33 @@ await check("an edited source rests on what it rested on, and on nothing else", 
   assert.deepEqual(await tracesOf(await edit(blog, "An old post.")), []);
 });
 
+await check("a notice about a page has the member's words, and replaces none unseen", async () => {
+  const url = "https://stats.example/";
+  const said = { url, event: "retracted", reason: "It was invented." };
+  const shown = async () => (await ann.chain(work.claim)).sources[0].page_notices;
+  const otherwise = (fields) => async (plan) => {
+    const records = recordsOf(plan.records, "base64");
+    const all = records.map(draftOf).map((it) => ({ ...it, body: { ...it.body, ...fields } }));
+    Object.assign(plan, await forge(plan, all, records[0]));
+  };
+  for (const fields of [{ 1: "Other." }, { 2: `${url}other` }, { 3: 2 }, { 5: url }]) {
+    await resists({ plan: otherwise(fields) }, () => ann.pageNotice(said));
+  }
+  await ben.pageNotice({ ...said, reason: "It was invnted." });
+  const waiting = await ben.pageNotice(said);
+  assert.deepEqual(await shown(), []);
+  await resists({}, () => ann.approve(waiting), "changed");
+  const row = (await ann.inbox()).items.find(({ subject }) => subject?.id === waiting);
+  await (row.kind === "approval" ? ann.approve(waiting) : ann.publish(waiting));
+  assert.deepEqual((await shown()).map(({ reason }) => reason), [said.reason]);
+  const milder = { ...said, event: "corrected" };
+  await resists({}, () => ann.pageNotice(milder), "changed");
+  const chain = (c) => (c.sources[0].page_notices[0].reason = "Harmless.");
+  await resists({ chain }, () => ann.chain(work.claim));
+  await ann.withdraw(await ann.pageNotice(milder, [waiting]), "It was another page.");
+  assert.deepEqual(await shown(), []);
+});
+
 await check("a black-out takes down only twins, under a takedown in force", async () => {
   const office = await newDesk("Office", { signoffs: 0 });
   let forged;

@@ -193,6 +193,8 @@ def the_sample_thread_is_served(folder, start):
     reviews_come_in_pages(api, team, verdict)
     a_saved_page_is_released_and_never_runs(api)
     a_team_has_the_history_of_its_keys(api, team)
+    key = room.json("chain", ids["ai-roi-95"])["sources"][0]["page_key"]
+    api.get(f"cited/{key}/verdicts.json")
     for path in ("claims", "openapi.json", "/feed.atom", f"/team/{team}/feed.atom",
                  "/corrections/feed.atom", f"/team/{team}/corrections/feed.atom"):
         api.get(path)

@@ -20,7 +20,7 @@ class Api:
 
     def content_of(self, path, status):
         template, = [one for one in self.description["paths"] if re.fullmatch(
-            one.replace("{id}", "[^/]*"), path.split("?")[0])]
+            one.replace("{key}", "{id}").replace("{id}", "[^/]*"), path.split("?")[0])]
         if status != 200:
             return self.description["components"]["responses"]["Problem"]
         self.unasked.discard(template)

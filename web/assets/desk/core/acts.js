@@ -160,6 +160,18 @@ export async function challenge(member, id, reason, cites) {
   return idOf(member, request, { record, finishes: true });
 }
 
+/**
+ * @param {Member} member
+ * @param {drafts.PageNotice} typed
+ * @param {string[]} earlier The notices that the member saw beside the source.
+ */
+export async function pageNotice(member, typed, earlier = []) {
+  const fields = drafts.pageNoticeFields(typed);
+  const request = { act: "page-notice", notice: encoded(fields) };
+
+  return idOf(member, request, { notice: { fields, earlier } });
+}
+
 /** @type {(member: Member, id: string, reason: string) => Promise<string>} */
 export const review = async (member, id, reason) => say(
   member,

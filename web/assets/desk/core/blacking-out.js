@@ -34,6 +34,7 @@ import { asRoot } from "./team.js";
 
 const COPIED = [
   "capture", "claim", "source", "verdict", "link", "challenge", "carry",
+  "page-notice",
 ];
 const INSIDE = ["note", "draft"];
 

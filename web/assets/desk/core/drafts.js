@@ -209,6 +209,23 @@ export function trace(source, basis, note) {
   return reply(KIND.carry, source, input.text("note", note), more);
 }
 
+export const PAGE_EVENTS = ["retracted", "corrected", "gone", "moved"];
+
+/**
+ * @typedef {{url: string, event: string, reason: Typed, new_url?: Typed,
+ *   archive?: Typed}} PageNotice
+ */
+/** @type {(notice: PageNotice) => Fields} */
+export const pageNoticeFields = ({ url, event, reason, ...more }) => ({
+  1: words("reason", reason),
+  2: input.required("url", input.url("url", url)),
+  3: input.choice("event", event, PAGE_EVENTS),
+  4: event === "moved"
+    ? input.required("new_url", input.url("new_url", more.new_url))
+    : undefined,
+  5: input.url("archive", more.archive),
+});
+
 /** @type {(type: string, on: string, value: unknown) => Draft} */
 export function note(type, on, value) {
   const kind = type === "draft" ? KIND.draft : KIND.note;

@@ -41,6 +41,8 @@ const WORDS = {
   capture: ({ url, title, mediaType, sha256: hash }) =>
     ({ url, title, media_type: mediaType, sha256: hash }),
   claim: ({ text, speaker, said }) => ({ text, speaker, said }),
+  "page-notice": ({ url, event, reason, newUrl, archive }) =>
+    ({ url, event, reason, new_url: newUrl, archive }),
   source: ({ stance, title, note, check }) =>
     ({ stance, title, note, desk: check?.desk, desk_word: check?.word }),
   verdict: ({ rating, label, rationale, url, published, change, ...body }) => ({
@@ -158,6 +160,9 @@ export function checkChain(chain) {
     }
     for (const each of part.challenges ?? []) {
       check(each, "challenge", record.id);
+    }
+    for (const each of part.page_notices ?? []) {
+      check(each, "page-notice");
     }
     for (const each of part.traces ?? []) {
       const [basis] = named(check(each, "carry", record.id), RELATION.restsOn);

@@ -16,6 +16,7 @@ import {
   CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
 } from "./guard-fields.js";
 import { checkMarks } from "./guard-marks.js";
+import { checkDiscardedNotice, checkPageNotice } from "./guard-notice.js";
 import { splitByCheck } from "./guard-speaker.js";
 import { checkKept, checkTakedown } from "./guard-takedown.js";
 import { checkReach, checkWithdrawn } from "./guard-withdrawal.js";
@@ -35,6 +36,7 @@ import { endsOf } from "./wordings.js";
  * @property {Change} [claim]
  * @property {Change & Judgement} [verdict]
  * @property {Change[]} [sources]
+ * @property {{fields: Fields, earlier: string[]}} [notice] About a page.
  * @property {string[]} [parts] The texts of a claim's parts.
  * @property {string} [text] A note or a reason.
  * @property {boolean} [approves]
@@ -171,6 +173,7 @@ async function checkPublish(plan, record) {
 /** @type {Check} */
 async function checkRetraction(plan, retraction) {
   if (plan.wish.withdraws) return checkWithdrawn(plan, retraction);
+  if (plan.wish.notice) return checkDiscardedNotice(plan, retraction);
   const [old] = await plan.named(retraction, on);
 
   if (plan.wish.applies && says(retraction, APPLIED)) {
@@ -208,6 +211,7 @@ const CHECKS = {
   retract: checkRetraction,
   takedown: checkTakedown,
   note: checkKept,
+  "page-notice": checkPageNotice,
 };
 
 /** @type {(plan: Plan, wanted: Draft) => void} */

@@ -4,6 +4,7 @@
 import { note } from "./acts.js";
 import { expect } from "./error.js";
 import { checkEntry } from "./evidence.js";
+import { hex } from "./input.js";
 
 /** @import { Json } from "./evidence.js" */
 /** @typedef {"mail" | "webhook"} Channel */
@@ -30,6 +31,10 @@ export const inboxCalls = (member) => ({
       [claim, subject, other, ...late].filter(Boolean).forEach(checkEntry);
     }
     inbox.items.forEach(checkNote);
+    // A notice about a page has no check, so its row shows all its words.
+    for (const { subject } of inbox.items) {
+      if (subject?.kind === "page-notice") member.seen.add(hex(subject.id));
+    }
     return inbox;
   },
   /** @param {Json} item */

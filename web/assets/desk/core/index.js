@@ -131,6 +131,7 @@ const writing = (member) => ({
   claim: acts.claim.bind(null, member),
   source: acts.source.bind(null, member),
   link: acts.link.bind(null, member),
+  pageNotice: acts.pageNotice.bind(null, member),
   trace: acts.trace.bind(null, member),
   split: split.bind(null, member),
   note: acts.note.bind(null, member),

@@ -198,9 +198,10 @@ export class Plan {
     // The set grows while it is read.
     for (const id of ids) {
       const [record] = await this.find([id]);
-      const edit = record.kind === KIND.source ? editOf : minorEditOf;
+      const edit = record.kind === KIND.verdict ? minorEditOf : editOf;
 
-      if (record.kind === KIND.source || record.kind === KIND.verdict) {
+      if ([KIND.source, KIND.verdict, KIND["page-notice"]]
+        .includes(Number(record.kind))) {
         [edit, editedFrom].flatMap((relation) => named(record, relation))
           .forEach((it) => ids.add(it));
       }

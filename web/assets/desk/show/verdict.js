@@ -9,12 +9,12 @@ import {
 } from "../page/dom.js";
 import { day, t } from "../page/words.js";
 import { difference } from "./difference.js";
-import { badge, excerpt } from "./finding.js";
+import { badge, deskOf, excerpt } from "./finding.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
 /** @param {Json} place */
-const addressOf = (place) => place.url ?? place.archived?.url ?? "";
+export const addressOf = (place) => place.url ?? place.archived?.url ?? "";
 
 /** @type {(place: Json, ownTitle?: string) => string} */
 export function titleOf(place, ownTitle) {
@@ -101,7 +101,24 @@ export const originLink = (source) =>
 const traceView = ({ basis, note }) => [
   h("p", "", h("b", "", t("origin.rests")), " ", originLink(basis)),
   prose(note),
+  basis?.page_notices?.map((/** @type {Json} */ it) => pageNoticeView(it)),
 ];
+
+/** @type {(label: string, url?: string) => unknown} */
+const addressLine = (label, url) =>
+  url && h("p", "small", t(`page-notice.${label}`), " ", outsideLink(url, url));
+
+/** @type {(notice: Json, shownUrl?: string) => HTMLElement} */
+export const pageNoticeView = ({ record, event, ...notice }, shownUrl) => h(
+  "div",
+  "notice",
+  h("b", "", t(`page-notice.${event}`,
+    { name: deskOf(record), date: day(record.time) })),
+  prose(notice.reason),
+  notice.url !== shownUrl && addressLine("about", notice.url),
+  addressLine("new-url", notice.new_url),
+  addressLine("archive", notice.archive),
+);
 
 /** @type {(sources: Json[], tools?: (source: Json) => unknown) => unknown} */
 export function sourceList(sources, tools) {
@@ -114,7 +131,10 @@ export function sourceList(sources, tools) {
         placeLink(source.place, source.title),
         placeQuote(source.place),
         prose(source.note),
-        source.doubt && h("p", "notice", t(`source.${source.doubt.cause}`)),
+        source.doubt && source.doubt.cause !== "page-retracted" &&
+          h("p", "notice", t(`source.${source.doubt.cause}`)),
+        source.page_notices?.map((/** @type {Json} */ notice) =>
+          pageNoticeView(notice, addressOf(source.place))),
         source.traces?.map(traceView),
         tools?.(source),
       ]),

@@ -1,11 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// A source's page across checks.
-import { h, list, said } from "../page/dom.js";
-import { t } from "../page/words.js";
+// A source's page across checks: who else cites it, and notices about it.
+import { PAGE_EVENTS } from "../core/drafts.js";
+import {
+  choice, input, quietButton, textarea, worded,
+} from "../page/controls.js";
+import { ask } from "../page/dialog.js";
+import { acts, h, list, said } from "../page/dom.js";
+import { announce } from "../page/stage.js";
+import { problem, t } from "../page/words.js";
 import { badge, claimRow } from "../show/finding.js";
+import { addressOf, pageNoticeView } from "../show/verdict.js";
+import { askToPublishNow, askWithPage } from "./publish.js";
+import { mayWithdraw, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
 
 /** @param {Json} resting */
@@ -31,4 +41,87 @@ export function alsoCited({ chain, verdicts }, source) {
     list("rows", others.map(restingRow)),
     page.next && h("p", "small", t("also-cited.all")),
   );
+}
+
+/** @param {Json} source */
+const noticeIds = ({ page_notices: notices = [] }) =>
+  notices.map((/** @type {Json} */ { record }) => record.id);
+
+/** @type {(session: Session, source: Json, own?: Json) => Promise<boolean>} */
+function askForNotice({ desk, overview }, source, own = {}) {
+  const url = addressOf(source.place);
+  const { event, reason, new_url: moved, archive } = own;
+  const values = { event, reason, new_url: moved ?? "", archive: archive ?? "" };
+  /** @param {Json} typed */
+  async function send(typed) {
+    if (!typed.event) throw problem("page-event", "event");
+    if ((typed.event === "moved") !== Boolean(typed.new_url?.trim())) {
+      throw problem("page-moved", "new_url");
+    }
+    await desk.pageNotice({ ...typed, url }, noticeIds(source));
+    announce(t(overview.me.may_publish ? "on-page.out" : "on-page.waits"));
+  }
+  return ask(
+    "on-page",
+    { send, values: event ? values : {} },
+    h("p", "small", said(url)),
+    choice("event", "on-page.event", worded("on-page", PAGE_EVENTS)),
+    textarea("reason", "on-page.reason"),
+    input("new_url", "on-page.new-url", { type: "url" }),
+    input("archive", "on-page.archive", { type: "url" }),
+  );
+}
+
+/**
+ * Another desk's correction must not end the desk's own retraction.
+ * @type {(theirs: Json, ours: Json[]) => boolean}
+ */
+const isNews = (theirs, ours) => !ours.some(({ event }) =>
+  event === theirs.event ||
+  (event === "retracted" && theirs.event === "corrected"));
+
+/** @type {(session: Session, theirs: Json, earlier?: string[]) => unknown} */
+const adoptButton = (session, theirs, earlier) =>
+  quietButton("adopt-notice.open", () => askToPublishNow(
+    session,
+    "adopt-notice",
+    (desk) => desk.pageNotice(theirs, earlier),
+    pageNoticeView(theirs),
+  ));
+
+/** @type {(session: Session, check: Check, source: Json) => unknown} */
+export function noticeButtons(session, check, source) {
+  /** @type {Json[]} */
+  const notices = source.page_notices ?? [];
+  const ours = notices.filter(check.isOurs);
+  const open = () => askForNotice(session, source, ours[0]);
+  return addressOf(source.place) && [
+    quietButton("on-page.open", open),
+    notices.filter((it) => !check.isOurs(it) && isNews(it, ours))
+      .map((theirs) => adoptButton(session, theirs, noticeIds(source))),
+    ours.map(({ record, event }) => mayWithdraw(session, record) &&
+      quietButton(`on-page.undo.${event}`, () => withdraw(session, record))),
+  ];
+}
+
+/**
+ * A notice in a row of the inbox, with the step that it waits for.
+ * @type {(session: Session, item: Json) => unknown}
+ */
+export function noticeInInbox(session, { kind, cause, subject }) {
+  const notice = { ...subject.body, record: subject };
+  const { id } = subject;
+  const approve = () => askWithPage(session, "approve", (d) => d.approve(id));
+  const publish = () =>
+    askToPublishNow(session, "publish-notice", (d) => d.publish(id));
+  return [
+    pageNoticeView(notice),
+    acts(
+      kind === "approval" && quietButton("approve.do", approve),
+      kind === "publish" && quietButton("publish.open", publish),
+      kind === "page-notice" && cause !== "own" && adoptButton(session, notice),
+      mayWithdraw(session, subject) && quietButton(
+        `on-page.undo.${notice.event}`, () => withdraw(session, subject)),
+    ),
+  ];
 }

@@ -53,7 +53,7 @@ function elsewhere({ published, theirs, ours }) {
 /** @type {(session: Session, check: Check) => unknown} */
 function material(session, check) {
   const rows = ownSources(session, check, false);
-  if (check.sources.some(({ newerCopy }) => newerCopy)) {
+  if (check.sources.some((it) => it.newerCopy || it.page_notices?.length > 0)) {
     return section("check.sources", rows);
   }
   return rows && folded("check.sources", rows);

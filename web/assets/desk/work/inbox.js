@@ -15,6 +15,7 @@ import {
   claimRow, excerpt, finding, quoted, ratedWords,
 } from "../show/finding.js";
 import { loadCheck } from "./check.js";
+import { noticeInInbox } from "./cited.js";
 import { allView, lackingView } from "./delivery.js";
 import { signAgain } from "./fallen.js";
 import { replyButton } from "./objections.js";
@@ -173,7 +174,9 @@ function itemView(session, item) {
     waiting ? importRow(waiting) : headOf(item),
     detail && h("p", "small", detail),
     // A rating has the words that it was given for beside it.
-    EXHIBITS[kind]?.(session, item) || (!rating && prose(note)),
+    subject?.kind === "page-notice" && subject.body
+      ? noticeInInbox(session, item)
+      : EXHIBITS[kind]?.(session, item) || (!rating && prose(note)),
     controls.length > 0 && acts(controls),
   );
 }

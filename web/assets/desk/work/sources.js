@@ -14,7 +14,7 @@ import { refresh, whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { savedButton } from "../show/saved.js";
 import { sourceList } from "../show/verdict.js";
-import { alsoCited } from "./cited.js";
+import { alsoCited, noticeButtons } from "./cited.js";
 import { editSourceButton } from "./edit-source.js";
 import { interviewFields, interviewPlace } from "./interview.js";
 import { placeFields, placeFinder } from "./new-place.js";
@@ -134,6 +134,7 @@ export const ownSources = (session, check, isWriting) =>
       coverButton(session, check, source.place),
       traceButtons(session, check, source),
       newerCopyButtons(session, source),
+      noticeButtons(session, check, source),
       removeButton(session, "source.remove", source.record),
     ),
   ]);
