@@ -91,6 +91,7 @@ const acting = (member) => ({
   takeDown: acts.takeDown.bind(null, member),
   showAgain: acts.showAgain.bind(null, member),
   letOut: acts.letOut.bind(null, member),
+  pageNotice: acts.pageNotice.bind(null, member),
   /** @type {(root: Signer, key: string, how?: Ending) => Promise<string>} */
   revoke: async (root, key, how) =>
     revoke(await asRoot(member, root), key, how),
@@ -131,7 +132,6 @@ const writing = (member) => ({
   claim: acts.claim.bind(null, member),
   source: acts.source.bind(null, member),
   link: acts.link.bind(null, member),
-  pageNotice: acts.pageNotice.bind(null, member),
   trace: acts.trace.bind(null, member),
   split: split.bind(null, member),
   note: acts.note.bind(null, member),
