@@ -134,7 +134,7 @@ async function signNotice(event, fields) {
   await ann.confirm("on-page");
 }
 
-const ownNotices = () => chain(part).sources.find((it) => !it.record.state.is_retracted)
+const ownNotices = () => chain(part).sources.find((it) => !it.record.state.retraction)
   .page_notices.filter(({ record }) => record.speaker.team_name === "Harbor Desk")
   .map(({ event, reason }) => `${event}: ${reason}`).sort();
 
