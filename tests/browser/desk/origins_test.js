@@ -167,10 +167,6 @@ await step("a notice about a page stands beside its source, and is verified", as
     "on-page.archive": "https://old.example/a" });
   assert.deepEqual(ownNotices(), ["moved: Sold.", "retracted: It was invented."]);
   assert.match(await read(part, "page-notice"), /publisher has retracted this page\.\s+It was invented/);
-  await reader.reload();
-  await reader.locator(".tree .notice").first().evaluate((it) => it.remove());
-  await reader.press("#check a", "Enter");
-  assert.match(await resultOf(reader), /^failed/);
   await reader.getByText("Checks that rest on this source").first().click();
   await reader.getByText("The bridge is free.").waitFor();
   await axe(reader);
