@@ -6,7 +6,7 @@
 #include "protocol/kinds/page_notice.h"
 #include "rows.h"
 #include "system/array.h"
-#include "url/posts.h"
+#include "url/doi.h"
 
 typedef enum assay_err (*visit_fn)(void *context,
                                    const struct store_entry *entry);
@@ -108,7 +108,7 @@ static enum assay_err each_of_page_notice(const struct store_row *row,
     if (!assay_page_notice_of(&row->record, &notice)) {
         return ASSAY_OK;
     }
-    const struct assay_id key = store_url_post_key(notice.url);
+    const struct assay_id key = store_url_page_key(notice.url);
 
     store_entry_of_hash(STORE_TAG_PAGE, key.hash, row->lsn, &entry);
     return visit(context, &entry);

@@ -8,7 +8,7 @@
 #include "protocol/kinds/page_notice.h"
 #include "reads.h"
 #include "rows.h"
-#include "url/posts.h"
+#include "url/doi.h"
 
 /* The list's entry with an LSN; ASSAY_E_NOT_FOUND where the team is not held,
  * and so has nothing. */
@@ -93,7 +93,7 @@ static bool is_about_page(const struct store_row *row,
     if (!assay_page_notice_of(&row->record, &notice)) {
         return false;
     }
-    const struct assay_id key = store_url_post_key(notice.url);
+    const struct assay_id key = store_url_page_key(notice.url);
 
     return assay_id_equal(&key, page);
 }

@@ -3,6 +3,7 @@
 
 #include "../capture/save_option.h"
 #include "../report.h"
+#include "protocol/reading/ascii.h"
 #include "search/cited/cited.h"
 #include "store/acts/page_notice.h"
 #include "store/url/split.h"
@@ -36,11 +37,19 @@ static enum cli_exit read_event(const struct cli_args *args,
 }
 
 static enum cli_exit read_addresses(const struct cli_args *args,
+                                    char doi_url[ASSAY_URL_MAX + 2],
                                     struct assay_page_notice *notice)
 {
     const char *typed = cli_args_positional(args, 0);
 
     notice->url = assay_bytes_of(typed);
+    (void)store_url_skip(&notice->url, "doi:");
+    if (assay_ascii_has(notice->url, 0, "10.") &&
+        search_cited_page(notice->url).scope == SEARCH_CITED_DOI) {
+        (void)snprintf(doi_url, ASSAY_URL_MAX + 2, "https://doi.org/%s",
+                       (const char *)notice->url.data);
+        notice->url = assay_bytes_of(doi_url);
+    }
     if (store_url_host(notice->url).len == 0) {
         cli_report("a notice is about one page, and %s is not the address of "
                    "one. Give it as your sources have it, with https://.",
@@ -126,7 +135,7 @@ static void tell_reach(struct cli_statement *statement,
                        const struct store_outcome *outcome, enum cli_exit code)
 {
     const struct assay_page_notice *notice = statement->request;
-    const struct search_cited page = search_cited_page(notice->url);
+    const struct search_cited page = search_cited_noticed(notice);
     struct reach reach = {.team = &statement->signer.team};
     const struct search_asker asker = {
         .own_teams = reach.team, .own_team_count = 1, .desk = reach.team};
@@ -158,10 +167,11 @@ enum cli_exit cli_cited_notice(struct cli_context *context,
         .plan = plan,
         .then = tell_reach};
     struct assay_page_notice notice = {};
+    char doi_url[ASSAY_URL_MAX + 2];
     enum cli_exit code = read_event(args, &notice);
 
     if (code == CLI_DONE) {
-        code = read_addresses(args, &notice);
+        code = read_addresses(args, doi_url, &notice);
     }
     return code == CLI_DONE ? cli_statement_make(context, args, &form, &notice)
                             : code;

@@ -4,7 +4,7 @@
 #include "protocol/kinds/capture.h"
 #include "protocol/rules/publication.h"
 #include "protocol/rules/retraction.h"
-#include "store/url/posts.h"
+#include "store/chain/page_notices.h"
 
 static bool has(const struct cli_proof_roots *roots,
                 const struct assay_record *record)
@@ -270,16 +270,9 @@ static bool has_withdrawn_page(const struct assay_proof *proof,
            item.is_retracted && !item.is_blacked_out;
 }
 
-static bool is_same_page(struct assay_bytes a, struct assay_bytes b)
-{
-    const struct assay_id keys[] = {store_url_post_key(a),
-                                    store_url_post_key(b)};
-
-    return a.len > 0 && assay_id_equal(&keys[0], &keys[1]);
-}
-
 static bool has_page(const struct assay_proof *proof,
-                     const struct assay_record *source, struct assay_bytes url)
+                     const struct assay_record *source,
+                     const struct assay_page_notice *notice)
 {
     const struct assay_record *copy =
         find_named(proof, source, ASSAY_REL_CAPTURE);
@@ -288,10 +281,10 @@ static bool has_page(const struct assay_proof *proof,
 
     return is_live(proof, source) &&
            assay_source_read(source->body, &said, nullptr) == ASSAY_OK &&
-           (is_same_page(said.place.url, url) ||
+           (store_page_notice_is_about(notice, said.place.url) ||
             (copy != nullptr && copy->body.data != nullptr &&
              assay_capture_read(copy->body, &about, nullptr) == ASSAY_OK &&
-             is_same_page(about.url, url)));
+             store_page_notice_is_about(notice, about.url)));
 }
 
 static bool is_corrected(const struct assay_proof *proof,
@@ -321,8 +314,7 @@ cli_proof_next_page_notice(const struct assay_proof *proof,
             assay_proof_record(proof, (*index)++);
 
         if (assay_page_notice_of(notice, said_out) && is_live(proof, notice) &&
-            has_page(proof, source, said_out->url) &&
-            !is_corrected(proof, notice)) {
+            has_page(proof, source, said_out) && !is_corrected(proof, notice)) {
             return notice;
         }
     }

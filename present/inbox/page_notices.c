@@ -25,14 +25,14 @@ static enum assay_err look_at_verdict(void *context,
     return is_own && !question->is_reached ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
-static bool is_reached(struct present_inbox *inbox, struct assay_bytes url,
-                       bool needs_stale)
+static bool is_reached(struct present_inbox *inbox,
+                       const struct assay_page_notice *said, bool needs_stale)
 {
     const struct present_desk *desk = inbox->desk;
     const struct search_asker asker = {.own_teams = desk->counted.ids,
                                        .own_team_count = desk->counted.count,
                                        .desk = &desk->team};
-    const struct search_cited page = search_cited_page(url);
+    const struct search_cited page = search_cited_noticed(said);
     struct question question = {.team = &desk->team,
                                 .needs_stale = needs_stale};
 
@@ -64,7 +64,7 @@ static void add_notice(struct present_inbox *inbox, struct store_row *row)
 
     if (assay_id_equal(due, &item.subject) &&
         (!is_own || said.event == ASSAY_PAGE_RETRACTED) &&
-        is_reached(inbox, said.url, is_own)) {
+        is_reached(inbox, &said, is_own)) {
         present_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
     }
 }

@@ -25,14 +25,19 @@ struct walk {
     bool has_enough;
 };
 
-static bool has_address(const struct search_cited *cited,
-                        struct assay_bytes url)
+bool search_cited_has(const struct search_cited *cited, struct assay_bytes url)
 {
     struct assay_buffer words = {};
+    char key[SEARCH_ADDRESS_KEY_SIZE];
 
-    if (url.len == 0 || cited->scope == SEARCH_CITED_PAGE) {
-        return url.len > 0 &&
-               strcmp(search_cited_page(url).key, cited->key) == 0;
+    if (url.len == 0) {
+        return false;
+    }
+    if (cited->scope != SEARCH_CITED_SITE) {
+        search_address_key(url, key);
+        return strcmp(key, cited->key) == 0 ||
+               (search_address_doi_key(url, key) &&
+                strcmp(key, cited->key) == 0);
     }
     search_address_add_wider(url, &words);
     const bool has =
@@ -82,8 +87,8 @@ static enum assay_err judge(const struct search_cited *cited,
         /* As for a notice, the address of the saved copy counts, too. */
         const bool is =
             url.len > 0 &&
-            (has_address(cited, url) ||
-             has_address(cited, support->sources[i]->place.about.url));
+            (search_cited_has(cited, url) ||
+             search_cited_has(cited, support->sources[i]->place.about.url));
 
         marks[i] = (struct mark){is, is, i < support->cited_count};
         if (is) {
@@ -125,12 +130,25 @@ static enum assay_err confirm(struct walk *walk, uint64_t position)
     return assay_allow_not_found(err);
 }
 
-struct search_cited search_cited_page(struct assay_bytes url)
+static struct search_cited one_address(struct assay_bytes url)
 {
     struct search_cited cited = {.scope = SEARCH_CITED_PAGE};
 
     search_address_key(url, cited.key);
     return cited;
+}
+
+struct search_cited search_cited_page(struct assay_bytes url)
+{
+    struct search_cited study = {.scope = SEARCH_CITED_DOI};
+
+    return search_address_doi_key(url, study.key) ? study : one_address(url);
+}
+
+struct search_cited search_cited_noticed(const struct assay_page_notice *said)
+{
+    return said->event < ASSAY_PAGE_GONE ? search_cited_page(said->url)
+                                         : one_address(said->url);
 }
 
 bool search_cited_by_name(struct assay_bytes name,
@@ -152,14 +170,11 @@ bool search_cited_read(struct assay_bytes text, struct search_cited *cited_out)
     const struct assay_bytes site = store_url_plain_site(text);
 
     *cited_out = (struct search_cited){.scope = SEARCH_CITED_DOI};
-    if ((assay_ascii_has(text, 0, "10.") || assay_ascii_has(text, 0, "doi:") ||
-         assay_ascii_is(site, "doi.org") ||
-         assay_ascii_is(site, "dx.doi.org")) &&
-        search_address_doi_key(text, cited_out->key)) {
+    if (search_address_doi_key(text, cited_out->key)) {
         return true;
     }
     if (url.rest.len > 1) {
-        *cited_out = search_cited_page(text);
+        *cited_out = one_address(text);
     } else {
         cited_out->scope = SEARCH_CITED_SITE;
         search_address_site_key(site, cited_out->key);

@@ -14,6 +14,7 @@
 
 #include "../query/search.h"
 #include "../words/url_terms.h"
+#include "protocol/kinds/page_notice.h"
 
 enum search_cited_scope {
     SEARCH_CITED_PAGE,
@@ -28,8 +29,14 @@ struct search_cited {
     uint64_t after; /* The position of the last verdict so far; or 0. */
 };
 
-/* The page at an address, even if that is a site's front page. */
+/* The page at an address, even if that is a site's front page. With a
+ * DOI in it, that is the study at all its addresses. */
 struct search_cited search_cited_page(struct assay_bytes url);
+
+/* What a notice reaches. */
+struct search_cited search_cited_noticed(const struct assay_page_notice *said);
+
+bool search_cited_has(const struct search_cited *cited, struct assay_bytes url);
 
 /* A page's key as the room's addresses have it: 24 hexadecimal digits. */
 static inline const char *search_cited_name(const struct search_cited *cited)

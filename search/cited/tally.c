@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "tally.h"
 
+#include "cited.h"
 #include "store/handle.h"
 #include "store/lists.h"
 #include "store/url/compare.h"
@@ -43,7 +44,9 @@ static void add_use(struct counting *tally,
         search_address_site_key(address, use.key);
     } else {
         title = store_place_title(&support->sources[index]->place);
-        search_address_key(address, use.key);
+        const struct search_cited page = search_cited_page(address);
+
+        memcpy(use.key, page.key, sizeof(use.key));
     }
     use.address_len = address.len;
     use.title_len = title.len;

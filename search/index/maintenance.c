@@ -71,6 +71,10 @@ static enum assay_err add_addresses(struct store_view *view,
                 search_address_key(fields.list[i].text, key);
                 input = search_address_input(key);
                 SYSTEM_ARRAY_ADD(asking->inputs, input);
+                if (search_address_doi_key(fields.list[i].text, key)) {
+                    input = search_address_input(key);
+                    SYSTEM_ARRAY_ADD(asking->inputs, input);
+                }
             }
         }
     }

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "url_terms.h"
 
-#include "formats/url/doi.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "store/inputs.h"
 #include "store/url/compare.h"
+#include "store/url/doi.h"
 #include "store/url/posts.h"
 #include "words.h"
 
@@ -90,15 +90,15 @@ bool search_address_thread_key(struct assay_bytes url,
 }
 
 /* A DOI has a slash and a site has none, so the two never share a key. */
-static void write_name_key(struct assay_bytes name,
-                           char key_out[SEARCH_ADDRESS_KEY_SIZE])
+void search_address_site_key(struct assay_bytes site,
+                             char key_out[SEARCH_ADDRESS_KEY_SIZE])
 {
     struct assay_hasher hasher;
     struct assay_id key;
 
     assay_hasher_init(&hasher);
-    for (size_t i = 0; i < name.len; i++) {
-        const uint8_t byte = (uint8_t)assay_ascii_lower(name.data[i]);
+    for (size_t i = 0; i < site.len; i++) {
+        const uint8_t byte = (uint8_t)assay_ascii_lower(site.data[i]);
 
         assay_hasher_add(&hasher, (struct assay_bytes){&byte, 1});
     }
@@ -106,22 +106,16 @@ static void write_name_key(struct assay_bytes name,
     write_key(key, key_out);
 }
 
-void search_address_site_key(struct assay_bytes site,
-                             char key_out[SEARCH_ADDRESS_KEY_SIZE])
-{
-    write_name_key(site, key_out);
-}
-
 bool search_address_doi_key(struct assay_bytes text,
                             char key_out[SEARCH_ADDRESS_KEY_SIZE])
 {
-    uint8_t copy[ASSAY_URL_MAX];
-    const struct assay_bytes doi = fmt_doi_find(text, copy);
+    struct assay_id key;
 
-    if (doi.len > 0) {
-        write_name_key(doi, key_out);
+    if (!store_url_doi_key(trimmed(text), &key)) {
+        return false;
     }
-    return doi.len > 0;
+    write_key(key, key_out);
+    return true;
 }
 
 static void add_word(struct assay_buffer *out, const char *key)

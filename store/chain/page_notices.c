@@ -4,9 +4,11 @@
 #include "../entry.h"
 #include "../inputs.h"
 #include "../refs.h"
+#include "../url/doi.h"
 #include "../url/posts.h"
 #include "../url/split.h"
 #include "stale_copy.h"
+#include "system/array.h"
 
 /* A correction ends the notice for good, even if it is withdrawn later.
  * ASSAY_E_NOT_FOUND if there is none. */
@@ -37,6 +39,27 @@ static bool names_page(struct assay_bytes url)
                                              assay_bytes_of(STORE_BARRED_PATH));
 }
 
+/* A study is retracted at all addresses with its DOI, but gone at only one. */
+static bool holds_at(const struct assay_page_notice *said,
+                     const struct assay_id *addresses, size_t count)
+{
+    const struct assay_id address = store_url_post_key(said->url);
+
+    return said->event < ASSAY_PAGE_GONE ||
+           system_array_has_id(addresses, count, &address);
+}
+
+bool store_page_notice_is_about(const struct assay_page_notice *said,
+                                struct assay_bytes url)
+{
+    const struct assay_id keys[] = {store_url_page_key(said->url),
+                                    store_url_page_key(url),
+                                    store_url_post_key(url)};
+
+    return names_page(url) && assay_id_equal(&keys[0], &keys[1]) &&
+           holds_at(said, &keys[2], 1);
+}
+
 /* ASSAY_E_NOT_FOUND unless the search takes its row. */
 static enum assay_err read_found(struct store_page_notices *search)
 {
@@ -48,7 +71,8 @@ static enum assay_err read_found(struct store_page_notices *search)
         return err;
     }
     if ((item->is_waiting && !search->takes_drafts) ||
-        !assay_page_notice_of(&search->row.record, &search->found.said)) {
+        !assay_page_notice_of(&search->row.record, &search->found.said) ||
+        !holds_at(&search->found.said, search->addresses, 2)) {
         return ASSAY_E_NOT_FOUND;
     }
     err = find_correction(search->view, item);
@@ -66,10 +90,12 @@ struct store_page_notices store_page_notices_of(struct store_view *view,
     struct store_page_notices search = {.view = view};
 
     if (names_page(url)) {
-        search.keys[search.key_count++] = store_url_post_key(url);
+        search.keys[search.key_count++] = store_url_page_key(url);
+        search.addresses[0] = store_url_post_key(url);
     }
     if (names_page(other_url) && !assay_bytes_equal(url, other_url)) {
-        search.keys[search.key_count] = store_url_post_key(other_url);
+        search.keys[search.key_count] = store_url_page_key(other_url);
+        search.addresses[1] = store_url_post_key(other_url);
         search.key_count += !assay_id_equal(&search.keys[0], &search.keys[1]);
     }
     return search;

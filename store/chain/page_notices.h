@@ -26,6 +26,7 @@ struct store_page_notices {
     struct store_view *view;
     struct assay_id keys[2];
     size_t key_count;
+    struct assay_id addresses[2]; /* Their post keys. */
     uint64_t lsn;
     /* The caller may set these. */
     bool takes_drafts;
@@ -52,6 +53,10 @@ store_page_notices_on(struct store_view *view,
  * the end. */
 ASSAY_MUST_CHECK
 enum assay_err store_page_notices_next(struct store_page_notices *search);
+
+/* Whether a notice is about the page at an address. */
+bool store_page_notice_is_about(const struct assay_page_notice *said,
+                                struct assay_bytes url);
 
 /* Whether the ledger has any. If not, the first one changes what was read. */
 bool store_page_notices_exist(struct store_view *view);

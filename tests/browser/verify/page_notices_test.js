@@ -7,7 +7,7 @@ import { check, newLedger, startNode, until } from "../../driver/index.js";
 import { axe, fits, launch, newPage, screenshot } from "../harness.js";
 import { checkAt, resultOf } from "./story.js";
 
-const STUDY = "https://journal.example/study";
+const STUDY = "https://journal.example/doi/10.1000/ABC.1/full";
 const desk = newLedger("harbor");
 desk.newTeam("Harbor");
 const claim = desk.run("claim", "add", "--text", "The ferry is fast.", "--url", "https://a.example/");
@@ -17,7 +17,7 @@ desk.run("link", report, "rests-on", study);
 const verdict = desk.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--cite", report);
 const signed = Date.parse(desk.json("show", verdict).time);
 await until("the next second", () => Date.now() > signed + 1000);
-desk.run("cited", STUDY, "--retracted", "--reason", "It was invented.");
+desk.run("cited", "10.1000/abc.1", "--retracted", "--reason", "It was invented.");
 desk.run("cited", `${STUDY}/`, "--gone", "--reason", "Sold.");
 desk.run("cited", `${STUDY}/`, "--moved", `https://new.example/${"a".repeat(90)}`,
   "--archive", "https://old.example/a", "--reason", "Sold.");

@@ -135,6 +135,28 @@ def a_notice_is_corrected_and_reaches_later_checks(folder, _):
         desk.run("cited", *words, "--reason", "So.", code=2)
 
 
+def a_study_is_retracted_at_all_addresses_and_gone_at_one(folder, _):
+    desk = new_desk(folder, is_open=False)
+    urls = ["https://doi.org/10.1000/abc.1", "http://dx.doi.org/10.1000%2FABC.1",
+            "https://journal.example/doi/10.1000/abc.1",
+            "https://journal.example/doi/pdf/10.1000/abc.1"]
+    checks = [check_on(desk, f"Claim {n}.", url) for n, url in enumerate(urls)]
+    check_on(desk, "Other.", urls[0] + "0")
+    same([each["verdicts"] for each in desk.json("cited")["ranking"]], [4, 1])
+    for url in urls[2:]:
+        said = desk.attempt("cited", url, "--gone", "--reason", "404.").stderr
+        check("this page: 1," in str(said), said)
+    notice(desk, "--retracted", "--reason", "Invnted.", url=urls[3])
+    notice(desk, "--retracted", "--reason", REASON, url="doi:10.1000/ABC.1")
+    same(stale(desk), {verdict: "page-retracted" for *_, verdict in checks})
+    same([events(desk, claim) for claim, *_ in checks],
+         [[("retracted", REASON)]] * 2 + [[("gone", "404."), ("retracted", REASON)]] * 2)
+    for claim, *_ in checks[1:3]:
+        said = " ".join(desk.run("verify", desk.export("prove", claim)).split())
+        same((REASON in said, "stale" in said, "404." in said), (True, True, claim == checks[2][0]))
+    desk.run("check")
+
+
 def a_draft_and_its_file_stay_in_the_desk(folder, _):
     desk = new_ledger(folder, "desk").keep_files()
     desk.new_team("Harbor", is_open=False)
@@ -159,4 +181,5 @@ def a_draft_and_its_file_stay_in_the_desk(folder, _):
 if __name__ == "__main__":
     main([one_command_marks_ten_checks_in_three_rooms,
           a_notice_is_corrected_and_reaches_later_checks,
+          a_study_is_retracted_at_all_addresses_and_gone_at_one,
           a_draft_and_its_file_stay_in_the_desk])

@@ -53,20 +53,21 @@ def forms_traces_and_borrowed_verdicts_are_found(folder, _):
             (alone.verdict, False, True)]
     same(marks(cited(desk, STUDY)), ours)
     desk.trust(partner.team)
-    everybody = ours + [(borrowed, True, True)]
-    for asked in STUDY + "/#top", "journal.example", "https://www.JOURNAL.example/":
+    everybody = ours + [(by_doi.verdict, False, True), (borrowed, True, True)]
+    for asked in "journal.example", "https://www.JOURNAL.example/":
+        same(marks(cited(desk, asked)), ours + everybody[-1:])
+    for asked in (STUDY + "/#top", "10.1234/ferry.7", "doi:10.1234/FERRY.7",
+                  "https://doi.org/10.1234/ferry.7"):
         same(marks(cited(desk, asked)), everybody)
-    for asked in "10.1234/ferry.7", "doi:10.1234/FERRY.7", "https://doi.org/10.1234/ferry.7":
-        same(marks(cited(desk, asked)), ours + [(by_doi.verdict, False, True), everybody[-1]])
     same(marks(cited(desk, "paper.example")), [(traced.verdict, False, True),
                                                (borrowed, False, True)])
     first = cited(desk, STUDY, "--limit", "3")
     same(marks(first) + marks(cited(desk, STUDY, "--after", str(first["next"]))), everybody)
-    same(desk.run("cited", STUDY).count("no other origin"), 3)
-    same(desk.on_terminal("cited", STUDY).count("no other origin"), 3)
+    same(desk.run("cited", STUDY).count("no other origin"), 4)
+    same(desk.on_terminal("cited", STUDY).count("no other origin"), 4)
 
     top = cited(desk)["ranking"][0]
-    same((top["verdicts"], top["own_verdicts"]), (4, 3))
+    same((top["verdicts"], top["own_verdicts"]), (5, 3))
     same({each["address"]: each["verdicts"] for each in cited(desk, "--sites")["ranking"]},
          {"journal.example": 4, "news.paper.example": 2, "other.example": 2, "doi.org": 1})
     check(desk.run("cited", "--sites").startswith("4 verdicts, 3 yours"), "the ranking")

@@ -23,6 +23,10 @@ const ANCHOR = new RegExp(
   "^(?:p|m|c|r|pid|posts?|postid|msg|message|comment|commentid|entry|reply|" +
     "answer|issuecomment|elcomment|jspost|postmessage|postcount|(?=\\d{3}))" +
     "(\\d+)$", "i");
+// As in store/url/doi.c.
+const DOI = /(?:^|[/=: ])(10\.\d{4,}\/(?!$)[^?&#]*)/;
+const VIEWS = ["/", ".pdf", "/pdf", "/epdf", "/full", ".full", "/fulltext",
+  "/abstract", "/meta", "/html"];
 
 /** @type {(part: string) => string} */
 const decoded = (part) =>
@@ -43,6 +47,15 @@ export function pageKey(text) {
   const parts = [host.toLowerCase(), path.replace(/\/+$/, ""), route];
   const pairs = kept.map(decoded).sort();
   return post ?? [...parts.map(decoded), ...pairs].join("\n");
+}
+
+/** The DOI in an address; "" if it has none. @param {string} address */
+export function doiOf(address) {
+  const plain = decoded(address).replace(/[A-Z]/g, (it) => it.toLowerCase());
+  return VIEWS.reduce(
+    (doi, view) => doi.endsWith(view) ? doi.slice(0, -view.length) : doi,
+    DOI.exec(plain)?.[1] ?? "",
+  );
 }
 
 /** The number of the post that a fragment names. @param {string} address */

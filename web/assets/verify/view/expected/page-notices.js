@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What desks say has become of a source's page (records.md, 6.5 and 9.8).
-import { placeFilter } from "../../../pages/address.js";
+import { doiOf, placeFilter } from "../../../pages/address.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
@@ -37,9 +37,11 @@ function addressesOf(page, source) {
 
 /** @type {(page: Page, notice: SignedRecord, to: SignedRecord) => boolean} */
 function surelyApplies(page, notice, to) {
-  const { url } = page.rules.bodyOf(notice) ?? {};
-  return addressesOf(page, to).some((own) =>
-    placeFilter(own)(url) && placeFilter(url)(own));
+  const { url = "", event } = page.rules.bodyOf(notice) ?? {};
+  const doi = doiOf(url);
+  const isAboutStudy = doi && ["retracted", "corrected"].includes(event);
+  return addressesOf(page, to).some((own) => doiOf(own) === doi &&
+    (isAboutStudy || (placeFilter(own)(url) && placeFilter(url)(own))));
 }
 
 /**

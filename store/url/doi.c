@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "doi.h"
 
+#include "posts.h"
+#include "protocol/hash.h"
+#include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
-#include "store/url/split.h"
+#include "split.h"
 
 /* Of the number that names the publisher. */
 static constexpr size_t REGISTRANT_MIN = 4;
@@ -38,8 +41,8 @@ static struct assay_bytes without_view(struct assay_bytes doi)
     return doi;
 }
 
-struct assay_bytes fmt_doi_find(struct assay_bytes text,
-                                uint8_t copy[ASSAY_URL_MAX])
+static struct assay_bytes find_doi(struct assay_bytes text,
+                                   uint8_t copy[ASSAY_URL_MAX])
 {
     struct assay_bytes plain = {copy, 0};
 
@@ -54,4 +57,25 @@ struct assay_bytes fmt_doi_find(struct assay_bytes text,
         }
     }
     return ASSAY_BYTES_NONE;
+}
+
+bool store_url_doi_key(struct assay_bytes text, struct assay_id *key_out)
+{
+    uint8_t copy[ASSAY_URL_MAX];
+    const struct assay_bytes doi = find_doi(text, copy);
+    struct assay_hasher hasher;
+
+    if (doi.len > 0) {
+        assay_hasher_init(&hasher);
+        assay_hasher_add(&hasher, doi);
+        assay_hasher_end(&hasher, key_out->hash);
+    }
+    return doi.len > 0;
+}
+
+struct assay_id store_url_page_key(struct assay_bytes text)
+{
+    struct assay_id key;
+
+    return store_url_doi_key(text, &key) ? key : store_url_post_key(text);
 }
