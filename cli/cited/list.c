@@ -226,6 +226,11 @@ enum cli_exit cli_cited_list(struct cli_context *context,
     if (code == CLI_DONE && !context->json) {
         sum_up(&listing, address != nullptr);
     }
+    if (code == CLI_DONE && address != nullptr &&
+        listing.cited.scope != SEARCH_CITED_SITE) {
+        cli_cited_tell_moves(listing.search.view, listing.search.asker.desk,
+                             &listing.cited);
+    }
     cli_search_end(&listing.search);
     return code == CLI_DONE && listing.count == 0 ? CLI_NO : code;
 }

@@ -3,8 +3,10 @@
 
 #include "../capture/save_option.h"
 #include "../report.h"
+#include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
 #include "search/cited/cited.h"
+#include "search/cited/suspects.h"
 #include "store/acts/page_notice.h"
 #include "store/url/split.h"
 
@@ -66,6 +68,51 @@ static enum cli_exit read_addresses(const struct cli_args *args,
     return code == CLI_DONE ? cli_builder_option(args, "archive", FMT_TEXT_URL,
                                                  &notice->archive)
                             : code;
+}
+
+static enum assay_err find_source(struct store_view *view,
+                                  const struct search_cited *page)
+{
+    struct store_lsn_set found = {};
+    struct store_row row;
+    bool has = false;
+    bool is_behind = false;
+    enum assay_err err = store_lsn_set_init(&found, store_view_last_lsn(view));
+
+    if (err == ASSAY_OK) {
+        err = search_suspects_add(view, &(struct search_asker){}, page->key,
+                                  &found, &is_behind);
+    }
+    for (size_t i = 0; err == ASSAY_OK && !has && i < found.count; i++) {
+        has = store_view_by_lsn(view, found.list[i], &row) == ASSAY_OK &&
+              row.record.payload.kind == ASSAY_KIND_SOURCE;
+    }
+    store_lsn_set_clear(&found);
+    return err != ASSAY_OK || has || is_behind ? err : ASSAY_E_NOT_FOUND;
+}
+
+/* A notice with a mistyped address would be published, and reach nothing. */
+static enum cli_exit prepare(struct cli_statement *statement)
+{
+    const struct assay_page_notice *notice = statement->request;
+    const struct search_cited page = search_cited_noticed(notice);
+    struct store_view *view = nullptr;
+    enum cli_exit code = cli_context_view(statement->context, STORE_NOW, &view);
+    const enum assay_err err = code == CLI_DONE && notice->event != 0
+                                   ? find_source(view, &page)
+                                   : ASSAY_OK;
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        cli_report("no source in this ledger has that address, so a notice "
+                   "would reach nothing. Give it as your sources have it. To "
+                   "see what is cited, run: assay cited");
+        cli_cited_tell_moves(view, &statement->signer.team, &page);
+        code = CLI_REFUSED;
+    } else if (err != ASSAY_OK) {
+        code = cli_context_err(statement->context, err);
+    }
+    store_view_end(view);
+    return code == CLI_DONE ? cli_save_option_run(statement) : code;
 }
 
 static enum cli_exit read_capture(struct cli_statement *statement)
@@ -130,7 +177,25 @@ static void put_reach(const struct reach *reach, bool is_planned)
     }
 }
 
-/* A notice with a mistyped address would reach nothing, unnoticed. */
+/* Whoever meant to soften a retraction must learn that it stands. */
+static void tell_retraction(struct store_view *view,
+                            const struct assay_id *team,
+                            const struct assay_page_notice *notice)
+{
+    struct store_page_news news;
+    const struct assay_id *own = &news.own[ASSAY_PAGE_RETRACTED];
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (notice->event == ASSAY_PAGE_CORRECTED &&
+        store_page_news_read(view, team, notice->url, &news) == ASSAY_OK &&
+        !assay_id_equal(own, &(struct assay_id){})) {
+        fmt_id_short(ASSAY_ID_RECORD, own->hash, 0, id);
+        cli_note("Your notice that this page was retracted stays. To withdraw "
+                 "it: assay retract %s --reason TEXT",
+                 id);
+    }
+}
+
 static void tell_reach(struct cli_statement *statement,
                        const struct store_outcome *outcome, enum cli_exit code)
 {
@@ -148,6 +213,8 @@ static void tell_reach(struct cli_statement *statement,
         search_cited_each(view, &asker, &page, count_verdict, &reach,
                           nullptr) == ASSAY_OK) {
         put_reach(&reach, code == CLI_TRIED);
+        tell_retraction(view, reach.team, notice);
+        cli_cited_tell_moves(view, reach.team, &page);
     }
     /* The effect has no new records, so this stands before the question. */
     statement->context->effect.has_shown |= code == CLI_TRIED;
@@ -162,7 +229,7 @@ enum cli_exit cli_cited_notice(struct cli_context *context,
         .hint = cli_args_has(args, "adopt")
                     ? nullptr
                     : "Tell your readers what has happened to the page.",
-        .prepare = cli_save_option_run,
+        .prepare = prepare,
         .read = read_capture,
         .plan = plan,
         .then = tell_reach};

@@ -14,6 +14,12 @@ static bool is_by_publisher(enum assay_page_event event)
     return event == ASSAY_PAGE_RETRACTED || event == ASSAY_PAGE_CORRECTED;
 }
 
+/* A notice corrects only those on the same matter. */
+static bool is_same_matter(enum assay_page_event a, enum assay_page_event b)
+{
+    return a == b || (!is_by_publisher(a) && !is_by_publisher(b));
+}
+
 static bool says_same(const struct assay_page_notice *a,
                       const struct assay_page_notice *b)
 {
@@ -54,8 +60,7 @@ static void find_earlier(struct store_act *act,
     act->outcome.is_repeat = false;
     while (store_act_found(act, next_shown(&search, &act->by.team))) {
         if (!store_act_is_own(act, item) ||
-            is_by_publisher(search.found.said.event) !=
-                is_by_publisher(notice->event)) {
+            !is_same_matter(search.found.said.event, notice->event)) {
             continue;
         }
         if (says_same(&search.found.said, notice) &&
@@ -109,7 +114,7 @@ static bool is_set(const struct assay_id *id)
     return !assay_id_equal(id, &(struct assay_id){});
 }
 
-/* Another desk's correction must not end the desk's own retraction. */
+/* A correction is no news to a desk that has told of a retraction. */
 static bool is_said(const struct store_page_news *news,
                     enum assay_page_event event)
 {
@@ -125,7 +130,6 @@ enum assay_err store_page_news_read(struct store_view *view,
     struct store_page_notices search =
         store_page_notices_of(view, url, ASSAY_BYTES_NONE);
     const struct store_page_notice *found = &search.found;
-    struct assay_id theirs[ASSAY_PAGE_MOVED + 1] = {};
     struct store_teams counted = {};
     enum assay_err err = store_counted_by_desk(view, desk, &counted);
 
@@ -137,14 +141,14 @@ enum assay_err store_page_news_read(struct store_view *view,
             news_out->own[found->said.event] = found->item.id;
         } else if (store_teams_have(&counted, team) ||
                    store_trust_has(view, team)) {
-            theirs[found->said.event] = found->item.id;
+            news_out->theirs[found->said.event] = found->item.id;
         }
     }
     store_teams_clear(&counted);
     for (enum assay_page_event event = ASSAY_PAGE_RETRACTED;
          event <= ASSAY_PAGE_MOVED && !is_set(&news_out->to_adopt); event++) {
         if (!is_said(news_out, event)) {
-            news_out->to_adopt = theirs[event];
+            news_out->to_adopt = news_out->theirs[event];
         }
     }
     return assay_allow_not_found(err);

@@ -11,16 +11,17 @@
 #include "protocol/kinds/page_notice.h"
 
 /* Signs a notice. It corrects the desk's earlier one on that page, and discards
- * such a draft. But what the publisher has done and where the page is are two
- * matters, so a retracted page that is gone stays retracted. If the desk says
- * the same already, the outcome is a repeat. */
+ * such a draft, if they are on the same matter (RECORDS 6.5). So a retracted
+ * page stays retracted until that notice is withdrawn. If the desk says the
+ * same already, the outcome is a repeat. */
 void store_act_page_notice(struct store_act *act,
                            const struct assay_page_notice *notice);
 
 /* The notices in force about a page that a desk's room shows. Zeros are none.
  */
 struct store_page_news {
-    struct assay_id own[ASSAY_PAGE_MOVED + 1]; /* By event. */
+    struct assay_id own[ASSAY_PAGE_MOVED + 1];    /* By event. */
+    struct assay_id theirs[ASSAY_PAGE_MOVED + 1]; /* Of counted desks. */
     /* A counted desk's that says what the desk doesn't: the newest of the
      * first such event. */
     struct assay_id to_adopt;

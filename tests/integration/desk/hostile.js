@@ -136,7 +136,7 @@ await check("a notice about a page has the member's words, and replaces none uns
   const row = (await ann.inbox()).items.find(({ subject }) => subject?.id === waiting);
   await (row.kind === "approval" ? ann.approve(waiting) : ann.publish(waiting));
   assert.deepEqual((await shown()).map(({ reason }) => reason), [said.reason]);
-  const milder = { ...said, event: "corrected" };
+  const milder = { ...said, reason: "It has errors." };
   await resists({}, () => ann.pageNotice(milder), "changed");
   const chain = (c) => (c.sources[0].page_notices[0].reason = "Harmless.");
   await resists({ chain }, () => ann.chain(work.claim));

@@ -157,6 +157,32 @@ def a_study_is_retracted_at_all_addresses_and_gone_at_one(folder, _):
     desk.run("check")
 
 
+def no_notice_misleads_its_desk(folder, _):
+    desk = new_desk(folder, is_open=False)
+    claim, _, verdict = check_on(desk, "Early.", STUDY)
+    new = "https://new.example/s"
+
+    def told(*words):
+        return " ".join(desk.attempt("cited", *words).stderr.split())
+
+    retraction = notice(desk, "--retracted", "--reason", REASON)
+    said = told(STUDY, "--corrected", "--reason", "A table.")
+    check(f"assay retract {retraction[:14]}" in said, said)
+    same(events(desk, claim), [("corrected", "A table."), ("retracted", REASON)])
+    same(stale(desk), {verdict: "page-retracted"})
+    desk.refuses("no source in this ledger", "cited", STUDY + "x", "--retracted", "--reason", "So.",
+                 "--capture", desk.write("banner.txt", "A banner."), code=3)
+    same(found_in(desk.export(), {STUDY + "x", "banner"}), set())
+    move = notice(desk, "--moved", new, "--reason", "Sold.")
+    check(f"assay cited {STUDY}" in told(new, "--retracted", "--reason", "So."), "the refusal")
+    check_on(desk, "Late.", new)
+    for words in [new], [new, "--retracted", "--reason", "So.", "--dry-run"]:
+        check(f"assay cited {STUDY}" in told(*words), words)
+    check(f"assay cited {new}" in told(STUDY), "the other way")
+    retract(desk, move)
+    same(told(new), "")
+
+
 def a_draft_and_its_file_stay_in_the_desk(folder, _):
     desk = new_ledger(folder, "desk").keep_files()
     desk.new_team("Harbor", is_open=False)
@@ -182,4 +208,5 @@ if __name__ == "__main__":
     main([one_command_marks_ten_checks_in_three_rooms,
           a_notice_is_corrected_and_reaches_later_checks,
           a_study_is_retracted_at_all_addresses_and_gone_at_one,
+          no_notice_misleads_its_desk,
           a_draft_and_its_file_stay_in_the_desk])

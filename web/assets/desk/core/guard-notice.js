@@ -17,16 +17,15 @@ import { hasOnly, isDraft, isEqual } from "./planned.js";
 /** @import { Plan } from "./planned.js" */
 
 const [ADDRESS, EVENT] = [2, 3];
-const CORRECTED = 2;
+const GONE = 3;
 
-/** @param {Fields} fields Or else it says where the page is. */
-const isByPublisher = (fields) => Number(fields[EVENT]) <= CORRECTED;
+/** @param {Fields} fields To be gone and to have moved are one matter. */
+const matterOf = (fields) => Math.min(Number(fields[EVENT]), GONE);
 
 /** @type {(plan: Plan, old: SignedRecord) => boolean} */
 const isOnSameMatter = (plan, old) =>
   old.kind === KIND["page-notice"] && plan.isOwn(old.id) &&
-  isByPublisher(fieldsOf(old)) ===
-    isByPublisher(plan.wish.notice?.fields ?? {});
+  matterOf(fieldsOf(old)) === matterOf(plan.wish.notice?.fields ?? {});
 
 /** @type {Check} */
 export async function checkPageNotice(plan, record) {

@@ -73,7 +73,7 @@ function askForNotice({ desk, overview }, source, own = {}) {
 }
 
 /**
- * Another desk's correction must not end the desk's own retraction.
+ * A correction is no news to a desk that has told of a retraction.
  * @type {(theirs: Json, ours: Json[]) => boolean}
  */
 const isNews = (theirs, ours) => !ours.some(({ event }) =>
