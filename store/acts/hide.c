@@ -10,10 +10,12 @@
 #include "../chain/claim_copy.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/whole.h"
+#include "../lists.h"
 #include "../log.h"
 #include "../public/cover.h"
 #include "../write/batch_internal.h"
 #include "choose.h"
+#include "left_notices.h"
 #include "protocol/rules/publication.h"
 #include "system/array.h"
 
@@ -252,6 +254,24 @@ static void add_parts(struct store_walk *walk, struct store_visibility *room,
     assay_buffer_clear(&taken);
 }
 
+/* The page notices that the same order has hidden. */
+static void add_hidden_notices(struct store_walk *walk,
+                               struct store_visibility *room,
+                               struct targets *targets)
+{
+    const struct store_list_query all = {.list = STORE_LIST_KIND,
+                                         .kind = ASSAY_KIND_PAGE_NOTICE};
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_walk_ok(walk, store_list_next(walk->view, &all, &lsn, &row))) {
+        if (store_visibility_has(room, STORE_CHOICE_HIDDEN, &row.record.id) &&
+            !is_apart(room, targets, &row.record.id)) {
+            SYSTEM_ARRAY_ADD(&targets->ids, row.record.id);
+        }
+    }
+}
+
 /* Lists the records that get an entry; rooms derive the rest from these. An
  * earlier version that is hidden for a reason of its own keeps that. */
 static enum assay_err list_hidden(struct store_view *view,
@@ -295,9 +315,39 @@ static enum assay_err list_hidden(struct store_view *view,
         }
     }
     add_parts(&walk, &room, targets);
+    if (order->is_undo) {
+        add_hidden_notices(&walk, &room, targets);
+    }
     store_lsn_set_clear(&found);
     store_visibility_clear(&room);
     return walk.err == ASSAY_OK ? room.err : walk.err;
+}
+
+/* Hides the page notices that a hidden record has left alone. */
+static enum assay_err hide_notices(struct store_batch *batch,
+                                   const struct assay_id *id,
+                                   struct assay_bytes reason)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct assay_buffer list = {};
+    struct store_row row;
+    struct store_log log;
+    enum assay_err err = store_view_by_id(view, id, &row);
+
+    if (err == ASSAY_OK) {
+        err = store_log_find(view, assay_record_log(&row.record), &log);
+    }
+    if (err == ASSAY_OK) {
+        err =
+            store_left_notices_list(view, &log.team, STORE_TO_HIDE, id, &list);
+    }
+    const struct assay_id *ids = system_array_items(&list);
+
+    for (size_t i = 0; err == ASSAY_OK && i < list.len / sizeof(*ids); i++) {
+        err = put_order(batch, &ids[i], reason);
+    }
+    assay_buffer_clear(&list);
+    return assay_allow_not_found(err);
 }
 
 /* Copies come before their original. Its order would pass through them to the
@@ -320,6 +370,10 @@ static enum assay_err hide_all(struct store_batch *batch,
     for (size_t i = named_count;
          err == ASSAY_OK && i < targets->ids.len / sizeof(*ids); i++) {
         err = assay_allow_not_found(put_order(batch, &ids[i], order->reason));
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < targets->ids.len / sizeof(*ids);
+         i++) {
+        err = hide_notices(batch, &ids[i], order->reason);
     }
     return err;
 }

@@ -6,6 +6,7 @@
 #include "../chain/withheld.h"
 #include "../fact_check/parts.h"
 #include "../public/cover.h"
+#include "left_notices.h"
 #include "system/array.h"
 
 #define SHOWN_AGAIN "Shown again."
@@ -68,6 +69,23 @@ static struct assay_id put_takedown(struct store_act *act,
         store_act_name(act, &takedown, ASSAY_REL_BELONGS_TO, main_takedown);
     }
     return store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
+}
+
+/* Takes down the notices that the takedown of a record has left alone. */
+static void put_notices(struct store_act *act, struct assay_id on,
+                        const struct assay_id *main_takedown)
+{
+    struct assay_buffer list = {};
+
+    (void)store_act_ok(
+        act, store_left_notices_list(store_act_view(act), &act->by.team,
+                                     STORE_TO_TAKE_DOWN, &on, &list));
+    const struct assay_id *ids = system_array_items(&list);
+
+    for (size_t i = 0; i < list.len / sizeof(*ids); i++) {
+        (void)put_takedown(act, &ids[i], main_takedown);
+    }
+    assay_buffer_clear(&list);
 }
 
 /* Each gets its own, since a schedule heeds only the takedowns of the very
@@ -169,6 +187,13 @@ static void put_takedowns(struct store_act *act, const struct assay_id *on,
             put_takedown(act, &row.record.id, i == 0 ? NULL : &first);
 
         first = i == 0 ? written : first;
+    }
+    for (size_t i = 0;
+         i < versions.count &&
+         store_act_ok(act, store_view_by_lsn(store_act_view(act),
+                                             versions.list[i], &row));
+         i++) {
+        put_notices(act, row.record.id, &first);
     }
     act->outcome.id = first;
     store_lsn_set_clear(&versions);
@@ -290,6 +315,7 @@ static void take_parts_down(struct store_act *act, const struct assay_id *whole,
     for (size_t i = 0; i < taking->parts.len / sizeof(*ids); i++) {
         if (store_is_published(store_act_view(act), &ids[i])) {
             act->outcome.id = put_takedown(act, &ids[i], NULL);
+            put_notices(act, ids[i], &act->outcome.id);
             has_any = true;
         } else {
             store_act_cancel_check(act, &ids[i]);
@@ -352,6 +378,31 @@ void store_act_take_down_keeping(struct store_act *act,
     assay_buffer_clear(&answers);
 }
 
+static struct assay_id put_undoing(struct store_act *act,
+                                   const struct assay_id *takedown)
+{
+    struct store_draft retraction =
+        store_draft_on(ASSAY_KIND_RETRACT, takedown);
+
+    return store_act_put_note(act, &retraction, assay_bytes_of(SHOWN_AGAIN));
+}
+
+/* A notice went down with the last source of its page, and returns with any. */
+static void show_notices_again(struct store_act *act)
+{
+    struct store_takedown takedown = {};
+
+    while (store_act_found(
+        act, store_takedown_next(store_act_view(act), nullptr, &takedown))) {
+        if (assay_id_equal(&takedown.team, &act->by.team) &&
+            !is_own_main(act, &takedown) &&
+            store_left_notice_has_source(store_act_view(act), &act->by.team,
+                                         &takedown.on)) {
+            (void)put_undoing(act, &takedown.id);
+        }
+    }
+}
+
 void store_act_show_again(struct store_act *act, const struct assay_id *id)
 {
     struct store_takedown takedown = {0};
@@ -376,10 +427,7 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
              !is_undone(act, &undoing, &takedown))) {
             continue;
         }
-        struct store_draft retraction =
-            store_draft_on(ASSAY_KIND_RETRACT, &takedown.id);
-        const struct assay_id written =
-            store_act_put_note(act, &retraction, assay_bytes_of(SHOWN_AGAIN));
+        const struct assay_id written = put_undoing(act, &takedown.id);
 
         if (undoing.undone.len == 0) {
             act->outcome.id = written;
@@ -389,6 +437,7 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
     (void)store_act_ok(act, assay_buffer_err(&undoing.undone));
     (void)store_act_need(act, undoing.undone.len > 0,
                          STORE_REFUSAL_NOT_TAKEN_DOWN, id);
+    show_notices_again(act);
     store_lineage_clear(&undoing.wordings);
     store_lineage_clear(&undoing.edits);
     assay_buffer_clear(&undoing.undone);

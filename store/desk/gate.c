@@ -123,7 +123,8 @@ static enum assay_err find_taken_back(struct store_view *view,
 {
     const uint64_t kind = record->payload.kind;
 
-    if (!store_awaited_fits(kind) && kind != ASSAY_KIND_RETRACT) {
+    if (!store_awaited_fits(kind) && kind != ASSAY_KIND_RETRACT &&
+        kind != ASSAY_KIND_PAGE_NOTICE) {
         return ASSAY_E_NOT_FOUND;
     }
     struct store_borrowing copy = {.view = store_view_lowest(view)};

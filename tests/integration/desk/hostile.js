@@ -144,6 +144,26 @@ await check("a notice about a page has the member's words, and replaces none uns
   assert.deepEqual(await shown(), []);
 });
 
+await check("a notice goes and returns with the last source of its page", async () => {
+  const url = "https://private.example/home";
+  const claim = await ben.claim({ text: "She lives here." });
+  const cites = [await ben.source({ claim, stance: "refutes", place: { url } })];
+  const { id } = await ben.verdict({ claim, rating: "false", rationale: "No.", cites });
+  await ann.chain(claim);
+  await ann.approve(id);
+  await ann.pageNotice({ url, event: "gone", reason: "Zora has removed it." });
+  const isOut = () => {
+    ledger.run("export", "--all", "-o", `${ledger.folder}.${ann.signer.count}`);
+    return readFileSync(`${ledger.folder}.${ann.signer.count}`).includes("Zora");
+  };
+  await ann.takeDown(claim);
+  assert.equal(isOut(), false);
+  await ann.showAgain(claim);
+  assert.equal(isOut(), true);
+  await ann.withdraw(claim, "Private.", { erase: true, all: true });
+  assert.equal(isOut(), false);
+});
+
 await check("a black-out takes down only twins, under a takedown in force", async () => {
   const office = await newDesk("Office", { signoffs: 0 });
   let forged;

@@ -204,9 +204,48 @@ def a_draft_and_its_file_stay_in_the_desk(folder, _):
     same(list(stale(desk).values()), ["page-retracted"])
 
 
+def a_notice_goes_with_the_last_source_of_its_page(folder, start):
+    desk = new_desk(folder, is_open=False)
+    home, words = "https://private.example/zora-home", {"zora-home", "Zora"}
+    (one, *_), (two, cited, _) = (check_on(desk, text, home) for text in ("One.", "Two."))
+    notice(desk, "--gone", "--reason", "Zora has left.", url=home)
+    signed = notice(desk, "--gone", "--reason", "Zora removed her page.", url=home)
+    node = start(desk, "--http", "127.0.0.1:0")
+
+    def public():
+        return found_in(desk.export("export", "--all"), words) | {
+            word for word in words if word.encode() in node.get("/api/v1/changes")[1]}
+
+    def named(*command):
+        return signed in [it["id"] for it in desk.json(*command, "--dry-run")["records"]]
+
+    same(named("takedown", one), False)
+    desk.run("takedown", one, "--yes")
+    same((public(), named("takedown", two), named("takedown", cited)), (words, True, True))
+    desk.run("takedown", two, "--yes")
+    same(public(), set())
+    for undone in two, one:
+        desk.run("takedown", "--undo", undone, "--yes")
+        same(events(desk, undone), [("gone", "Zora removed her page.")])
+        same(public(), words)
+        desk.run("takedown", undone, "--yes")
+        same(public(), set())
+    desk.run("takedown", "--undo", two, "--yes")
+    for undo in [], ["--undo"]:
+        desk.run("hide", two, *undo)
+        same(b"Zora" in node.get("/api/v1/changes")[1], bool(undo))
+    erase = "--erase", "--reason", "Private."
+    same([named("erase", two, "--reason", "So."), named("retract", cited, *erase),
+          named("retract", two, "--all", "--reason", "No.")], [True, True, False])
+    desk.run("retract", two, "--all", *erase, "--yes")
+    same(public(), set())
+    node.end()
+
+
 if __name__ == "__main__":
     main([one_command_marks_ten_checks_in_three_rooms,
           a_notice_is_corrected_and_reaches_later_checks,
           a_study_is_retracted_at_all_addresses_and_gone_at_one,
           no_notice_misleads_its_desk,
-          a_draft_and_its_file_stay_in_the_desk])
+          a_draft_and_its_file_stay_in_the_desk,
+          a_notice_goes_with_the_last_source_of_its_page])

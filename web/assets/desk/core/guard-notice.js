@@ -22,9 +22,16 @@ const GONE = 3;
 /** @param {Fields} fields To be gone and to have moved are one matter. */
 const matterOf = (fields) => Math.min(Number(fields[EVENT]), GONE);
 
+/**
+ * It may go with the last source of its page, which only the node can tell.
+ * @type {(plan: Plan, record: SignedRecord) => boolean}
+ */
+export const isOwnNotice = (plan, { kind, id }) =>
+  kind === KIND["page-notice"] && plan.isOwn(id);
+
 /** @type {(plan: Plan, old: SignedRecord) => boolean} */
 const isOnSameMatter = (plan, old) =>
-  old.kind === KIND["page-notice"] && plan.isOwn(old.id) &&
+  isOwnNotice(plan, old) &&
   matterOf(fieldsOf(old)) === matterOf(plan.wish.notice?.fields ?? {});
 
 /** @type {Check} */

@@ -7,6 +7,7 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { VERDICT_FIELDS, fieldsOf } from "./drafts.js";
 import { expect } from "./error.js";
+import { isOwnNotice } from "./guard-notice.js";
 import { hasOnly, isEqual } from "./planned.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
@@ -76,11 +77,13 @@ export async function checkTakedown(plan, takedown) {
 
   expect(it && plan.wish.takes === "down" && isEqual(fieldsOf(takedown), {}));
   expect(hasOnly(takedown, on, belongsTo));
-  expect(named(takedown, belongsTo).every((id) => id === plan.records[0].id));
+  expect(named(takedown, belongsTo).every((id) => id === plan.records[0].id ||
+    (isOwnNotice(plan, it) && plan.has(id))));
   if ([...await plan.mended(it.id)].some((id) => versions.has(id))) return;
   if ((await plan.wordings()).has(it.id)) return;
   // "Show again" finds the further ones only by this reference.
   expect(named(takedown, belongsTo).length > 0 || plan.waits(subject.id));
+  if (isOwnNotice(plan, it)) return;
   expect(it.kind === subject.kind);
   expect(it.kind === KIND.claim
     ? !plan.keeps("part", ...await plan.wordings(it.id)) &&

@@ -12,6 +12,7 @@ import { expect, ignoring } from "./error.js";
 import { provenRecordOf } from "./evidence.js";
 import { isOfRow } from "./guard-again.js";
 import { isOfEdit } from "./guard-drafts.js";
+import { isOwnNotice } from "./guard-notice.js";
 import { isPart } from "./guard-takedown.js";
 import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
@@ -259,13 +260,16 @@ const isSameByline = (a, b) =>
 
 /** @param {Plan} plan */
 export async function checkReach(plan) {
-  const { reach, along = [] } = plan.wish.withdraws ?? {};
+  const { reach, erase, along = [] } = plan.wish.withdraws ?? {};
   const asked = [plan.id, ...along.map(hex)];
   const ids = plan.records.flatMap((it) => named(it, on));
   const [subject] = await plan.find([plan.id]);
+  const all = await plan.find(ids);
+  const takesNotices = erase && all.some(({ kind }) => kind === KIND.source);
   const more = [];
 
-  for (const it of await plan.find(ids)) {
+  for (const it of all) {
+    if (takesNotices && isOwnNotice(plan, it)) continue;
     if (!asked.includes(it.id) && !isSameByline(subject, it) &&
       !await isVersion(plan, it) &&
       !await isOfEdit(plan, plan.id, it.id)) more.push(it.id);

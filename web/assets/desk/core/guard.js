@@ -16,7 +16,9 @@ import {
   CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
 } from "./guard-fields.js";
 import { checkMarks } from "./guard-marks.js";
-import { checkDiscardedNotice, checkPageNotice } from "./guard-notice.js";
+import {
+  checkDiscardedNotice, checkPageNotice, isOwnNotice,
+} from "./guard-notice.js";
 import { splitByCheck } from "./guard-speaker.js";
 import { checkKept, checkTakedown } from "./guard-takedown.js";
 import { checkReach, checkWithdrawn } from "./guard-withdrawal.js";
@@ -184,6 +186,8 @@ async function checkRetraction(plan, retraction) {
     const undone = plan.records.flatMap((record) => named(record, on));
 
     expect(says(retraction, SHOWN_AGAIN) && old.kind === KIND.takedown);
+    if (named(old, RELATION.belongsTo).length > 0 &&
+      isOwnNotice(plan, (await plan.named(old, on))[0])) return;
     expect([old.id, ...named(old, on)].includes(plan.id) ||
       named(old, RELATION.belongsTo).some((id) => undone.includes(id)) ||
       (await plan.chain()).takedowns.some(
