@@ -3,6 +3,7 @@
 
 #include "../terminal/term.h"
 #include "formats/text/json_writer.h"
+#include "store/chain/page_notices.h"
 #include "system/array.h"
 
 #include <stdlib.h>
@@ -94,6 +95,15 @@ static void add_source(struct assay_buffer *facts,
     if (source->doubt != STORE_DOUBT_NONE && store_item_is_live(item)) {
         add(facts,
             fact_of("doubt", item, store_doubt_name(source->doubt), name));
+    }
+    for (const struct store_page_notice *notice = source->page_notices;
+         notice != nullptr; notice = notice->next) {
+        struct fact fact = fact_of("page-notice", &notice->item,
+                                   assay_page_event_name(notice->said.event),
+                                   notice->said.url);
+
+        fact.reason = notice->said.reason;
+        add(facts, fact);
     }
     for (const struct store_trace *trace = source->traces; trace != nullptr;
          trace = trace->next) {

@@ -113,6 +113,13 @@ def the_chain_says_what_has_changed_since(folder, _):
     next_second()
     same(changes(since), [])
     check("Nothing has changed" in desk.run("chain", it.claim, "--since", since), "no change")
+    notice = desk.run("cited", ADDRESS, "--corrected", "--reason", "Five lanes.")
+    same(changes(since), [("page-notice", notice, None, "corrected")])
+    check("Five lanes." in desk.run("chain", it.claim, "--since", since), "the reason")
+    noticed = str(int(time.time()))
+    next_second()
+    retract(desk, notice)
+    same(changes(noticed), [("page-notice", notice, "corrected", None)])
     retract(desk, it.study)
     check(("evidence", it.verdict, None, "stale") in changes(since), changes(since))
     verdict = desk.run("edit", it.claim, "--text", "The bridge has only two lanes.", "--rating",

@@ -93,6 +93,7 @@ def one_command_marks_ten_checks_in_three_rooms(folder, start):
         said = " ".join(harbor.run(*words).split())
         check(REASON in said and "stale" in said, said)
 
+    check(signed in str(coast.json("chain", theirs[0], "--since", "2020")), "a partner's notice")
     same(stale(coast), {})
     check(f"cited {STUDY} --adopt" in json.dumps(rows(coast, "page-notice")), "the step")
     adopted = notice(coast, "--adopt")
