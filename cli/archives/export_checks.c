@@ -240,6 +240,10 @@ static enum cli_exit write_sheet(struct output *output,
     if (code == CLI_DONE) {
         code = exit_of_sheet(export_sheet_end(&sheet));
     }
+    if (code == CLI_DONE && sheet.lacks_room && sheet.row_count > 0) {
+        cli_note("The column assay-page has only paths, since your room's "
+                 "address is not known. For whole addresses, add --url URL.");
+    }
     output->count = sheet.row_count;
     export_sheet_clear(&sheet);
     return code;

@@ -176,6 +176,14 @@ static enum cli_exit check_table(struct cli_import *import)
         return CLI_DONE;
     }
     for (size_t i = 0; i < table->header.count; i++) {
+        if (strcmp(table->header.cells[i], "assay-claim") == 0) {
+            cli_report(
+                "%s lists citations or versions, which can't be imported. To "
+                "get a sheet that can, export without --rows.",
+                import->inputs.name);
+            assay_buffer_clear(&names);
+            return CLI_REFUSED;
+        }
         assay_buffer_add(&names, assay_bytes_of(i > 0 ? ", " : ""));
         assay_buffer_add(&names, assay_bytes_of(table->header.cells[i]));
     }

@@ -4,6 +4,7 @@
 #include "claimreview.h"
 #include "formats/tables/csv.h"
 #include "formats/tables/list_cells.h"
+#include "store/chain/page_notices.h"
 #include "store/presented/read.h"
 #include "store/public/export_view.h"
 #include "store/teams/rooms.h"
@@ -28,7 +29,9 @@ static const struct export_column check_columns[] = {
     KEY_COLUMNS, {"assay-word", 16}, {}};
 static const struct export_column citation_columns[] = {
     FINDING_COLUMNS, {"assay-source", 20}, {"assay-url", 40},
-    {"assay-title", 40}, {"assay-stance", 14}, {"assay-note", 60}, {}};
+    {"assay-title", 40}, {"assay-stance", 14}, {"assay-note", 60},
+    {"assay-traced-from", 20}, {"assay-page-notice", 16},
+    {"assay-page-reason", 40}, {"assay-stale", 16}, {}};
 static const struct export_column version_columns[] = {
     FINDING_COLUMNS, {"assay-verdict", 20}, {"assay-time", 22},
     {"assay-state", 14}, {"assay-change", 14}, {"assay-note", 40},
@@ -41,6 +44,14 @@ struct filling {
     struct store_view *view;
     const char *room_url;
     struct workflow_check held;
+};
+
+/* A source that a check rests on. */
+struct citation {
+    struct assay_id id;
+    const struct store_source *source; /* NULL behind the chain's first page. */
+    const struct store_source *from;   /* NULL unless a trace leads here. */
+    struct assay_bytes trace_note;
 };
 
 static void write_cell(const struct fmt_check *check, size_t field,
@@ -150,20 +161,146 @@ static enum assay_err add_check(const struct filling *filling)
     return ASSAY_OK;
 }
 
-static enum assay_err add_citation(const struct filling *filling, size_t index)
+static enum assay_err read_check(const struct filling *filling,
+                                 struct store_check **check_out)
+{
+    const struct store_viewer viewer = {
+        .view = filling->view,
+        .desk = store_item_team(&filling->held.item),
+        .is_export = true};
+
+    return store_check_read(&viewer, &filling->held.claim_id,
+                            &(struct store_check_options){}, check_out);
+}
+
+static bool stands_for(const struct store_source *source,
+                       const struct assay_id *id)
+{
+    const struct store_source *old = source->replaced;
+
+    while (old != nullptr && !assay_id_equal(&old->item.id, id)) {
+        old = old->next_replaced;
+    }
+    return !source->has_successor &&
+           (old != nullptr || assay_id_equal(&source->item.id, id));
+}
+
+/* Today's version of a source; or NULL. */
+static const struct store_source *find_source(const struct store_check *check,
+                                              const struct assay_id *id)
+{
+    for (size_t at = 0; at < check->statement_count; at++) {
+        for (size_t i = 0; i < check->statements[at].source_count; i++) {
+            if (stands_for(&check->statements[at].sources[i], id)) {
+                return &check->statements[at].sources[i];
+            }
+        }
+    }
+    for (size_t i = 0; i < check->traced.count; i++) {
+        if (stands_for(check->traced.list[i], id)) {
+            return check->traced.list[i];
+        }
+    }
+    return nullptr;
+}
+
+/* Each source is listed once, which ends circles. */
+static void list_citation(const struct store_check *check,
+                          struct assay_buffer *list, struct citation citation)
+{
+    const struct citation *all = system_array_items(list);
+    bool is_new = true;
+
+    citation.source = find_source(check, &citation.id);
+    if (citation.source != nullptr) {
+        citation.id = citation.source->item.id;
+        is_new = store_item_is_live(&citation.source->item) &&
+                 !citation.source->item.is_waiting;
+    }
+    for (size_t i = 0; is_new && i < list->len / sizeof(*all); i++) {
+        is_new = !assay_id_equal(&all[i].id, &citation.id);
+    }
+    if (is_new) {
+        SYSTEM_ARRAY_ADD(list, citation);
+    }
+}
+
+/* A source without an address gets no row, but its traces may lead to one. */
+static void list_citations(const struct workflow_check *held,
+                           const struct store_check *check,
+                           struct assay_buffer *list)
+{
+    const struct assay_id *ids = system_array_items(&held->source_ids);
+    const struct store_verdict *verdict =
+        store_check_find(check, &held->item.id);
+
+    for (size_t i = 0; i < held->check.source_count; i++) {
+        if (held->check.sources[i].is_cited) {
+            list_citation(check, list, (struct citation){.id = ids[i]});
+        }
+    }
+    for (size_t i = 0; verdict != nullptr && i < verdict->cite_count; i++) {
+        list_citation(check, list, (struct citation){.id = verdict->cites[i]});
+    }
+    for (size_t i = 0; i < list->len / sizeof(struct citation); i++) {
+        const struct citation *all = system_array_items(list);
+        const struct store_source *from = all[i].source;
+
+        for (const struct store_trace *trace = from != nullptr ? from->traces
+                                                               : nullptr;
+             trace != nullptr; trace = trace->next) {
+            list_citation(check, list,
+                          (struct citation){.id = trace->basis->item.id,
+                                            .from = from,
+                                            .trace_note = trace->note});
+        }
+    }
+}
+
+/* A page may be both retracted and gone, so each notice gets a line. */
+static void put_page_notices(struct export_sheet *sheet,
+                             const struct store_source *source, bool as_reasons)
+{
+    sheet->cell.len = 0;
+    for (const struct store_page_notice *notice =
+             source != nullptr ? source->page_notices : nullptr;
+         notice != nullptr; notice = notice->next) {
+        assay_buffer_add(&sheet->cell,
+                         assay_bytes_of(sheet->cell.len > 0 ? "\n" : ""));
+        assay_buffer_add(&sheet->cell,
+                         as_reasons ? notice->said.reason
+                                    : assay_bytes_of(assay_page_event_name(
+                                          notice->said.event)));
+    }
+    put(sheet, assay_buffer_bytes(&sheet->cell));
+}
+
+static const char *why_stale(const struct store_verdict *verdict)
+{
+    if (verdict != nullptr && verdict->stale_source != nullptr) {
+        return store_doubt_name(verdict->stale_source->doubt);
+    }
+    return verdict != nullptr && verdict->item.basis.is_stale ? "basis" : "";
+}
+
+static void add_citation(const struct filling *filling,
+                         const struct citation *citation, const char *stale)
 {
     const struct fmt_check *check = &filling->held.check;
-    const struct assay_id *ids = system_array_items(&filling->held.source_ids);
     struct export_sheet *sheet = filling->sheet;
     struct assay_source source;
     struct store_row row;
-    enum assay_err err = store_view_by_id(filling->view, &ids[index], &row);
 
-    if (err == ASSAY_OK) {
-        err = assay_source_read(row.record.body, &source, nullptr);
+    if (store_view_by_id(filling->view, &citation->id, &row) != ASSAY_OK ||
+        row.record.body.data == nullptr ||
+        assay_source_read(row.record.body, &source, nullptr) != ASSAY_OK) {
+        return;
     }
-    if (err != ASSAY_OK) {
-        return err;
+    const struct assay_bytes url =
+        workflow_check_address(filling->view, &source.place);
+
+    if (url.len == 0) {
+        return;
     }
     put_keys(filling);
     put(sheet, check->texts[FMT_CHECK_DESK]);
@@ -171,23 +308,45 @@ static enum assay_err add_citation(const struct filling *filling, size_t index)
     put(sheet, check->texts[FMT_CHECK_SPEAKER]);
     put_word(sheet, assay_rating_name(check->rating));
     put_check_word(filling);
-    put_id(sheet, ASSAY_ID_SOURCE, &ids[index]);
-    put(sheet, check->sources[index].url);
+    put_id(sheet, ASSAY_ID_SOURCE, &citation->id);
+    put(sheet, url);
     put(sheet, source.title);
-    put_word(sheet, assay_stance_name(source.stance));
-    put(sheet, source.note);
+    /* A traced source's stance and note may be about another claim. */
+    if (citation->from != nullptr) {
+        put_word(sheet, "");
+        put(sheet, citation->trace_note);
+        put_id(sheet, ASSAY_ID_SOURCE, &citation->from->item.id);
+    } else {
+        put_word(sheet, assay_stance_name(source.stance));
+        put(sheet, source.note);
+        put_word(sheet, "");
+    }
+    put_page_notices(sheet, citation->source, false);
+    put_page_notices(sheet, citation->source, true);
+    put_word(sheet, stale);
     sheet->row_count++;
-    return ASSAY_OK;
 }
 
 static enum assay_err add_citations(const struct filling *filling)
 {
-    const struct fmt_check *check = &filling->held.check;
-    enum assay_err err = ASSAY_OK;
+    struct assay_buffer list = {};
+    struct store_check *check = nullptr;
+    enum assay_err err = read_check(filling, &check);
 
-    for (size_t i = 0; err == ASSAY_OK && i < check->source_count; i++) {
-        err = check->sources[i].is_cited ? add_citation(filling, i) : ASSAY_OK;
+    if (err != ASSAY_OK) {
+        return assay_allow_not_found(err);
     }
+    list_citations(&filling->held, check, &list);
+    const struct citation *all = system_array_items(&list);
+    const char *stale =
+        why_stale(store_check_find(check, &filling->held.item.id));
+
+    for (size_t i = 0; i < list.len / sizeof(*all); i++) {
+        add_citation(filling, &all[i], stale);
+    }
+    err = assay_buffer_err(&list);
+    assay_buffer_clear(&list);
+    store_check_free(check);
     return err;
 }
 
@@ -249,16 +408,13 @@ static enum assay_err add_versions(const struct filling *filling)
 {
     const struct workflow_check *held = &filling->held;
     const struct assay_id *team = store_item_team(&held->item);
-    const struct store_viewer viewer = {
-        .view = filling->view, .desk = team, .is_export = true};
     const struct assay_id *first = nullptr;
     struct store_check *check = nullptr;
 
     if (!held->check.is_verdict) {
         return ASSAY_OK;
     }
-    const enum assay_err err = store_check_read(
-        &viewer, &held->claim_id, &(struct store_check_options){}, &check);
+    const enum assay_err err = read_check(filling, &check);
 
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
@@ -354,6 +510,7 @@ enum assay_err export_sheet_add(struct export_sheet *sheet,
                                           &filling.held);
         if (err == ASSAY_OK && export_selection_has(selection, &filling.held)) {
             err = forms[sheet->rows].add(&filling);
+            sheet->lacks_room |= sheet->room_url == nullptr && room.len == 0;
         }
     }
     workflow_check_clear(&filling.held);

@@ -19,6 +19,7 @@ struct export_sheet {
     enum export_rows rows;
     const char *room_url; /* Ends in a slash. NULL: each team's own room. */
     size_t row_count;
+    bool lacks_room; /* A check's page is only a path. */
     size_t column_count;
     size_t column; /* Of the next cell of CSV. */
     struct export_workbook *workbook;

@@ -63,7 +63,8 @@ def rows_lead_to_their_check_its_citations_and_its_versions(folder, _):
     desk.refuses("--rows must be", "export", "--csv", "--rows", "sources", code=2)
     for rows in "citations", "versions":
         desk.run("export", "--xlsx", "--rows", rows, "-o", desk.folder / "rows.xlsx")
-        desk.refuses("claim", "import", desk.folder / "rows.xlsx", "--own", "--yes", code=3)
+        check("add --url" in desk.said, desk.said)
+        desk.refuses("without --rows", "import", desk.folder / "rows.xlsx", "--own", "--yes", code=3)
 
     desk.run("blackout", first, "--words", "Kim Child", "--yes")
     check("Kim Child" not in desk.run("export", "--csv", "--rows", "versions"), "erased words")
@@ -71,6 +72,37 @@ def rows_lead_to_their_check_its_citations_and_its_versions(folder, _):
     same(exported_table(desk, "--rows", "citations"), [])
     desk.run("takedown", shown, "--reason", "A complaint.", "--yes")
     same(exported_table(desk, "--rows", "versions"), [])
+
+
+def citations_have_their_origins_and_notices(folder, _):
+    def source(claim, *place):
+        return desk.run("source", "add", claim, "--stance", "refutes", *place)
+
+    def rows():
+        return [[it["assay-" + name] for name in
+                 ("url", "traced-from", "page-notice", "page-reason", "stale")]
+                for it in exported_table(desk, "--rows", "citations")]
+
+    desk = new_desk(folder)
+    claim = desk.add_claim("The ferry sank.")
+    paper, study = "https://paper.example/", "https://journal.example/"
+    report = source(claim, "--url", paper)
+    other = desk.add_claim("Ferries sink.")
+    origin = source(other, "--url", study, "--title", "A study by Kim Child")
+    desk.add_verdict(claim, "false", "No.", "--cite", report)
+    desk.run("link", report, "rests-on", origin)
+    desk.run("link", origin, "rests-on", report)
+    same(rows(), [[paper, "", "", "", ""], [study, report, "", "", ""]])
+    notice = desk.run("cited", study, "--retracted", "--reason", "=Invented")
+    same(rows(), [[paper, "", "", "", "page-retracted"],
+                  [study, report, "retracted", "'=Invented", "page-retracted"]])
+    desk.run("takedown", notice, "--reason", "A complaint.", "--yes")
+    check("Invented" not in str(rows()), rows())
+    desk.run("blackout", other, "--words", "Kim Child", "--yes")
+    same([it[0] for it in rows()], [paper, study])
+    copy = exported_table(desk, "--rows", "citations")[1]["assay-source"]
+    desk.run("takedown", copy, "--reason", "A complaint.", "--yes")
+    same([it[0] for it in rows()], [paper])
 
 
 def a_feed_has_their_scale_and_our_words(folder, _):
@@ -281,6 +313,7 @@ def real_archives_go_in_and_out(folder, _):
 if __name__ == "__main__":
     main([real_archives_go_in_and_out] if "--real" in sys.argv else [
         rows_lead_to_their_check_its_citations_and_its_versions,
+        citations_have_their_origins_and_notices,
         a_feed_has_their_scale_and_our_words,
         a_rooms_page_is_no_article,
         a_dry_run_shows_the_headline,
