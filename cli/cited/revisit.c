@@ -18,13 +18,23 @@ struct report {
     size_t found_count;
 };
 
+static void put_text(struct cli_term *term, const char *label,
+                     struct assay_bytes text)
+{
+    if (text.len > 0) {
+        cli_put(term, CLI_DIM, label);
+        cli_put_text(term, CLI_PLAIN, text, CLI_LINE);
+        cli_end(term);
+    }
+}
+
 static void print_finding(const struct website_finding *finding,
-                          struct assay_bytes url)
+                          struct assay_bytes url, struct assay_bytes was)
 {
     static const char *const words[] = {
         [WEBSITE_PAGE_GONE] = " is gone.",
         [WEBSITE_PAGE_LOST_QUOTE] = " has lost a quote.",
-        [WEBSITE_PAGE_MOVED] = " has moved to ",
+        [WEBSITE_PAGE_MOVED] = " has moved.",
         [WEBSITE_PAGE_RETITLED] = " has changed its title."};
     struct cli_term term;
 
@@ -32,8 +42,9 @@ static void print_finding(const struct website_finding *finding,
     cli_unwrap(&term);
     cli_put_text(&term, CLI_PLAIN, url, CLI_LINE);
     cli_put(&term, CLI_WARN, words[finding->change]);
-    cli_put_text(&term, CLI_PLAIN, finding->moved_to, CLI_LINE);
     cli_end(&term);
+    put_text(&term, "was: ", was);
+    put_text(&term, "now: ", finding->now);
     cli_term_close(&term);
     (void)fflush(stdout);
 }
@@ -49,6 +60,7 @@ static void take_finding(void *context, const struct website_finding *finding)
     }
     const struct assay_bytes url =
         website_source_address(view, &finding->source);
+    const struct assay_bytes was = website_finding_was(view, finding);
 
     report->found_count++;
     if (report->found != nullptr) {
@@ -57,13 +69,14 @@ static void take_finding(void *context, const struct website_finding *finding)
         fmt_doc_put_text(&report->doc, entry, "url", url);
         fmt_doc_put_word(&report->doc, entry, "change",
                          website_change_name(finding->change));
-        fmt_doc_put_text(&report->doc, entry, "moved_to", finding->moved_to);
+        fmt_doc_put_text(&report->doc, entry, "was", was);
+        fmt_doc_put_text(&report->doc, entry, "now", finding->now);
         fmt_doc_put_id(&report->doc, entry, "source", ASSAY_ID_SOURCE,
                        finding->source.hash);
         fmt_doc_add(&report->doc, report->found, entry);
     } else {
         cli_progress_end(&report->watch.progress);
-        print_finding(finding, url);
+        print_finding(finding, url, was);
     }
     store_view_end(view);
 }

@@ -64,19 +64,26 @@ static void put_facts(struct cli_term *term, const json_t *row,
     }
 }
 
-static void put_note(struct cli_term *term, struct assay_bytes note)
+static void put_note(struct cli_term *term, const char *label,
+                     struct assay_bytes note)
 {
+    if (note.len == 0) {
+        return;
+    }
+    cli_put(term, CLI_DIM, label);
     if (cli_text_width(term, note) <= NOTE_WIDTH_MAX) {
         cli_put_text(term, CLI_PLAIN, note, CLI_LINE);
     } else {
         cli_put(term, CLI_DIM, "(long text left out; --json has it)");
     }
+    cli_end(term);
 }
 
 static void put_texts(struct cli_term *term, const json_t *row)
 {
     const struct assay_bytes text = fmt_doc_text(row, "text");
-    const struct assay_bytes note = fmt_doc_text(row, "note");
+    const bool is_page = assay_bytes_equal(fmt_doc_text(row, "kind"),
+                                           assay_bytes_of("revisited"));
 
     if (text.len > 0) {
         cli_claim_put(term, &(struct cli_claim_words){.words.text = text});
@@ -84,14 +91,9 @@ static void put_texts(struct cli_term *term, const json_t *row)
         cli_put(term, CLI_DIM, "(the claim's words are removed or withheld)");
     }
     cli_end(term);
-    if (note.len > 0) {
-        const bool is_page = assay_bytes_equal(fmt_doc_text(row, "kind"),
-                                               assay_bytes_of("revisited"));
-
-        cli_put(term, CLI_DIM, is_page ? "page: " : "says: ");
-        put_note(term, note);
-        cli_end(term);
-    }
+    put_note(term, is_page ? "page: " : "says: ", fmt_doc_text(row, "note"));
+    put_note(term, "was: ", fmt_doc_text(row, "was"));
+    put_note(term, "now: ", fmt_doc_text(row, "now"));
 }
 
 static void put_lacking(struct cli_term *term, const json_t *desks)

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The cited pages that a revisit has found changed, one item for each. */
+/* What a revisit has found of cited pages, one item for each finding. */
 #include "sources.h"
 
 #include "store/chain/page_notices.h"
@@ -37,19 +37,22 @@ static bool has_check(struct search *search, const struct assay_id *named)
     return false;
 }
 
-/* An earlier notice will do if it has foretold the finding. */
+/* A notice tells either of a page's words or of where it is. An earlier one
+ * will do only if it says just what was found. */
 static bool answers(const struct assay_page_notice *notice, uint64_t signed_s,
                     const struct website_finding *finding)
 {
-    if (finding->change == WEBSITE_PAGE_MOVED &&
-        notice->event == ASSAY_PAGE_MOVED &&
-        store_url_is_same(notice->new_url, finding->moved_to)) {
-        return true;
+    const bool is_gone = finding->change == WEBSITE_PAGE_GONE;
+    const bool has_moved = finding->change == WEBSITE_PAGE_MOVED;
+    const bool is_of_words = notice->event == ASSAY_PAGE_CORRECTED;
+
+    if (signed_s >= finding->since_s) {
+        return notice->event == ASSAY_PAGE_RETRACTED ||
+               is_of_words != (is_gone || has_moved);
     }
-    return signed_s >= finding->since_s ||
-           notice->event == ASSAY_PAGE_RETRACTED ||
-           (notice->event == ASSAY_PAGE_GONE &&
-            finding->change == WEBSITE_PAGE_GONE);
+    return (is_gone && notice->event == ASSAY_PAGE_GONE) ||
+           (has_moved && notice->event == ASSAY_PAGE_MOVED &&
+            store_url_is_same(notice->new_url, finding->now));
 }
 
 /* A notice that waits for its approval has a row of its own. */

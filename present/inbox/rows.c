@@ -215,6 +215,23 @@ static const char *detail_for(const struct present_rows *rows,
                      ->problem;
 }
 
+struct revisited {
+    struct present_rows *rows;
+    const char *cause;
+    json_t *row;
+};
+
+static void put_finding(void *context, const struct website_finding *finding)
+{
+    const struct revisited *it = context;
+
+    if (strcmp(website_change_name(finding->change), it->cause) == 0) {
+        fmt_doc_put_text(it->rows->doc, it->row, "was",
+                         website_finding_was(it->rows->desk->view, finding));
+        fmt_doc_put_text(it->rows->doc, it->row, "now", finding->now);
+    }
+}
+
 enum assay_err present_rows_begin(struct present_rows *rows)
 {
     const struct present_desk *desk = rows->desk;
@@ -273,6 +290,13 @@ json_t *present_row(struct present_rows *rows,
                      facts.rating != 0 ? assay_rating_name(facts.rating)
                                        : nullptr);
     fmt_doc_put_text(doc, row, "note", facts.words);
+    fmt_doc_put(doc, row, "was", json_null());
+    fmt_doc_put(doc, row, "now", json_null());
+    if (item->kind == PRESENT_INBOX_REVISITED) {
+        (void)!website_each_finding(
+            rows->desk->ledger, &rows->desk->team, &item->subject, put_finding,
+            &(struct revisited){rows, item->cause, row});
+    }
     fmt_doc_put(doc, row, "delivery",
                 item->kind == PRESENT_INBOX_NOT_ARRIVED ? delivery_of(rows)
                                                         : json_null());

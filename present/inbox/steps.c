@@ -348,8 +348,8 @@ static void add_source(struct writer *writer)
 
 static void take_move(void *context, const struct website_finding *finding)
 {
-    if (finding->moved_to.len > 0) {
-        fmt_shell_quote(context, finding->moved_to);
+    if (finding->change == WEBSITE_PAGE_MOVED && finding->now.len > 0) {
+        fmt_shell_quote(context, finding->now);
     }
 }
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cited_page.h"
 
-#include "../capture/page_title.h"
 #include "protocol/key.h"
 #include "protocol/kinds/source.h"
 #include "protocol/reading/ascii.h"
 #include "store/captures/captures.h"
 #include "store/url/posts.h"
+#include "system/array.h"
 
 enum { HTTP_MOVED = 301, HTTP_PERMANENT_REDIRECT = 308 };
 
@@ -37,11 +37,9 @@ static struct assay_bytes new_address(const struct capture_visit *visit)
 }
 
 static enum assay_err read_title(const char *url, const struct assay_page *page,
-                                 uint64_t *print_out)
+                                 struct capture_page_title *title_out)
 {
     struct fmt_exchange document = {};
-    struct capture_page_title read = {};
-    uint8_t hash[ASSAY_HASH_SIZE];
 
     assay_buffer_add(&document.url, (struct assay_bytes){(const uint8_t *)url,
                                                          strlen(url) + 1});
@@ -50,10 +48,8 @@ static enum assay_err read_title(const char *url, const struct assay_page *page,
     const enum assay_err err =
         document.url.has_failed || document.body.has_failed
             ? ASSAY_E_NOMEM
-            : capture_page_title_read(&document, page->media_type, &read);
+            : capture_page_title_read(&document, page->media_type, title_out);
 
-    assay_hash(assay_bytes_of(read.title), hash);
-    *print_out = read.title[0] != '\0' ? website_print(hash) : 0;
     fmt_exchange_clear(&document);
     return err;
 }
@@ -75,28 +71,11 @@ static enum assay_err find_quote(const struct capture_quotable *file,
     return err;
 }
 
-static enum assay_err compare_quote(struct website_cited_page *page,
-                                    const struct capture_quotable *own,
-                                    struct assay_bytes quote)
-{
-    bool stands = true;
-    bool stood = false;
-    enum assay_err err = quote.len > 0 && page->file.problem == nullptr &&
-                                 own->problem == nullptr
-                             ? find_quote(&page->file, quote, &stands)
-                             : ASSAY_OK;
-
-    if (err == ASSAY_OK && !stands) {
-        err = find_quote(own, quote, &stood);
-    }
-    page->has_lost_quote |= stood;
-    return err;
-}
-
+/* missing is a quote that the page lacks today, or none. */
 static enum assay_err compare_copy(struct website_cited_page *page,
                                    struct store_ledger *ledger,
                                    const struct assay_capture *copy,
-                                   struct assay_bytes quote)
+                                   struct assay_bytes missing, bool *has_out)
 {
     struct capture_quotable own = {};
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
@@ -112,12 +91,11 @@ static enum assay_err compare_copy(struct website_cited_page *page,
         capture_gate_of(&own.saved.page) == page->gate) {
         page->gate = CAPTURE_GATE_NONE;
     }
-    if (err == ASSAY_OK) {
-        err = compare_quote(page, &own, quote);
+    if (err == ASSAY_OK && missing.len > 0 && own.problem == nullptr) {
+        err = find_quote(&own, missing, has_out);
     }
     if (err == ASSAY_OK) {
-        err =
-            read_title(page->answer->url, &own.saved.page, &page->saved_title);
+        err = read_title(page->answer->url, &own.saved.page, &page->saved);
     }
     capture_quotable_close(&own);
     store_captures_release(bytes);
@@ -140,6 +118,33 @@ uint64_t website_cited_key(struct assay_bytes url)
     return website_print(key.hash);
 }
 
+uint64_t website_cited_print(struct assay_bytes text)
+{
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    assay_hash(text, hash);
+    return website_print(hash);
+}
+
+struct assay_place website_cited_place(struct store_view *view,
+                                       const struct assay_id *source)
+{
+    struct assay_source cited;
+    struct store_row row;
+
+    return store_view_by_id(view, source, &row) == ASSAY_OK &&
+                   row.record.body.data != nullptr &&
+                   assay_source_read(row.record.body, &cited, nullptr) ==
+                       ASSAY_OK
+               ? cited.place
+               : (struct assay_place){};
+}
+
+struct assay_bytes website_cited_words(const struct assay_place *place)
+{
+    return place->text_quote.rule != 0 ? place->text_quote.exact : place->exact;
+}
+
 enum assay_err website_cited_page_read(struct website_cited_page *page,
                                        const struct website_answer *answer)
 {
@@ -158,7 +163,7 @@ enum assay_err website_cited_page_read(struct website_cited_page *page,
         const enum capture_gate gate = capture_gate_of(&page->file.saved.page);
 
         page->gate = gate != CAPTURE_GATE_BRIEF ? gate : CAPTURE_GATE_NONE;
-        err = read_title(answer->url, &page->file.saved.page, &page->title);
+        err = read_title(answer->url, &page->file.saved.page, &page->today);
     }
     return err;
 }
@@ -168,35 +173,42 @@ enum assay_err website_cited_page_compare(struct website_cited_page *page,
                                           struct store_view *view,
                                           const struct assay_id *source)
 {
-    struct assay_source cited;
+    const struct assay_place place = website_cited_place(view, source);
+    const struct assay_bytes words = page->file.problem == nullptr
+                                         ? website_cited_words(&place)
+                                         : ASSAY_BYTES_NONE;
+    struct website_cited_quote quote = {.source = *source,
+                                        .print = website_cited_print(words)};
     struct assay_capture copy;
-    struct store_row rows[2];
-    enum assay_err err = store_view_by_id(view, source, &rows[0]);
+    struct store_row row;
+    enum assay_err err = words.len > 0
+                             ? find_quote(&page->file, words, &quote.stands)
+                             : ASSAY_OK;
 
-    if (err != ASSAY_OK || rows[0].record.body.data == nullptr ||
-        assay_source_read(rows[0].record.body, &cited, nullptr) != ASSAY_OK ||
-        !cited.place.has_capture) {
-        return assay_allow_not_found(err);
+    if (err == ASSAY_OK && place.has_capture &&
+        store_view_by_id(view, &place.capture, &row) == ASSAY_OK &&
+        row.record.body.data != nullptr &&
+        assay_capture_read(row.record.body, &copy, nullptr) == ASSAY_OK) {
+        /* The address led there when the page was saved, as a short link does.
+         */
+        if (page->moved_to.len > 0 && is_same_page(page->moved_to, copy.url)) {
+            page->moved_to = ASSAY_BYTES_NONE;
+        }
+        if (is_as_served(&row.record, &copy)) {
+            err = compare_copy(page, ledger, &copy,
+                               quote.stands ? ASSAY_BYTES_NONE : words,
+                               &quote.is_in_copy);
+        }
     }
-    err = store_view_by_id(view, &cited.place.capture, &rows[1]);
-    if (err != ASSAY_OK || rows[1].record.body.data == nullptr ||
-        assay_capture_read(rows[1].record.body, &copy, nullptr) != ASSAY_OK) {
-        return assay_allow_not_found(err);
+    if (words.len > 0) {
+        SYSTEM_ARRAY_ADD(&page->quotes, quote);
     }
-    /* The address led there when the page was saved, as a short link does. */
-    if (page->moved_to.len > 0 && is_same_page(page->moved_to, copy.url)) {
-        page->moved_to = ASSAY_BYTES_NONE;
-    }
-    const struct assay_bytes quote = cited.place.text_quote.rule != 0
-                                         ? cited.place.text_quote.exact
-                                         : cited.place.exact;
-
-    return is_as_served(&rows[1].record, &copy)
-               ? compare_copy(page, ledger, &copy, quote)
-               : ASSAY_OK;
+    err = err == ASSAY_OK ? store_view_err(view) : err;
+    return err == ASSAY_OK ? assay_buffer_err(&page->quotes) : err;
 }
 
 void website_cited_page_clear(struct website_cited_page *page)
 {
     capture_quotable_close(&page->file);
+    assay_buffer_clear(&page->quotes);
 }

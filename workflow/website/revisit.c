@@ -13,11 +13,18 @@
 static const char schema[] =
     "CREATE TABLE IF NOT EXISTS cited (key INTEGER PRIMARY KEY, source,"
     " listed DEFAULT 0, pass DEFAULT 0, missed_day DEFAULT 0,"
-    " first_title DEFAULT 0, change DEFAULT 0, print DEFAULT 0,"
-    " since_s DEFAULT 0, moved_to);"
-    "CREATE INDEX IF NOT EXISTS changed ON cited (source) WHERE change > 0;"
+    " first_title DEFAULT 0, title);"
+    "CREATE TABLE IF NOT EXISTS quotes (page, print, PRIMARY KEY (page, "
+    "print));"
+    "CREATE TABLE IF NOT EXISTS findings (page, change, print, quoter, since_s,"
+    " first_pass, last_pass, was, now, PRIMARY KEY (page, change, print));"
     "CREATE TABLE IF NOT EXISTS hosts (key INTEGER PRIMARY KEY, retry_s,"
     " next_s)";
+
+#define SELECT_FINDINGS                                                        \
+    "SELECT coalesce(quoter, source) AS id, change, since_s, was, now"         \
+    " FROM findings CROSS JOIN cited ON key = page"                            \
+    " WHERE change BETWEEN 1 AND 4 AND length(id) = 32"
 
 /* A source with an address. Those of one page follow each other. */
 struct citation {
@@ -38,16 +45,6 @@ struct pass {
     struct store_watch watch;
     struct website_options options;
     struct website_run run;
-};
-
-/* What is known of a page. The print tells one new title or address from the
- * next. */
-struct state {
-    uint64_t missed_day;
-    uint64_t first_title;
-    enum website_change change;
-    uint64_t print;
-    struct assay_bytes moved_to;
 };
 
 static int compare_citations(const void *left, const void *right)
@@ -137,118 +134,190 @@ static void note_pages(struct pass *pass, const struct citation *list,
         (void)search_sql_next(add);
         pass->page_count++;
     }
-    search_sql_script(sql, "DELETE FROM cited WHERE NOT listed");
+    search_sql_script(
+        sql, "DELETE FROM cited WHERE NOT listed;"
+             "DELETE FROM quotes WHERE page NOT IN (SELECT key FROM cited);"
+             "DELETE FROM findings WHERE page NOT IN (SELECT key FROM cited)");
     search_sql_end(sql);
 }
 
-static struct state read_state(struct search_sql *sql, uint64_t page)
+static struct assay_bytes text_of(struct search_statement *row, int column)
 {
-    struct search_statement *row =
-        SEARCH_SQL(sql,
-                   "SELECT missed_day, first_title, change, print FROM cited "
-                   "WHERE key = ?",
-                   page);
-    struct state state = {};
+    const struct assay_bytes text = search_sql_bytes(row, column);
 
-    if (search_sql_next(row)) {
-        state = (struct state){
-            .missed_day = search_sql_number(row, 0),
-            .first_title = search_sql_number(row, 1),
-            .change = (enum website_change)search_sql_number(row, 2),
-            .print = search_sql_number(row, 3)};
+    return text.len > 0 ? text : ASSAY_BYTES_NONE;
+}
+
+static void visit_findings(struct search_statement *row,
+                           website_finding_fn visit, void *context)
+{
+    while (search_sql_next(row)) {
+        struct website_finding finding = {
+            .change = (enum website_change)search_sql_number(row, 1),
+            .since_s = search_sql_number(row, 2),
+            .was = text_of(row, 3),
+            .now = text_of(row, 4)};
+
+        memcpy(finding.source.hash, search_sql_bytes(row, 0).data,
+               ASSAY_ID_SIZE);
+        visit(context, &finding);
     }
-    search_sql_end(sql);
-    return state;
 }
 
-static void judge_missing(struct state *state)
+/* The print tells one quote, title or address from the next. Of several sources
+ * with one quote, the first stands for all. */
+static void note_finding(struct pass *pass, uint64_t key, uint64_t print,
+                         struct website_finding finding)
 {
+    struct search_statement *add = SEARCH_SQL(
+        &pass->site->sql,
+        "INSERT INTO findings VALUES (?1, ?2, ?3, iif(?6, ?7, NULL), ?4, ?5, "
+        "?5, ?8, ?9)"
+        " ON CONFLICT DO UPDATE SET last_pass = ?5, quoter = excluded.quoter,"
+        " was = ?8, now = ?9 WHERE last_pass != ?5",
+        key, finding.change, print, website_now_s(), pass->number,
+        finding.change == WEBSITE_PAGE_LOST_QUOTE);
+
+    search_sql_bind(add, 7,
+                    (struct assay_bytes){finding.source.hash, ASSAY_ID_SIZE});
+    search_sql_bind(add, 8, finding.was);
+    search_sql_bind(add, 9, finding.now);
+    (void)search_sql_next(add);
+}
+
+/* Each of the two judges returns whether the answer replaces what was found. */
+static bool judge_missing(struct pass *pass, uint64_t key)
+{
+    struct search_sql *sql = &pass->site->sql;
     const uint64_t today = website_now_s() / WEBSITE_DAY_S;
 
-    if (state->missed_day == 0) {
-        state->missed_day = today;
-    } else if (state->missed_day != today) {
-        state->change = WEBSITE_PAGE_GONE;
-        state->print = 0;
+    SEARCH_SQL_RUN(
+        sql, "UPDATE cited SET missed_day = ? WHERE key = ? AND missed_day = 0",
+        today, key);
+    const bool is_gone =
+        search_sql_value(SEARCH_SQL(
+            sql, "SELECT missed_day FROM cited WHERE key = ?", key)) != today;
+
+    if (is_gone) {
+        note_finding(pass, key, 0,
+                     (struct website_finding){.change = WEBSITE_PAGE_GONE});
+    }
+    return is_gone;
+}
+
+/* A quote is lost only if its copy or an earlier pass has had it. */
+static void compare_quote(struct pass *pass, uint64_t key,
+                          const struct website_cited_quote *quote)
+{
+    struct search_sql *sql = &pass->site->sql;
+
+    if (quote->stands) {
+        SEARCH_SQL_RUN(sql, "INSERT OR IGNORE INTO quotes VALUES (?, ?)", key,
+                       quote->print);
+    } else if (quote->is_in_copy ||
+               search_sql_value(SEARCH_SQL(
+                   sql, "SELECT 1 FROM quotes WHERE page = ? AND print = ?",
+                   key, quote->print)) != 0) {
+        note_finding(pass, key, quote->print,
+                     (struct website_finding){.change = WEBSITE_PAGE_LOST_QUOTE,
+                                              .source = quote->source});
     }
 }
 
 /* Without a saved copy, the title is compared with that of the first pass. */
-static void judge_page(struct state *state,
+static void compare_title(struct pass *pass, uint64_t key,
+                          const struct website_cited_page *page)
+{
+    struct search_sql *sql = &pass->site->sql;
+    const struct assay_bytes now = assay_bytes_of(page->today.title);
+    const struct assay_bytes saved = assay_bytes_of(page->saved.title);
+    const uint64_t print = website_cited_print(now);
+    struct search_statement *row =
+        SEARCH_SQL(sql,
+                   "UPDATE cited SET first_title = ?1, title = ?3"
+                   " WHERE key = ?2 AND first_title IN (0, ?1)",
+                   print, key);
+
+    search_sql_bind(row, 3, now);
+    (void)search_sql_next(row);
+    row = SEARCH_SQL(sql, "SELECT first_title, title FROM cited WHERE key = ?",
+                     key);
+    if (search_sql_next(row) &&
+        print != (saved.len > 0 ? website_cited_print(saved)
+                                : search_sql_number(row, 0))) {
+        note_finding(
+            pass, key, print,
+            (struct website_finding){
+                .change = WEBSITE_PAGE_RETITLED,
+                .was = saved.len > 0 ? saved : search_sql_bytes(row, 1),
+                .now = now});
+    }
+}
+
+static bool judge_page(struct pass *pass, uint64_t key,
                        const struct website_cited_page *page)
 {
-    if (page->gate != CAPTURE_GATE_NONE || page->is_consent) {
-        return;
-    }
-    *state = (struct state){.first_title = state->first_title != 0
-                                               ? state->first_title
-                                               : page->title};
-    const uint64_t title =
-        page->saved_title != 0 ? page->saved_title : state->first_title;
+    const struct website_cited_quote *quotes =
+        system_array_items(&page->quotes);
 
-    if (page->has_lost_quote) {
-        state->change = WEBSITE_PAGE_LOST_QUOTE;
-    } else if (page->moved_to.len > 0) {
-        state->change = WEBSITE_PAGE_MOVED;
-        state->print = website_key(page->moved_to);
-        state->moved_to = page->moved_to;
-    } else if (page->title != 0 && page->title != title) {
-        state->change = WEBSITE_PAGE_RETITLED;
-        state->print = page->title;
+    if (page->gate != CAPTURE_GATE_NONE || page->is_consent) {
+        return false;
     }
+    SEARCH_SQL_RUN(&pass->site->sql,
+                   "UPDATE cited SET missed_day = 0 WHERE key = ?", key);
+    for (size_t i = 0; i < page->quotes.len / sizeof(*quotes); i++) {
+        compare_quote(pass, key, &quotes[i]);
+    }
+    if (page->moved_to.len > 0) {
+        note_finding(pass, key, website_key(page->moved_to),
+                     (struct website_finding){.change = WEBSITE_PAGE_MOVED,
+                                              .now = page->moved_to});
+    }
+    if (page->today.title[0] != '\0') {
+        compare_title(pass, key, page);
+    }
+    return true;
 }
 
 static enum assay_err compare(struct store_ledger *ledger,
                               const struct citation *list, size_t count,
                               const struct website_answer *answer,
-                              struct state *state)
+                              struct website_cited_page *page)
 {
-    struct website_cited_page page = {};
     struct store_view *view = nullptr;
-    enum assay_err err = website_cited_page_read(&page, answer);
+    enum assay_err err = website_cited_page_read(page, answer);
 
     if (err == ASSAY_OK) {
         err = store_view_begin(ledger, STORE_NOW, &view);
     }
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
-        err = website_cited_page_compare(&page, ledger, view, &list[i].source);
+        err = website_cited_page_compare(page, ledger, view, &list[i].source);
     }
     store_view_end(view);
-    judge_page(state, &page);
-    website_cited_page_clear(&page);
     return err;
 }
 
-static void keep_state(struct pass *pass, const struct citation *first,
-                       const struct state *before, const struct state *state)
+static void keep_answer(struct pass *pass, uint64_t key,
+                        enum website_outcome outcome,
+                        const struct website_cited_page *page)
 {
     struct search_sql *sql = &pass->site->sql;
-    const struct website_finding finding = {state->change, first->source,
-                                            website_now_s(), state->moved_to};
-    const bool is_new =
-        state->change != before->change || state->print != before->print;
 
     search_sql_script(sql, "BEGIN IMMEDIATE");
-    SEARCH_SQL_RUN(sql,
-                   "UPDATE cited SET pass = ?, missed_day = ?, first_title = ?"
-                   " WHERE key = ?",
-                   pass->number, state->missed_day, state->first_title,
-                   first->page);
-    if (is_new || state->moved_to.len > 0) {
-        struct search_statement *set = SEARCH_SQL(
-            sql,
-            "UPDATE cited SET since_s = iif(?1, ?2, since_s), change = ?3,"
-            " print = ?4, moved_to = ?6 WHERE key = ?5",
-            is_new, finding.since_s, state->change, state->print, first->page);
-
-        search_sql_bind(set, 6, state->moved_to);
-        (void)search_sql_next(set);
+    SEARCH_SQL_RUN(sql, "UPDATE cited SET pass = ? WHERE key = ?", pass->number,
+                   key);
+    if ((outcome == WEBSITE_MISSING && judge_missing(pass, key)) ||
+        (outcome == WEBSITE_GOT && judge_page(pass, key, page))) {
+        SEARCH_SQL_RUN(sql,
+                       "DELETE FROM findings WHERE page = ? AND last_pass != ?",
+                       key, pass->number);
     }
     search_sql_end(sql);
-    if (is_new && state->change != WEBSITE_PAGE_AS_CITED &&
-        sql->err == ASSAY_OK) {
-        pass->revisit->report(pass->revisit->context, &finding);
-    }
+    visit_findings(
+        SEARCH_SQL(sql, SELECT_FINDINGS " AND page = ? AND first_pass = ?", key,
+                   pass->number),
+        pass->revisit->report, pass->revisit->context);
+    search_sql_end(sql);
 }
 
 /* False if the source has lost its address meanwhile. */
@@ -292,8 +361,7 @@ static void visit_page(struct pass *pass, const struct citation *list,
     struct website_run *run = &pass->run;
     struct website_request request = {.size_max = CAPTURE_FETCH_SIZE_MAX};
     struct website_answer answer = {};
-    const struct state before = read_state(run->sql, list->page);
-    struct state state = before;
+    struct website_cited_page page = {};
 
     if (!website_goes_on(run) ||
         !find_address(pass, &list->source, request.url)) {
@@ -301,15 +369,14 @@ static void visit_page(struct pass *pass, const struct citation *list,
     }
     const enum website_outcome outcome = website_ask(run, &request, &answer);
 
-    if (outcome == WEBSITE_MISSING) {
-        judge_missing(&state);
-    } else if (outcome == WEBSITE_GOT && run->err == ASSAY_OK) {
-        run->err = compare(pass->site->ledger, list, count, &answer, &state);
+    if (outcome == WEBSITE_GOT && run->err == ASSAY_OK) {
+        run->err = compare(pass->site->ledger, list, count, &answer, &page);
     }
     if (outcome != WEBSITE_UNASKED && run->err == ASSAY_OK) {
         count_outcome(pass, outcome);
-        keep_state(pass, list, &before, &state);
+        keep_answer(pass, list->page, outcome, &page);
     }
+    website_cited_page_clear(&page);
     website_answer_clear(&answer);
 }
 
@@ -452,26 +519,13 @@ enum assay_err website_each_finding(struct store_ledger *ledger,
     }
     search_sql_script(&site->sql, schema);
     struct search_statement *row = search_sql_begin(
-        &site->sql,
-        "SELECT source, change, since_s, moved_to FROM cited"
-        " WHERE change > 0 AND change <= 4 AND length(source) = 32"
-        " AND (?1 IS NULL OR source = ?1)",
-        nullptr, 0);
+        &site->sql, SELECT_FINDINGS " AND (?1 IS NULL OR id = ?1)", nullptr, 0);
 
     if (source != nullptr) {
         search_sql_bind(row, 1,
                         (struct assay_bytes){source->hash, ASSAY_ID_SIZE});
     }
-    while (search_sql_next(row)) {
-        struct website_finding finding = {
-            .change = (enum website_change)search_sql_number(row, 1),
-            .since_s = search_sql_number(row, 2),
-            .moved_to = search_sql_bytes(row, 3)};
-
-        memcpy(finding.source.hash, search_sql_bytes(row, 0).data,
-               ASSAY_ID_SIZE);
-        visit(context, &finding);
-    }
+    visit_findings(row, visit, context);
     search_sql_end(&site->sql);
     err = site->sql.err;
     website_close(site);
@@ -481,15 +535,21 @@ enum assay_err website_each_finding(struct store_ledger *ledger,
 struct assay_bytes website_source_address(struct store_view *view,
                                           const struct assay_id *source)
 {
-    struct assay_source cited;
-    struct store_row row;
+    const struct assay_place place = website_cited_place(view, source);
 
-    return store_view_by_id(view, source, &row) == ASSAY_OK &&
-                   row.record.body.data != nullptr &&
-                   assay_source_read(row.record.body, &cited, nullptr) ==
-                       ASSAY_OK
-               ? workflow_check_address(view, &cited.place)
-               : ASSAY_BYTES_NONE;
+    return workflow_check_address(view, &place);
+}
+
+struct assay_bytes website_finding_was(struct store_view *view,
+                                       const struct website_finding *finding)
+{
+    if (finding->change != WEBSITE_PAGE_LOST_QUOTE) {
+        return finding->was;
+    }
+    const struct assay_place place =
+        website_cited_place(view, &finding->source);
+
+    return website_cited_words(&place);
 }
 
 const char *website_change_name(enum website_change change)

@@ -8,10 +8,11 @@
  * gets a visit of its own (ask.h), so robots.txt, pauses and limits are those
  * of a website's visit. Each answer is committed with the number of the pass,
  * so a pass that was stopped goes on with the other pages. An answer that says
- * nothing, such as an error or a login page, leaves the last finding as it is.
+ * nothing, such as an error or a login page, leaves the findings as they are.
  *
  * The state is one more folder under DIR/websites. It has hashes of addresses
- * and titles; its only texts are new addresses, which an erasure removes.
+ * and quotes; its only texts are titles and new addresses, which an erasure
+ * removes.
  * Errors are those of website.h and the view's.
  */
 #ifndef ASSAY_WORKFLOW_WEBSITE_REVISIT_H
@@ -21,19 +22,20 @@
 
 /* Databases keep these numbers. */
 enum website_change {
-    WEBSITE_PAGE_AS_CITED,
-    WEBSITE_PAGE_GONE, /* 404 or 410 on two different days, by UTC. */
+    WEBSITE_PAGE_GONE = 1, /* 404 or 410 on two different days, by UTC. */
     WEBSITE_PAGE_LOST_QUOTE,
     WEBSITE_PAGE_MOVED, /* By permanent redirects. */
     WEBSITE_PAGE_RETITLED
 };
 
-/* Its text is borrowed. */
+/* A page has one for each thing that has happened. Its texts are borrowed, and
+ * are none after an erasure. */
 struct website_finding {
     enum website_change change;
-    struct assay_id source; /* The oldest of those that have the page. */
+    struct assay_id source; /* The oldest of those with the page or quote. */
     uint64_t since_s;       /* When a pass first found it so. */
-    struct assay_bytes moved_to;
+    struct assay_bytes was; /* See website_finding_was. */
+    struct assay_bytes now; /* The new address or title. */
 };
 
 /* It may read the ledger, but must not write. */
@@ -74,7 +76,11 @@ enum assay_err website_each_finding(struct store_ledger *ledger,
 struct assay_bytes website_source_address(struct store_view *view,
                                           const struct assay_id *source);
 
-/* "gone", "lost-quote", "moved" or "retitled"; NULL for none. */
+/* The lost quote, if the view gives it, or the old title; or none. */
+struct assay_bytes website_finding_was(struct store_view *view,
+                                       const struct website_finding *finding);
+
+/* "gone", "lost-quote", "moved" or "retitled". */
 const char *website_change_name(enum website_change change);
 
 #endif

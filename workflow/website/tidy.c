@@ -188,7 +188,9 @@ static void forget(struct website *site, struct store_view *view)
     if (search_sql_value(search_sql_begin(
             &site->sql, "SELECT 1 FROM sqlite_schema WHERE name = 'cited'",
             NULL, 0)) != 0) {
-        search_sql_script(&site->sql, "UPDATE cited SET moved_to = NULL");
+        search_sql_script(&site->sql,
+                          "UPDATE cited SET title = NULL;"
+                          "UPDATE findings SET was = NULL, now = NULL");
     }
     drop_pages(site);
     website_signed_forget(site);

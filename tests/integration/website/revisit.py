@@ -87,6 +87,11 @@ def what_has_happened_to_pages_waits_in_the_inbox(folder, _):
     same(set(it.rows()), {"/gone", "/moved", "/cut", "/titled"})
     same(desk.run("log"), log)
 
+    same({path: (row["was"], row["now"]) for path, row in it.rows().items()},
+         {"/gone": (None, None), "/moved": (None, it.site.url + "/new"), "/cut": (QUOTE, None),
+          "/titled": ("Timetable", "RETRACTED: Timetable")})
+    check(f"was: {QUOTE}" in desk.attempt("inbox").stdout, "the lost quote")
+
     it.take("/titled", "--dismiss")
     routes.update({"/cut": article(), "/gone": (503, HTML, "Later")})
     same(it.revisit(), {})
@@ -108,10 +113,43 @@ def files_are_read_and_an_erased_address_is_forgotten(folder, _):
         "/cut.pdf": pdf("The crossing takes 30 minutes."),
         "/consent": (200, HTML, "<title>Privacy</title><p>We use cookies.</p><button>OK</button>"),
         "/named": (308, {"Location": "/kimchild"}, ""), "/kimchild": article()})
-    same(it.revisit(), {"/cut.pdf": "lost-quote", "/named": "moved"})
+    it.site.routes["/kimchild"] = article("Of kimchild")
+    same(set(it.revisit()), {"/cut.pdf", "/named"})
     it.desk.run("retract", it.sources["/named"], "--erase", "--reason", "A child.", "--yes")
     same(files_with(it.desk.path, "kimchild"), [])
     same(set(it.rows()), {"/cut.pdf"})
+
+
+def only_a_later_notice_on_the_matter_answers_a_finding(folder, _):
+    def causes():
+        return sorted(row["cause"] for row in desk.json("inbox")["desks"][0]["waiting"]
+                      if row["kind"] == "revisited")
+
+    def sign(*event):
+        desk.run("cited", url, *event, "--reason", "So it says.")
+
+    it = Story(folder, "/other")
+    desk, url = it.desk, it.site.url + "/bare"
+    claim = desk.add_claim("Ferries are rare.")
+    for quote in QUOTE, QUOTE, "It never stood there.":
+        desk.run("source", "add", claim, "--stance", "refutes", "--url", url, "--quote", quote)
+    desk.add_verdict(claim, "false", "No.")
+    it.site.routes["/bare"] = article()
+    same(it.revisit(), {})
+    sign("--retracted")
+    it.clock.set(60)
+    it.site.routes["/bare"] = article("Fares", "It costs more.")
+    same(desk.run("cited", "--revisit", "--allow-private").splitlines(),
+         [f"{url} has lost a quote.", f"was: {QUOTE}",
+          f"{url} has changed its title.", "was: Timetable", "now: Fares"])
+    same(it.revisit(), {})
+    sign("--moved", "https://ferry.example/")
+    same(causes(), ["lost-quote", "retitled"])
+    sign("--corrected")
+    same(causes(), [])
+    it.clock.set(120)
+    it.site.routes["/bare"] = article("New fares", "It costs more.")
+    same((it.revisit(), causes()), ({"/bare": "retitled"}, ["retitled"]))
 
 
 def a_stopped_run_goes_on_and_a_host_gets_its_pause(folder, _):
@@ -147,5 +185,6 @@ if __name__ == "__main__":
     main([
         what_has_happened_to_pages_waits_in_the_inbox,
         files_are_read_and_an_erased_address_is_forgotten,
+        only_a_later_notice_on_the_matter_answers_a_finding,
         a_stopped_run_goes_on_and_a_host_gets_its_pause,
     ])

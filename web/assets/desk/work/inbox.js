@@ -134,6 +134,11 @@ const EXHIBITS = {
   overtaken: (_, { subject: { kind, body } }) =>
     kind === "source" && [prose(body?.title), prose(body?.note)],
   report: (session, { report }) => report && reportRow(session, report),
+  revisited: (_, { note, was, now }) => [
+    prose(note),
+    was && prose(t("inbox.page.was", { text: was })),
+    now && prose(t("inbox.page.now", { text: now })),
+  ],
   "set-aside": (_, { subject }) => wordingView(subject),
   undelivered: channelView,
   withdrawn: (_, { other }) => prose(other?.body?.reason),
