@@ -343,6 +343,12 @@ NOT_SEEN |= {"desk that is behind"}
 NOT_SEEN |= {"assay-thread/1", "post", "part of a post", "mark"}
 # tests/integration/search/cited.py has these.
 NOT_SEEN |= {"assay-cited/1", "resting verdict", "assay-cited-ranking/1", "ranked page"}
+# tests/integration/publishing/page_notices.py and origins.py have these.
+NOT_SEEN |= {"page notice", "body of page-notice", "assay-chain-changes/1", "change in a chain"}
+# tests/integration/website/revisit.py has these.
+NOT_SEEN |= {"assay-revisit/1", "changed page"}
+# tests/integration/joining/picture_text.py has these.
+NOT_SEEN |= {"read picture", "read word"}
 # tests/integration/threads/origins.py has this.
 NOT_SEEN |= {"post origin"}
 # tests/integration/publishing/origins.py has these.
