@@ -6,6 +6,7 @@
 #include "../render/claim_words.h"
 #include "../render/hits.h"
 #include "../render/json.h"
+#include "../render/origin_words.h"
 #include "../render/paging.h"
 #include "../report.h"
 #include "../terminal/lines.h"
@@ -24,6 +25,7 @@ struct listing {
     uint64_t count;
     uint64_t last;
     bool has_more;
+    bool has_told; /* Of the notices about the one page that is listed. */
     struct cli_term term;
 };
 
@@ -40,6 +42,12 @@ static enum assay_err write_resting(void *context,
         return ASSAY_E_NOT_FOUND;
     }
     if (listing->count++ > 0) {
+        cli_gap_line(term);
+    }
+    if (listing->cited.scope == SEARCH_CITED_PAGE && !listing->has_told &&
+        resting->source->page_notices != nullptr) {
+        listing->has_told = true;
+        cli_page_notice_words(term, resting->source);
         cli_gap_line(term);
     }
     listing->last = resting->position;
@@ -64,6 +72,7 @@ static enum assay_err write_resting(void *context,
         cli_put_text(term, CLI_PLAIN, store_place_url(&resting->source->place),
                      CLI_LINE);
         cli_end(term);
+        cli_page_notice_words(term, resting->source);
     }
     return ASSAY_OK;
 }

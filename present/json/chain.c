@@ -716,6 +716,14 @@ json_t *present_witness_json(struct fmt_doc *doc,
     return out.tree;
 }
 
+void present_page_notices_put(struct fmt_doc *doc, json_t *object,
+                              const struct store_source *source)
+{
+    struct fmt_stream out = fmt_stream_into(doc, object);
+
+    put_page_notices(&out, source->page_notices);
+}
+
 json_t *present_doubt_json(struct fmt_doc *doc,
                            const struct store_source *source)
 {

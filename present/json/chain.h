@@ -30,6 +30,10 @@ json_t *present_joint_json(struct fmt_doc *doc,
 json_t *present_witness_json(struct fmt_doc *doc,
                              const struct assay_witness *witness);
 
+/* Puts the member "page_notices". */
+void present_page_notices_put(struct fmt_doc *doc, json_t *object,
+                              const struct store_source *source);
+
 /* Why a source is in doubt; null if it is not, or is NULL. */
 json_t *present_doubt_json(struct fmt_doc *doc,
                            const struct store_source *source);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cited.h"
 
+#include "chain.h"
 #include "hits.h"
 #include "store/url/senders.h"
 
@@ -37,6 +38,7 @@ static enum assay_err add_resting(void *context,
     fmt_doc_put_text(doc, entry, "title", store_place_title(&source->place));
     fmt_doc_put_bool(doc, entry, "is_traced", resting->is_traced);
     fmt_doc_put_bool(doc, entry, "is_only_origin", resting->is_only_origin);
+    present_page_notices_put(doc, entry, source);
     fmt_doc_add(doc, listing->list, entry);
     listing->last = resting->position;
     return ASSAY_OK;

@@ -4,7 +4,9 @@
 #include "../room/search.h"
 #include "parts.h"
 #include "search/cited/cited.h"
+#include "sources.h"
 #include "store/url/senders.h"
+#include "verdict.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -51,6 +53,7 @@ static enum assay_err write_resting(void *context,
     }
     if (listing->count++ == 0) {
         write_address(page, &resting->source->place);
+        web_sources_write_notices(page, resting->source);
         WEB_HTML(&page->html, "<ul class='claims'>\n");
     }
     (void)snprintf(listing->next, CURSOR_SIZE, "%" PRIu64, resting->position);
@@ -65,7 +68,9 @@ static enum assay_err write_resting(void *context,
     if (resting->is_only_origin) {
         WEB_HTML(&page->html, " · <b>{cited.only}</b>");
     }
-    WEB_HTML(&page->html, "</small></li>\n");
+    WEB_HTML(&page->html, "</small>");
+    web_verdict_write_stale(page, resting->verdict);
+    WEB_HTML(&page->html, "</li>\n");
     return ASSAY_OK;
 }
 
@@ -115,7 +120,7 @@ bool web_cited_page(struct web_page *page, struct assay_bytes name,
     web_page_begin(page,
                    &(struct web_head){.title = web_word("cited.title", nullptr),
                                       .is_unlisted = true});
-    WEB_HTML(&page->html, "<div class='narrow'><h1>{cited.title}</h1>\n");
+    WEB_HTML(&page->html, "<div class='narrow cited'><h1>{cited.title}</h1>\n");
     write_list(page, &cited);
     WEB_HTML(&page->html, "</div>");
     web_page_end(page);

@@ -190,7 +190,7 @@ static void write_address(struct web_page *page, const char *label,
 }
 
 /* A reader can't test that two addresses are one page, and so gets both. */
-static void write_page_notices(struct web_page *page,
+void web_sources_write_notices(struct web_page *page,
                                const struct store_source *source)
 {
     for (const struct store_page_notice *notice = source->page_notices;
@@ -232,7 +232,7 @@ static bool begin_source(struct web_page *page, const struct store_check *check,
 
     WEB_HTML(&page->html, "<li id='{}' data-record='{}'>", id, id);
     write_title(page, entry);
-    write_page_notices(page, source);
+    web_sources_write_notices(page, source);
     if (!entry->is_traced) {
         web_part_prose(page, source->source.note);
         is_notable |= !web_quote_write(page, &source->place, ASSAY_BYTES_NONE);

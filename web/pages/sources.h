@@ -9,4 +9,8 @@
 
 void web_sources_write(struct web_page *page, const struct store_check *check);
 
+/* The notices about a source's page. */
+void web_sources_write_notices(struct web_page *page,
+                               const struct store_source *source);
+
 #endif

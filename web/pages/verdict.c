@@ -257,8 +257,8 @@ static void write_mended(struct web_page *page, const struct store_check *check,
     }
 }
 
-static void write_stale(struct web_page *page,
-                        const struct store_verdict *verdict)
+void web_verdict_write_stale(struct web_page *page,
+                             const struct store_verdict *verdict)
 {
     const struct store_source *stale = verdict->stale_source;
 
@@ -273,7 +273,7 @@ static void write_contents(struct web_page *page,
                            const struct store_verdict *verdict)
 {
     write_state(page, verdict);
-    write_stale(page, verdict);
+    web_verdict_write_stale(page, verdict);
     if (verdict->concurrent_count > 0) {
         WEB_HTML(&page->html, "<p class='small'>{versions.concurrent}</p>");
     } else if (verdict->next == NULL && verdict->on->is_outdated &&
@@ -335,7 +335,7 @@ void web_verdict_write_article(struct web_page *page,
     if (!verdict->item.review.is_open) {
         write_state(page, verdict);
     }
-    write_stale(page, verdict);
+    web_verdict_write_stale(page, verdict);
     web_basis_write_in_article(page, check);
     write_reasons(page, check, verdict);
     web_objections_write(page, check, &verdict->objections);

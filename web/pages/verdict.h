@@ -20,4 +20,8 @@ void web_verdict_write_statement(struct web_page *page,
                                  const struct store_statement *rated,
                                  struct store_difference difference);
 
+/* Why its source is in doubt, if it is. */
+void web_verdict_write_stale(struct web_page *page,
+                             const struct store_verdict *verdict);
+
 #endif

@@ -158,6 +158,7 @@ await step("the app says where else a page is cited, and adopts a notice", async
   await ann.open(`claim=${part}`);
   await ann.page.getByText("Also cited in one other check").click();
   await ann.reads("The bridge is free.");
+  await ann.sees("thread.stale");
   await ann.look("cited");
 });
 

@@ -94,6 +94,16 @@ def one_command_marks_ten_checks_in_three_rooms(folder, start):
         check(REASON in said and "stale" in said, said)
 
     check(signed in str(coast.json("chain", theirs[0], "--since", "2020")), "a partner's notice")
+    key = harbor.json("chain", ten[0][0])["sources"][0]["page_key"]
+    page = first.get(f"/cited/{key}/")[1]
+    same((page.count(TOLD), page.count(STALE)), (1, 10))
+    listed = json.loads(first.get(f"/api/v1/cited/{key}/verdicts.json")[1])["verdicts"]
+    same([(it["verdict"]["has_stale_source"], it["page_notices"][0]["reason"]) for it in listed],
+         [(True, REASON)] * 10 + [(False, REASON)])
+    for asked, count in (STUDY, 1), ("journal.example", 11):
+        said = " ".join(harbor.run("cited", asked).split())
+        same((said.count(REASON), said.count("stale")), (count, 10))
+
     same(stale(coast), {})
     check(f"cited {STUDY} --adopt" in json.dumps(rows(coast, "page-notice")), "the step")
     adopted = notice(coast, "--adopt")
@@ -103,6 +113,7 @@ def one_command_marks_ten_checks_in_three_rooms(folder, start):
     retract(harbor, signed)
     until(lambda: having(TOLD) == having(STALE) == [set()] * 3, "withdrawing clears them")
     same((stale(harbor), rows(harbor, "page-notice")), ({}, []))
+    check(b"retracted" not in first.get(f"/cited/{key}/")[1], "the list is clear, too")
     same(changed_claims(nodes[2], place), marked | {theirs[0]})
     for node in nodes:
         node.end()
@@ -126,6 +137,10 @@ def a_notice_is_corrected_and_reaches_later_checks(folder, _):
     same(stale(desk), {verdict: "page-retracted"})
     check("stale" not in desk.run("verify", desk.export("prove", later)), "a later verdict")
     desk.run("takedown", fixed, "--yes")
+    key, site = desk.json("chain", claim)["sources"][0]["page_key"], desk.folder / "site"
+    desk.run("site", site, "--url", "https://a.example/")
+    check("404." in (site / "cited" / key / "index.html").read_text(), "the list's notice")
+    same(found_in(site, {REASON, "Invnted"}), set())
     same(found_in(desk.export("prove", claim), {REASON, "Invnted"}), set())
     desk.run("retract", fixed, "--erase", "--reason", "No.", "--yes")
     same((events(desk, claim), stale(desk)), ([("gone", "404.")], {}))

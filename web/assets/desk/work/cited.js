@@ -25,6 +25,7 @@ const restingRow = ({ claim, verdict, ...how }) => claimRow(
   said(verdict.team_name ?? t("another-desk")),
   how.is_traced && t("cited.traced"),
   how.is_only_origin && h("b", "", t("cited.only")),
+  verdict.has_stale_source && h("mark", "", t("thread.stale")),
 );
 
 /** @type {(check: Check, source: Json) => unknown} */
