@@ -3,7 +3,6 @@
 
 #include "comparison.h"
 #include "protocol/hash.h"
-#include "store/acts/left_notices.h"
 #include "store/desk/gate.h"
 #include "store/fact_check/whole.h"
 #include "workflow/blackout/warnings.h"
@@ -78,9 +77,6 @@ static enum assay_err add_own(struct present_comparison *comparison,
     enum assay_err err = store_parts_gather(
         view, id, has_signed ? STORE_TO_WITHDRAW : STORE_TO_ERASE, true, parts);
 
-    if (err == ASSAY_OK && !has_signed) {
-        err = store_left_notices_add(view, &parts->own);
-    }
     for (size_t i = 0; err == ASSAY_OK && i < parts->own.count; i++) {
         err = store_lsn_set_add(&comparison->records, parts->own.list[i]);
     }

@@ -12,7 +12,6 @@
 #include "../write/erase_aside.h"
 #include "../write/erase_list.h"
 #include "choose.h"
-#include "left_notices.h"
 #include "system/array.h"
 
 static bool is_same_order(struct store_view *view, const struct assay_id *a,
@@ -153,9 +152,6 @@ static enum assay_err list_one(struct store_view *view,
         err = list_separate(view, &request->id, &separate);
     } else if (err == ASSAY_OK && request->takes_all) {
         err = add_erased_along(view, &request->id, &parts.own);
-    }
-    if (err == ASSAY_OK && !request->is_undo) {
-        err = store_left_notices_add(view, &parts.own);
     }
     for (size_t i = 0; err == ASSAY_OK && i < parts.own.count; i++) {
         err = store_view_by_lsn(view, parts.own.list[i], &row);

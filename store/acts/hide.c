@@ -10,12 +10,10 @@
 #include "../chain/claim_copy.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/whole.h"
-#include "../lists.h"
 #include "../log.h"
 #include "../public/cover.h"
 #include "../write/batch_internal.h"
 #include "choose.h"
-#include "left_notices.h"
 #include "protocol/rules/publication.h"
 #include "system/array.h"
 
@@ -208,7 +206,8 @@ static void add_part(struct store_walk *walk, struct store_visibility *room,
     }
 }
 
-/* The parts stay as long as readers have the whole in a later wording. */
+/* The parts and page notices stay as long as readers have the whole in a later
+ * wording. */
 static void add_parts(struct store_walk *walk, struct store_visibility *room,
                       struct targets *targets)
 {
@@ -239,37 +238,25 @@ static void add_parts(struct store_walk *walk, struct store_visibility *room,
     if (order->is_undo) {
         store_walk_ok(walk, store_whole_list_parts(walk->view, &choice.query,
                                                    &order->id, &parts));
+        store_walk_ok(walk,
+                      store_parts_list_notices(walk->view, &order->id, &taken));
     } else if (system_array_has_id(system_array_items(&targets->ids),
                                    targets->whole_count, &current)) {
         store_walk_ok(walk, store_choose_parts(walk->view, &order->choosing,
                                                &choice, &taken));
+        store_walk_ok(walk,
+                      store_parts_list_notices(walk->view, &order->id, &taken));
     }
-    const struct assay_id *ids = system_array_items(&taken);
+    for (size_t i = 0; i < parts.count + taken.len / ASSAY_ID_SIZE; i++) {
+        const struct assay_id *ids = system_array_items(&taken);
+        const struct assay_id id =
+            i < parts.count ? parts.items[i].id : ids[i - parts.count];
 
-    for (size_t i = 0; i < parts.count + taken.len / sizeof(*ids); i++) {
-        add_part(walk, room, order->is_undo ? &parts.items[i].id : &ids[i],
-                 targets);
+        add_part(walk, room, &id, targets);
+        store_walk_ok(walk, store_parts_list_notices(walk->view, &id, &taken));
     }
     free(parts.items);
     assay_buffer_clear(&taken);
-}
-
-/* The page notices that the same order has hidden. */
-static void add_hidden_notices(struct store_walk *walk,
-                               struct store_visibility *room,
-                               struct targets *targets)
-{
-    const struct store_list_query all = {.list = STORE_LIST_KIND,
-                                         .kind = ASSAY_KIND_PAGE_NOTICE};
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    while (store_walk_ok(walk, store_list_next(walk->view, &all, &lsn, &row))) {
-        if (store_visibility_has(room, STORE_CHOICE_HIDDEN, &row.record.id) &&
-            !is_apart(room, targets, &row.record.id)) {
-            SYSTEM_ARRAY_ADD(&targets->ids, row.record.id);
-        }
-    }
 }
 
 /* Lists the records that get an entry; rooms derive the rest from these. An
@@ -315,39 +302,9 @@ static enum assay_err list_hidden(struct store_view *view,
         }
     }
     add_parts(&walk, &room, targets);
-    if (order->is_undo) {
-        add_hidden_notices(&walk, &room, targets);
-    }
     store_lsn_set_clear(&found);
     store_visibility_clear(&room);
     return walk.err == ASSAY_OK ? room.err : walk.err;
-}
-
-/* Hides the page notices that a hidden record has left alone. */
-static enum assay_err hide_notices(struct store_batch *batch,
-                                   const struct assay_id *id,
-                                   struct assay_bytes reason)
-{
-    struct store_view *view = store_batch_view(batch);
-    struct assay_buffer list = {};
-    struct store_row row;
-    struct store_log log;
-    enum assay_err err = store_view_by_id(view, id, &row);
-
-    if (err == ASSAY_OK) {
-        err = store_log_find(view, assay_record_log(&row.record), &log);
-    }
-    if (err == ASSAY_OK) {
-        err =
-            store_left_notices_list(view, &log.team, STORE_TO_HIDE, id, &list);
-    }
-    const struct assay_id *ids = system_array_items(&list);
-
-    for (size_t i = 0; err == ASSAY_OK && i < list.len / sizeof(*ids); i++) {
-        err = put_order(batch, &ids[i], reason);
-    }
-    assay_buffer_clear(&list);
-    return assay_allow_not_found(err);
 }
 
 /* Copies come before their original. Its order would pass through them to the
@@ -370,10 +327,6 @@ static enum assay_err hide_all(struct store_batch *batch,
     for (size_t i = named_count;
          err == ASSAY_OK && i < targets->ids.len / sizeof(*ids); i++) {
         err = assay_allow_not_found(put_order(batch, &ids[i], order->reason));
-    }
-    for (size_t i = 0; err == ASSAY_OK && i < targets->ids.len / sizeof(*ids);
-         i++) {
-        err = hide_notices(batch, &ids[i], order->reason);
     }
     return err;
 }

@@ -9,7 +9,6 @@
 #include "../public/removal.h"
 #include "../refs.h"
 #include "discard.h"
-#include "left_notices.h"
 #include "protocol/kind_row.h"
 #include "protocol/kinds/erased_article.h"
 #include "protocol/rules/retraction.h"
@@ -76,7 +75,7 @@ static bool is_due(const struct store_retracting *retracting,
 }
 
 static void add_due(const struct store_retracting *retracting,
-                    const struct store_lsn_set *set, size_t first, bool erases,
+                    const struct store_lsn_set *set, bool erases,
                     struct assay_buffer *ids)
 {
     struct store_act *act = retracting->act;
@@ -84,7 +83,7 @@ static void add_due(const struct store_retracting *retracting,
     struct store_item item;
     struct store_row row;
 
-    for (size_t i = first; i < set->count; i++) {
+    for (size_t i = 0; i < set->count; i++) {
         if (store_act_ok(act, store_view_by_lsn(view, set->list[i], &row)) &&
             store_act_ok(act, store_item_fill(view, &row, false, &item)) &&
             is_due(retracting, &item, erases)) {
@@ -126,34 +125,9 @@ static void list_parts(const struct store_retracting *retracting, uint64_t kind,
                                                     erases ? STORE_TO_ERASE
                                                            : STORE_TO_WITHDRAW,
                                                     takes_all, &parts))) {
-        add_due(retracting, &parts.own, 0, erases, ids);
+        add_due(retracting, &parts.own, erases, ids);
     }
     store_parts_clear(&parts);
-}
-
-static void list_notices(const struct store_retracting *retracting,
-                         struct assay_buffer *ids)
-{
-    struct store_act *act = retracting->act;
-    struct store_view *view = store_act_view(act);
-    const struct assay_id *listed = system_array_items(ids);
-    struct store_lsn_set erased = {};
-    struct store_row row;
-
-    (void)store_act_ok(act,
-                       store_lsn_set_init(&erased, store_view_last_lsn(view)));
-    for (size_t i = 0;
-         i < ids->len / sizeof(*listed) &&
-         store_act_ok(act, store_view_by_id(view, &listed[i], &row));
-         i++) {
-        (void)store_act_ok(act, store_lsn_set_add(&erased, row.lsn));
-    }
-    const size_t first = erased.count;
-
-    if (store_act_ok(act, store_left_notices_add(view, &erased))) {
-        add_due(retracting, &erased, first, true, ids);
-    }
-    store_lsn_set_clear(&erased);
 }
 
 /* A verdict that was corrected must not count again because its correction,
@@ -169,7 +143,7 @@ static void list_revived(const struct store_retracting *retracting,
                      store_lsn_set_init(&revived, store_view_last_lsn(view))) &&
         store_act_ok(act, store_verdicts_revived(view, &retracting->request.id,
                                                  &revived))) {
-        add_due(retracting, &revived, 0, false, ids);
+        add_due(retracting, &revived, false, ids);
     }
     store_lsn_set_clear(&revived);
 }
@@ -291,9 +265,6 @@ void store_retracting_begin(struct store_retracting *retracting)
     }
     if (parts.len > 0) {
         store_act_list_edit(act, &request->id, &parts);
-    }
-    if (request->eraser != nullptr) {
-        list_notices(retracting, &parts);
     }
     if (request->reach == STORE_WITH_COPIES) {
         list_revived(retracting, &revived);

@@ -6,7 +6,6 @@
 #include "../chain/withheld.h"
 #include "../fact_check/parts.h"
 #include "../public/cover.h"
-#include "left_notices.h"
 #include "system/array.h"
 
 #define SHOWN_AGAIN "Shown again."
@@ -21,7 +20,8 @@ struct undoing {
     struct assay_id on;
     struct store_lineage wordings;
     struct store_lineage edits;
-    struct assay_buffer undone; /* Ids of takedowns. */
+    struct assay_buffer undone;  /* Ids of takedowns. */
+    struct assay_buffer notices; /* They may have gone with another check. */
 };
 
 static bool is_editor(struct store_act *act)
@@ -71,19 +71,24 @@ static struct assay_id put_takedown(struct store_act *act,
     return store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
 }
 
-/* Takes down the notices that the takedown of a record has left alone. */
+/* Takes down the page notices that a record's takedown has left alone. */
 static void put_notices(struct store_act *act, struct assay_id on,
                         const struct assay_id *main_takedown)
 {
     struct assay_buffer list = {};
+    struct store_target notice;
 
     (void)store_act_ok(
-        act, store_left_notices_list(store_act_view(act), &act->by.team,
-                                     STORE_TO_TAKE_DOWN, &on, &list));
+        act, store_parts_list_notices(store_act_view(act), &on, &list));
     const struct assay_id *ids = system_array_items(&list);
 
     for (size_t i = 0; i < list.len / sizeof(*ids); i++) {
-        (void)put_takedown(act, &ids[i], main_takedown);
+        if (store_act_find(act, &ids[i], 0, &notice) &&
+            store_act_is_own(act, &notice.item) &&
+            store_takedown_of_own(store_act_view(act), &notice.row.record) !=
+                ASSAY_OK) {
+            (void)put_takedown(act, &ids[i], main_takedown);
+        }
     }
     assay_buffer_clear(&list);
 }
@@ -187,12 +192,6 @@ static void put_takedowns(struct store_act *act, const struct assay_id *on,
             put_takedown(act, &row.record.id, i == 0 ? NULL : &first);
 
         first = i == 0 ? written : first;
-    }
-    for (size_t i = 0;
-         i < versions.count &&
-         store_act_ok(act, store_view_by_lsn(store_act_view(act),
-                                             versions.list[i], &row));
-         i++) {
         put_notices(act, row.record.id, &first);
     }
     act->outcome.id = first;
@@ -265,6 +264,8 @@ static bool is_undone(struct store_act *act, const struct undoing *undoing,
 
     if (store_lineage_has(&undoing->wordings, &takedown->on) ||
         has_id(&undoing->undone, &takedown->main) ||
+        (has_id(&undoing->notices, &takedown->on) &&
+         !is_own_main(act, takedown)) ||
         went_along(act, takedown, &undoing->on)) {
         return true;
     }
@@ -378,31 +379,6 @@ void store_act_take_down_keeping(struct store_act *act,
     assay_buffer_clear(&answers);
 }
 
-static struct assay_id put_undoing(struct store_act *act,
-                                   const struct assay_id *takedown)
-{
-    struct store_draft retraction =
-        store_draft_on(ASSAY_KIND_RETRACT, takedown);
-
-    return store_act_put_note(act, &retraction, assay_bytes_of(SHOWN_AGAIN));
-}
-
-/* A notice went down with the last source of its page, and returns with any. */
-static void show_notices_again(struct store_act *act)
-{
-    struct store_takedown takedown = {};
-
-    while (store_act_found(
-        act, store_takedown_next(store_act_view(act), nullptr, &takedown))) {
-        if (assay_id_equal(&takedown.team, &act->by.team) &&
-            !is_own_main(act, &takedown) &&
-            store_left_notice_has_source(store_act_view(act), &act->by.team,
-                                         &takedown.on)) {
-            (void)put_undoing(act, &takedown.id);
-        }
-    }
-}
-
 void store_act_show_again(struct store_act *act, const struct assay_id *id)
 {
     struct store_takedown takedown = {0};
@@ -420,6 +396,9 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
     (void)store_act_ok(act, store_takedown_list_edits(store_act_view(act),
                                                       &undoing.on, NULL,
                                                       &undoing.edits));
+    (void)store_act_found(act, store_parts_list_notices(store_act_view(act),
+                                                        &undoing.on,
+                                                        &undoing.notices));
     while (store_act_found(
         act, store_takedown_next(store_act_view(act), NULL, &takedown))) {
         if (!assay_id_equal(&takedown.team, &act->by.team) ||
@@ -427,7 +406,10 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
              !is_undone(act, &undoing, &takedown))) {
             continue;
         }
-        const struct assay_id written = put_undoing(act, &takedown.id);
+        struct store_draft retraction =
+            store_draft_on(ASSAY_KIND_RETRACT, &takedown.id);
+        const struct assay_id written =
+            store_act_put_note(act, &retraction, assay_bytes_of(SHOWN_AGAIN));
 
         if (undoing.undone.len == 0) {
             act->outcome.id = written;
@@ -437,8 +419,8 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
     (void)store_act_ok(act, assay_buffer_err(&undoing.undone));
     (void)store_act_need(act, undoing.undone.len > 0,
                          STORE_REFUSAL_NOT_TAKEN_DOWN, id);
-    show_notices_again(act);
     store_lineage_clear(&undoing.wordings);
     store_lineage_clear(&undoing.edits);
     assay_buffer_clear(&undoing.undone);
+    assay_buffer_clear(&undoing.notices);
 }

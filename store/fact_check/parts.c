@@ -2,6 +2,8 @@
 #include "parts.h"
 
 #include "../chain/chain.h"
+#include "../chain/page_notices.h"
+#include "../chain/takedown.h"
 #include "../chain/version.h"
 #include "../chain/version_list.h"
 #include "../chain/withheld.h"
@@ -14,6 +16,7 @@
 #include "protocol/record/earlier.h"
 #include "protocol/rules/edits.h"
 #include "protocol/rules/overtaken.h"
+#include "system/array.h"
 
 /* The most that a chain lists of one wording. */
 #define VERSIONS_MAX 4096
@@ -277,6 +280,60 @@ static void step_from_others(struct store_walk *walk,
     }
 }
 
+/* Whether a notice is about a source that stays with readers. The ledger
+ * doesn't list sources by their page, so this reads them all. */
+static bool has_source(struct store_walk *walk, const struct store_item *notice)
+{
+    const struct store_list_query all = {.list = STORE_LIST_KIND,
+                                         .kind = ASSAY_KIND_SOURCE};
+    struct store_view *view = walk->view;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool has = false;
+
+    while (!has &&
+           store_walk_ok(walk, store_list_next(view, &all, &lsn, &row))) {
+        struct store_page_notices search =
+            store_page_notices_on(view, &row.record);
+
+        search.takes_drafts = search.takes_past = true;
+        while (store_walk_ok(walk, store_page_notices_next(&search))) {
+            has |= search.row.lsn == notice->row->lsn &&
+                   !store_lsn_set_has(walk->found, lsn) &&
+                   store_why_withheld(view, &row.record,
+                                      STORE_IS_DRAFT | STORE_IS_FALLEN |
+                                          STORE_IS_RETRACTED) == 0 &&
+                   store_takedown_of_own(view, &row.record) != ASSAY_OK;
+        }
+    }
+    return has;
+}
+
+/* A page notice would keep the address public, where no check shows it. */
+static void add_notices(struct store_walk *walk,
+                        const struct store_lsn_set *parts)
+{
+    const struct gathering *gathering = walk->context;
+    struct store_row row;
+
+    for (size_t at = 0;
+         at < parts->count &&
+         store_walk_ok(walk,
+                       store_view_by_lsn(walk->view, parts->list[at], &row));
+         at++) {
+        struct store_page_notices search =
+            store_page_notices_on(walk->view, &row.record);
+
+        search.takes_drafts = search.takes_past = true;
+        while (store_walk_ok(walk, store_page_notices_next(&search))) {
+            if (store_item_is_by(&search.found.item, &gathering->team) &&
+                !has_source(walk, &search.found.item)) {
+                store_walk_take(walk, &search.row);
+            }
+        }
+    }
+}
+
 enum assay_err store_parts_gather(struct store_view *view,
                                   const struct assay_id *id,
                                   enum store_purpose purpose, bool takes_all,
@@ -327,7 +384,36 @@ enum assay_err store_parts_gather(struct store_view *view,
         store_walk_on(&walk, bonds);
         step_from_others(&walk, &parts->others);
     }
+    if (purpose == STORE_TO_ERASE) {
+        add_notices(&walk, &parts->own);
+        add_notices(&walk, &parts->shared);
+    }
     return walk.err == ASSAY_OK ? store_view_err(view) : walk.err;
+}
+
+enum assay_err store_parts_list_notices(struct store_view *view,
+                                        const struct assay_id *id,
+                                        struct assay_buffer *ids)
+{
+    struct store_parts parts = {};
+    struct store_row row;
+    enum assay_err err = store_view_by_id(view, id, &row);
+
+    if (err == ASSAY_OK && store_page_notices_exist(view) &&
+        (row.record.payload.kind == ASSAY_KIND_CLAIM ||
+         row.record.payload.kind == ASSAY_KIND_SOURCE)) {
+        err = store_parts_gather(view, id, STORE_TO_ERASE, true, &parts);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < parts.own.count; i++) {
+        err = store_view_by_lsn(view, parts.own.list[i], &row);
+        if (err == ASSAY_OK &&
+            row.record.payload.kind == ASSAY_KIND_PAGE_NOTICE &&
+            store_is_published(view, &row.record.id)) {
+            SYSTEM_ARRAY_ADD(ids, row.record.id);
+        }
+    }
+    store_parts_clear(&parts);
+    return err == ASSAY_OK ? assay_buffer_err(ids) : err;
 }
 
 void store_parts_clear(struct store_parts *parts)

@@ -7,6 +7,7 @@
 #define ASSAY_STORE_FACT_CHECK_PARTS_H
 
 #include "belonging.h"
+#include "protocol/buffer.h"
 
 /* Begin with zeros, and clear it in any case. */
 struct store_parts {
@@ -28,6 +29,13 @@ enum assay_err store_parts_gather(struct store_view *view,
                                   const struct assay_id *id,
                                   enum store_purpose purpose, bool takes_all,
                                   struct store_parts *parts);
+
+/* Adds to an array the ids of the published page notices that go with a claim
+ * or source, since no other source has their page (RECORDS 6.5). */
+ASSAY_MUST_CHECK
+enum assay_err store_parts_list_notices(struct store_view *view,
+                                        const struct assay_id *id,
+                                        struct assay_buffer *ids);
 
 void store_parts_clear(struct store_parts *parts);
 
