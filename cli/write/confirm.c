@@ -106,7 +106,9 @@ enum cli_exit cli_confirm_agree(struct cli_context *context, enum cli_exit code)
 {
     struct cli_effect *effect = &context->effect;
 
-    if (code == CLI_TRIED && !present_effect_is_empty(effect->found)) {
+    if (code == CLI_TRIED &&
+        (!present_effect_is_empty(effect->found) ||
+         json_array_size(json_object_get(effect->found, "warnings")) > 0)) {
         code = ask(context);
     } else if (code == CLI_TRIED) {
         code = effect->has_shown ? cli_confirm_ask() : CLI_DONE;

@@ -8,7 +8,10 @@
 #include "outgoing.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
+#include "search/cited/support.h"
 #include "search/words/image_words.h"
+#include "store/chain/page_notices.h"
+#include "store/teams/counted.h"
 
 /* Nobody reads more. */
 #define WARNINGS_MAX 20
@@ -128,6 +131,36 @@ static void read_file(struct search *search,
     assay_buffer_clear(&text);
 }
 
+/* A verdict that is signed after a page's retraction is not marked as stale. */
+static void find_retracted_pages(struct search *search,
+                                 const struct blackout_outgoing *outgoing)
+{
+    struct search_support support = {};
+    struct store_teams counted = {};
+
+    if (store_counted_by_desk(outgoing->view, &outgoing->team, &counted) ==
+        ASSAY_OK) {
+        const struct search_asker asker = {.own_teams = counted.ids,
+                                           .own_team_count = counted.count,
+                                           .desk = &outgoing->team};
+
+        (void)!search_support_read(outgoing->view, &asker, &outgoing->row,
+                                   &support);
+    }
+    for (size_t i = 0; i < support.count; i++) {
+        for (const struct store_page_notice *notice =
+                 support.sources[i]->page_notices;
+             notice != nullptr; notice = notice->next) {
+            if (notice->said.event == ASSAY_PAGE_RETRACTED) {
+                warn(search, "page-retracted", notice->said.url,
+                     (struct fmt_range){0, notice->said.url.len});
+            }
+        }
+    }
+    search_support_clear(&support);
+    store_teams_clear(&counted);
+}
+
 static bool read_record(void *context, struct blackout_outgoing *outgoing)
 {
     struct search *search = context;
@@ -139,6 +172,10 @@ static bool read_record(void *context, struct blackout_outgoing *outgoing)
                               &outgoing->row.record) == ASSAY_OK) {
         warn(search, "taken-down", body->verdict.review_url,
              (struct fmt_range){0, body->verdict.review_url.len});
+    }
+    if (body->kind == ASSAY_KIND_VERDICT &&
+        store_page_notices_exist(outgoing->view)) {
+        find_retracted_pages(search, outgoing);
     }
     blackout_body_each(body, read_text, search);
     for (size_t i = 0; (place = blackout_body_place(body, i)) != NULL; i++) {

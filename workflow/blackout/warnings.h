@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * warnings.h - private details in what a batch makes public: phone numbers, and
- * the article of a check that is taken down.
+ * warnings.h - what a batch may make public by mistake: phone numbers, the
+ * article of a check that is taken down, and a verdict on a retracted page.
  */
 #ifndef ASSAY_WORKFLOW_BLACKOUT_WARNINGS_H
 #define ASSAY_WORKFLOW_BLACKOUT_WARNINGS_H
