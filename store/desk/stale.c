@@ -2,6 +2,7 @@
 #include "stale.h"
 
 #include "../chain/original.h"
+#include "../chain/takedown.h"
 #include "../chain/version.h"
 #include "../lists.h"
 #include "../refs.h"
@@ -59,6 +60,7 @@ static enum assay_err judge(struct store_stale_search *search,
 
     if (err != ASSAY_OK || item.validity.state != ASSAY_STANDS ||
         item.is_retracted ||
+        store_takedown_of_own(view, &row->record) == ASSAY_OK ||
         !system_array_has_id(search->teams, search->team_count,
                              &item.validity.authority->team)) {
         return err;
