@@ -137,7 +137,7 @@ static void plan(struct cli_statement *statement, struct store_act *act,
     if (notice->event == 0) {
         store_act_adopt_page_notice(act, notice->url);
     } else {
-        store_act_page_notice(act, notice);
+        store_act_page_notice(act, notice, nullptr);
     }
 }
 

@@ -4,6 +4,7 @@
 
 #include "../desk/notes.h"
 #include "../json/waiting.h"
+#include "protocol/kinds/page_notice.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/publication.h"
 #include "store/chain/wordings.h"
@@ -143,10 +144,13 @@ static void add_draft(void *context, const struct present_waiting *waiting)
                                       .is_import = row->record.payload.kind ==
                                                    ASSAY_KIND_IMPORT};
     struct present_wording wording = {};
+    struct assay_page_notice said;
 
+    if (assay_page_notice_of(&row->record, &said)) {
+        item.cause = assay_page_event_name(said.event);
+    }
     if (inbox->count >= PRESENT_INBOX_KIND_MAX ||
-        (!item.is_import &&
-         row->record.payload.kind != ASSAY_KIND_PAGE_NOTICE &&
+        (!item.is_import && item.cause == nullptr &&
          !present_desk_find_wording(inbox->desk, row, &wording))) {
         return;
     }

@@ -4,11 +4,14 @@
 
 #include "search/cited/cited.h"
 #include "store/acts/page_notice.h"
+#include "store/chain/page_notices.h"
+#include "store/public/cover.h"
 
 struct question {
     const struct assay_id *team;
     bool needs_stale;
     bool is_reached;
+    struct present_inbox_item *item;
 };
 
 /* The desk's verdicts come first. */
@@ -22,24 +25,50 @@ static enum assay_err look_at_verdict(void *context,
     question->is_reached =
         is_own &&
         (!question->needs_stale || resting->verdict->retracted_page_count > 0);
+    if (question->is_reached && question->needs_stale) {
+        question->item->other = resting->verdict->item.id;
+        question->item->cites = resting->verdict->stale_cites;
+    }
     return is_own && !question->is_reached ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
 static bool is_reached(struct present_inbox *inbox,
-                       const struct assay_page_notice *said, bool needs_stale)
+                       const struct assay_page_notice *said, bool needs_stale,
+                       struct present_inbox_item *item)
 {
     const struct present_desk *desk = inbox->desk;
     const struct search_asker asker = {.own_teams = desk->counted.ids,
                                        .own_team_count = desk->counted.count,
                                        .desk = &desk->team};
     const struct search_cited page = search_cited_noticed(said);
-    struct question question = {.team = &desk->team,
-                                .needs_stale = needs_stale};
+    struct question question = {
+        .team = &desk->team, .needs_stale = needs_stale, .item = item};
 
     inbox->has_failed |=
         search_cited_each(desk->unmasked, &asker, &page, look_at_verdict,
                           &question, nullptr) == ASSAY_E_NOMEM;
     return question.is_reached;
+}
+
+/* What has become of the original of a notice that the desk has adopted. */
+static void add_adopted(struct present_inbox *inbox, struct assay_bytes url,
+                        struct present_inbox_item item)
+{
+    struct store_view *view = inbox->desk->unmasked;
+    struct store_page_notices search =
+        store_page_notices_of(view, url, ASSAY_BYTES_NONE);
+
+    while (store_page_notices_next(&search) == ASSAY_OK) {
+        if (assay_id_equal(&search.found.item.id, &item.subject)) {
+            item.cause = store_cover_of(view, &inbox->desk->team, &item.subject)
+                                 .is_borrowed
+                             ? "original-removed"
+                             : store_page_notice_outdated(view, search.row);
+            if (item.cause != nullptr) {
+                present_inbox_add(inbox, &item, assay_bytes_of(item.cause));
+            }
+        }
+    }
 }
 
 static void add_notice(struct present_inbox *inbox, struct store_row *row)
@@ -56,15 +85,20 @@ static void add_notice(struct present_inbox *inbox, struct store_row *row)
     }
     const struct assay_id *due =
         is_own ? &news.own[said.event] : &news.to_adopt;
-    const struct present_inbox_item item = {
+    struct present_inbox_item item = {
         .kind = PRESENT_INBOX_PAGE_NOTICE,
         .order = row->lsn,
         .subject = row->record.id,
         .cause = is_own ? "own" : assay_page_event_name(said.event)};
 
+    if (is_own) {
+        add_adopted(inbox, said.url, item);
+    } else {
+        item.other = store_page_news_own(&news, said.event);
+    }
     if (assay_id_equal(due, &item.subject) &&
         (!is_own || said.event == ASSAY_PAGE_RETRACTED) &&
-        is_reached(inbox, &said, is_own)) {
+        is_reached(inbox, &said, is_own, &item)) {
         present_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
     }
 }

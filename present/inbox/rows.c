@@ -374,6 +374,10 @@ const char *present_row_detail(const json_t *messages,
     if (item->kind == PRESENT_INBOX_STALE && item->cause == nullptr) {
         key = "check.stale";
     }
+    if (item->cause != nullptr && (item->kind == PRESENT_INBOX_PUBLISH ||
+                                   item->kind == PRESENT_INBOX_APPROVAL)) {
+        key = "inbox.notice-waits.";
+    }
     if (key == nullptr) {
         return nullptr;
     }

@@ -24,7 +24,7 @@ enum step_flag {
     WITH_CITES = 512,
     IF_CITES_MAY_STAY = 1024, /* A new verdict answers all but a withdrawal. */
     IF_REWRITTEN = 2048,      /* A cited page has other words. */
-    IF_THEIRS = 4096          /* The cause is not "own". */
+    IF_THEIRS = 4096 /* The cause is not "own", nor an original's fate. */
 };
 
 struct step {
@@ -126,8 +126,10 @@ static const struct step steps[] = {
     {PRESENT_INBOX_PUBLISH, SIGNS | WITH_HOUR, nullptr,
      "to schedule it for the hour that it had", "publish {subject} --at {hour}",
      nullptr},
-    {PRESENT_INBOX_PUBLISH, SIGNS, nullptr, "to publish it",
+    {PRESENT_INBOX_PUBLISH, SIGNS | WITHOUT_CAUSE, nullptr, "to publish it",
      "publish {subject}", nullptr},
+    {PRESENT_INBOX_PUBLISH, SIGNS | WITH_CAUSE, nullptr,
+     "to approve and publish it", "endorse {subject}", nullptr},
     {PRESENT_INBOX_PUBLISH, SIGNS, nullptr, "to discard it",
      "retract {subject} --reason TEXT", nullptr},
     {PRESENT_INBOX_IMPORT_WAITS, SIGNS, nullptr,
@@ -184,7 +186,18 @@ static const struct step steps[] = {
     {PRESENT_INBOX_PAGE_NOTICE, 0, nullptr,
      "to list the verdicts that rest on it", "cited {noticed}", nullptr},
     {PRESENT_INBOX_PAGE_NOTICE, SIGNS, "own", "to update one of them",
-     "edit CLAIM --rating RATING --rationale TEXT --update TEXT{now}", nullptr},
+     "edit {its-claim} --rating RATING --rationale TEXT --update TEXT{now}",
+     nullptr},
+    {PRESENT_INBOX_PAGE_NOTICE, SIGNS | WITH_CITES, "own",
+     "to update it without that evidence",
+     "edit {its-claim}{drops} --rating RATING --rationale TEXT --update "
+     "TEXT{now}", nullptr},
+    {PRESENT_INBOX_PAGE_NOTICE, SIGNS, "original-removed", "to erase yours",
+     "retract {subject} --erase --reason TEXT", nullptr},
+    {PRESENT_INBOX_PAGE_NOTICE, SIGNS, "original-withdrawn",
+     "to withdraw yours", "retract {subject} --reason TEXT", nullptr},
+    {PRESENT_INBOX_PAGE_NOTICE, SIGNS, "original-corrected",
+     "to withdraw yours", "retract {subject} --reason TEXT", nullptr},
     {PRESENT_INBOX_PAGE_NOTICE, SIGNS | IF_THEIRS, nullptr,
      "to sign the notice as your own", "cited {noticed} --adopt", nullptr},
     {PRESENT_INBOX_STALE, SIGNS | WITH_ORIGINAL, nullptr,
@@ -286,13 +299,25 @@ static void add_subject(struct writer *writer)
     add_id(writer, assay_id_type_of_kind(row.record.payload.kind), id);
 }
 
+/* A page notice's row has one of its stale verdicts. */
+static struct store_row stale_verdict(const struct writer *writer)
+{
+    const struct present_inbox_item *item = writer->item;
+    struct store_row row = {.lsn = 0};
+
+    (void)!store_view_by_id(
+        writer->desk->view,
+        item->kind == PRESENT_INBOX_PAGE_NOTICE ? &item->other : &item->subject,
+        &row);
+    return row;
+}
+
 static void add_drops(struct writer *writer)
 {
-    struct store_row row = {.lsn = 0};
+    const struct store_row row = stale_verdict(writer);
     const struct assay_payload *verdict = &row.record.payload;
     uint64_t cites = writer->item->cites;
 
-    (void)!store_view_by_id(writer->desk->view, &writer->item->subject, &row);
     for (size_t i = 0; i < verdict->about_count; i++, cites >>= 1) {
         if ((cites & 1) != 0) {
             add(writer, " --drop ");
@@ -413,6 +438,12 @@ static void expand(struct writer *writer, const char *name)
         add_id(writer, ASSAY_ID_CLAIM, &item->claim);
     } else if (begins(name, "{subject}")) {
         add_subject(writer);
+    } else if (begins(name, "{its-claim}")) {
+        const struct store_row row = stale_verdict(writer);
+        const struct assay_id *on =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+
+        add_id(writer, ASSAY_ID_CLAIM, on != nullptr ? on : &item->claim);
     } else if (begins(name, "{drops}")) {
         add_drops(writer);
     } else if (begins(name, "{whole}")) {
@@ -526,14 +557,15 @@ static bool applies(const struct writer *writer, const struct step *step)
     const bool is_rewritten = item->kind == PRESENT_INBOX_REVISITED &&
                               (strcmp(item->cause, "lost-quote") == 0 ||
                                strcmp(item->cause, "retitled") == 0);
+    const bool is_own =
+        item->kind == PRESENT_INBOX_PAGE_NOTICE &&
+        (begins(item->cause, "own") || begins(item->cause, "original"));
     const unsigned unfit =
         (is_rewritten ? 0U : IF_REWRITTEN) |
         (item->cites != 0 ? 0U : WITH_CITES) |
         (must_drop ? IF_CITES_MAY_STAY : 0U) | (is_checker ? FOR_EDITORS : 0U) |
         (item->at_s > writer->desk->now_s ? 0U : WITH_HOUR) |
-        (assay_bytes_equal(assay_bytes_of(item->cause), assay_bytes_of("own"))
-             ? IF_THEIRS
-             : 0U) |
+        (is_own ? IF_THEIRS : 0U) |
         (item->can_be_repeated ? 0U : IF_REPEATABLE) |
         (item->can_take_over ? 0U : WITH_ORIGINAL) |
         (item->cause != nullptr ? WITHOUT_CAUSE : WITH_CAUSE);

@@ -6,6 +6,7 @@
 #include "../teams/counted.h"
 #include "../teams/trust.h"
 #include "planner.h"
+#include "protocol/rules/basis.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
 
@@ -55,6 +56,8 @@ static void find_earlier(struct store_act *act,
     struct store_page_notices search = store_page_notices_of(
         store_act_view(act), notice->url, ASSAY_BYTES_NONE);
     const struct store_item *item = &search.found.item;
+    const struct assay_id *original =
+        next->about_count > 0 ? &next->about[0].id : nullptr;
 
     search.takes_drafts = true;
     act->outcome.is_repeat = false;
@@ -63,7 +66,17 @@ static void find_earlier(struct store_act *act,
             !is_same_matter(search.found.said.event, notice->event)) {
             continue;
         }
+        const struct assay_id *adopted =
+            assay_record_about(&search.row.record, ASSAY_REL_RESTS_ON);
+
+        /* The reason is still the other desk's. */
+        if (adopted != nullptr && original == nullptr &&
+            assay_bytes_equal(search.found.said.reason, notice->reason)) {
+            store_act_name(act, next, ASSAY_REL_RESTS_ON, adopted);
+        }
         if (says_same(&search.found.said, notice) &&
+            (original == nullptr || adopted == nullptr ||
+             assay_id_equal(original, adopted)) &&
             !(item->is_waiting && assay_holding_may_release(&act->by))) {
             act->outcome.id = item->id;
             act->outcome.is_repeat = true;
@@ -78,7 +91,8 @@ static void find_earlier(struct store_act *act,
 }
 
 void store_act_page_notice(struct store_act *act,
-                           const struct assay_page_notice *notice)
+                           const struct assay_page_notice *notice,
+                           const struct assay_id *original)
 {
     struct store_draft next = {.kind = ASSAY_KIND_PAGE_NOTICE};
     struct assay_buffer list = {};
@@ -86,6 +100,10 @@ void store_act_page_notice(struct store_act *act,
 
     if (notice->has_capture) {
         (void)store_act_has(act, &notice->capture, ASSAY_KIND_CAPTURE);
+    }
+    if (original != nullptr &&
+        store_act_has(act, original, ASSAY_KIND_PAGE_NOTICE)) {
+        store_act_name(act, &next, ASSAY_REL_RESTS_ON, original);
     }
     find_earlier(act, notice, &next, &list);
     const struct assay_id *drafts = system_array_items(&list);
@@ -118,8 +136,28 @@ static bool is_set(const struct assay_id *id)
 static bool is_said(const struct store_page_news *news,
                     enum assay_page_event event)
 {
-    return is_set(&news->own[event]) ||
-           (is_by_publisher(event) && is_set(&news->own[ASSAY_PAGE_RETRACTED]));
+    const enum assay_page_event said =
+        is_by_publisher(event) && !is_set(&news->own[event])
+            ? ASSAY_PAGE_RETRACTED
+            : event;
+
+    return is_set(&news->own[said]) && !news->is_outdated[said];
+}
+
+/* A copy of the desk's own notice, or of one that has ended, is no news. */
+static bool is_echo(struct store_view *view, struct store_row row,
+                    const struct assay_id *desk)
+{
+    bool is_so = store_page_notice_outdated(view, row) != nullptr;
+    struct store_item original;
+
+    for (int step = 0;
+         !is_so && step < ASSAY_BASIS_STEPS_MAX &&
+         store_page_notice_original(view, &row, &original) == ASSAY_OK;
+         step++) {
+        is_so = store_item_is_by(&original, desk);
+    }
+    return is_so;
 }
 
 enum assay_err store_page_news_read(struct store_view *view,
@@ -139,8 +177,11 @@ enum assay_err store_page_news_read(struct store_view *view,
 
         if (assay_id_equal(team, desk)) {
             news_out->own[found->said.event] = found->item.id;
-        } else if (store_teams_have(&counted, team) ||
-                   store_trust_has(view, team)) {
+            news_out->is_outdated[found->said.event] =
+                store_page_notice_outdated(view, search.row) != nullptr;
+        } else if ((store_teams_have(&counted, team) ||
+                    store_trust_has(view, team)) &&
+                   !is_echo(view, search.row, desk)) {
             news_out->theirs[found->said.event] = found->item.id;
         }
     }
@@ -152,6 +193,16 @@ enum assay_err store_page_news_read(struct store_view *view,
         }
     }
     return assay_allow_not_found(err);
+}
+
+struct assay_id store_page_news_own(const struct store_page_news *news,
+                                    enum assay_page_event event)
+{
+    if (!is_by_publisher(event)) {
+        event = is_set(&news->own[ASSAY_PAGE_GONE]) ? ASSAY_PAGE_GONE
+                                                    : ASSAY_PAGE_MOVED;
+    }
+    return news->own[event];
 }
 
 void store_act_adopt_page_notice(struct store_act *act, struct assay_bytes url)
@@ -172,7 +223,7 @@ void store_act_adopt_page_notice(struct store_act *act, struct assay_bytes url)
         /* The saved copy is in the other desk. */
         notice.has_capture = false;
         notice.capture = (struct assay_id){};
-        store_act_page_notice(act, &notice);
+        store_act_page_notice(act, &notice, &news.to_adopt);
     }
     assay_buffer_clear(&body);
 }

@@ -4,6 +4,7 @@
 #include "../teams/awaited.h"
 #include "../view_memo.h"
 #include "chain.h"
+#include "page_notices.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
 #include "protocol/rules/basis.h"
@@ -288,6 +289,26 @@ static bool find_version(struct store_borrowing *search,
     return false;
 }
 
+/* An adopted page notice has all the words of its original. */
+static bool adopts_removed(struct store_borrowing *search,
+                           const struct assay_record *notice,
+                           struct assay_id *basis_out)
+{
+    struct store_item original;
+    struct store_row row = {.record = *notice};
+
+    for (int step = 0; step < ASSAY_BASIS_STEPS_MAX &&
+                       is_ok(search, store_page_notice_original(
+                                         search->view, &row, &original));
+         step++) {
+        if (is_removed(search, &original)) {
+            *basis_out = original.id;
+            return true;
+        }
+    }
+    return false;
+}
+
 bool store_borrows_removed_words(struct store_borrowing *search,
                                  const struct assay_record *record,
                                  struct assay_id *basis_out)
@@ -297,6 +318,9 @@ bool store_borrows_removed_words(struct store_borrowing *search,
     struct store_row earlier;
     struct store_row verdict;
 
+    if (record->payload.kind == ASSAY_KIND_PAGE_NOTICE) {
+        return adopts_removed(search, record, basis_out);
+    }
     return record->payload.kind == ASSAY_KIND_VERDICT &&
            (ours.names_basis || find_version(search, record, &earlier)) &&
            is_ok(search,

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * borrowed_words.h - a verdict that rests on another desk's often repeats its
- * words. If that desk removes them, the copy must go, too (RECORDS 15.6).
- * Not installed.
+ * words. If that desk removes them, the copy must go, too (RECORDS 15.6). So
+ * must an adopted page notice. Not installed.
  */
 #ifndef ASSAY_STORE_CHAIN_BORROWED_WORDS_H
 #define ASSAY_STORE_CHAIN_BORROWED_WORDS_H

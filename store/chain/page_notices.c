@@ -158,6 +158,38 @@ bool store_page_notices_exist(struct store_view *view)
     return true;
 }
 
+enum assay_err store_page_notice_original(struct store_view *view,
+                                          struct store_row *row,
+                                          struct store_item *original_out)
+{
+    const struct assay_id *named =
+        assay_record_about(&row->record, ASSAY_REL_RESTS_ON);
+    const struct assay_id id = named != nullptr ? *named : (struct assay_id){};
+    const enum assay_err err =
+        named != nullptr ? store_item_find(view, &id, row, original_out)
+                         : ASSAY_E_NOT_FOUND;
+
+    return err == ASSAY_OK &&
+                   (row->record.payload.kind != ASSAY_KIND_PAGE_NOTICE ||
+                    original_out->validity.authority == nullptr)
+               ? ASSAY_E_NOT_FOUND
+               : err;
+}
+
+const char *store_page_notice_outdated(struct store_view *view,
+                                       struct store_row notice)
+{
+    struct store_item original;
+
+    if (store_page_notice_original(view, &notice, &original) != ASSAY_OK) {
+        return nullptr;
+    }
+    if (find_correction(view, &original) == ASSAY_OK) {
+        return "original-corrected";
+    }
+    return store_item_is_live(&original) ? nullptr : "original-withdrawn";
+}
+
 struct assay_id store_page_notice_first(struct store_view *view,
                                         const struct store_page_notice *notice)
 {

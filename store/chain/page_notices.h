@@ -61,6 +61,18 @@ bool store_page_notice_is_about(const struct assay_page_notice *said,
 /* Whether the ledger has any. If not, the first one changes what was read. */
 bool store_page_notices_exist(struct store_view *view);
 
+/* Moves a row from an adopted notice to its original. ASSAY_E_NOT_FOUND if it
+ * has none, or the ledger lacks that. */
+ASSAY_MUST_CHECK
+enum assay_err store_page_notice_original(struct store_view *view,
+                                          struct store_row *row,
+                                          struct store_item *original_out);
+
+/* "original-corrected" or "original-withdrawn" if a notice is adopted from one
+ * that is no longer in force; else NULL. */
+const char *store_page_notice_outdated(struct store_view *view,
+                                       struct store_row notice);
+
 /* The first of a notice's versions that has told of its event. */
 struct assay_id store_page_notice_first(struct store_view *view,
                                         const struct store_page_notice *notice);

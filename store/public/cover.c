@@ -426,7 +426,8 @@ bool store_cover_find(struct store_visibility *visibility,
     /* A basis can fall in a ledger without any decision. */
     const bool may_borrow =
         !visibility->ignores_covers &&
-        record->payload.kind == ASSAY_KIND_VERDICT &&
+        (record->payload.kind == ASSAY_KIND_VERDICT ||
+         record->payload.kind == ASSAY_KIND_PAGE_NOTICE) &&
         (assay_record_about(record, ASSAY_REL_RESTS_ON) != NULL ||
          assay_has_earlier(record));
 

@@ -305,6 +305,16 @@ static void find_parts(struct store_walk *walk,
     }
 }
 
+/* The original of an adopted page notice would come without its corrections. */
+static bool is_no_original(struct store_walk *walk,
+                           const struct assay_record *from,
+                           struct store_row *to)
+{
+    (void)walk;
+    return from->payload.kind != ASSAY_KIND_PAGE_NOTICE ||
+           !assay_record_names(from, ASSAY_REL_RESTS_ON, &to->record.id);
+}
+
 static const struct store_walk_rules rules = {
     .only_if = {[STORE_BOND_SOURCES] = is_wanted_reply,
                 [STORE_BOND_VERDICTS] = is_wanted_reply,
@@ -313,7 +323,8 @@ static const struct store_walk_rules rules = {
                 [STORE_BOND_OBJECTIONS] = is_wanted_reply,
                 [STORE_BOND_CARRIES] = is_wanted_reply,
                 [STORE_BOND_RETRACTIONS] = is_wanted_reply,
-                [STORE_BOND_NEXT_VERDICTS] = is_picked},
+                [STORE_BOND_NEXT_VERDICTS] = is_picked,
+                [STORE_BOND_OTHER_NAMED] = is_no_original},
     .find = {[STORE_BOND_PAGE_PARTS] = find_page_parts,
              [STORE_BOND_WORDINGS] = find_joined,
              [STORE_BOND_LATER_EDITS] = find_successors,

@@ -325,7 +325,8 @@ static void page_notice(const struct reader *reader)
     if (is_right(reader,
                  assay_page_notice_read(read_body(reader, reader->in, "notice"),
                                         &notice, nullptr) == ASSAY_OK)) {
-        store_act_page_notice(reader->act, &notice);
+        store_act_page_notice(reader->act, &notice,
+                              read_id(reader, reader->in, "basis"));
     }
 }
 

@@ -155,6 +155,15 @@ await step("the app says where else a page is cited, and adopts a notice", async
   await ann.press("adopt-notice.open");
   await ann.confirm("adopt-notice");
   assert.deepEqual(ownNotices(), ["retracted: It is made up."]);
+  inland.run("cited", `${site}express?utm_source=a`, "--retracted", "--reason", "It is a fake.");
+  inland.run("export", "--all", "-o", `${inland.folder}.2.assay`);
+  harbor.ledger.run("import", `${inland.folder}.2.assay`);
+  await ann.open(`claim=${part}`);
+  await ann.open("today");
+  await ann.reads("the other desk has since corrected it");
+  await ann.press("adopt-notice.open");
+  await ann.confirm("adopt-notice");
+  assert.deepEqual(ownNotices(), ["retracted: It is a fake."]);
   await ann.open(`claim=${part}`);
   await ann.page.getByText("Also cited in one other check").click();
   await ann.reads("The bridge is free.");

@@ -2,6 +2,7 @@
 """A desk signs one notice about a page, and every check that rests on it knows."""
 
 import json
+import shlex
 import time
 
 from driver import check, found_in, main, new_desk, new_ledger, same, until
@@ -209,6 +210,8 @@ def a_draft_and_its_file_stay_in_the_desk(folder, _):
     draft = notice(desk, "--retracted", "--reason", "Zora invented it.", "--capture", file,
                    by="ben")
     same((events(desk, claim), len(rows(desk, "publish", "--as", "harbor"))), ([], 1))
+    row = json.dumps(rows(desk, "publish", "--as", "harbor"))
+    check("has retracted this page" in row and " endorse " in row, row)
     same(found_in(desk.export(), {"Zora"}), set())
     desk.by("harbor", "endorse", draft)
     same(events(desk, claim), [("retracted", "Zora invented it.")])
@@ -258,10 +261,73 @@ def a_notice_goes_with_the_last_source_of_its_page(folder, start):
     node.end()
 
 
+def an_adopted_notice_follows_its_original(folder, _):
+    harbor, coast = (new_desk(folder, name, is_open=False) for name in ("harbor", "coast"))
+    check_on(harbor.trust(coast.team), "Ours.", STUDY)
+    claim = check_on(coast.trust(harbor.team), "Theirs.", STUDY)[0]
+
+    def causes(desk, sender):
+        desk.run("import", sender.export())
+        return sorted(row["cause"] for row in rows(desk, "page-notice"))
+
+    notice(harbor, "--retracted", "--reason", "Smith fakd it.")
+    same(causes(coast, harbor), ["retracted"])
+    notice(coast, "--adopt")
+    signed = notice(harbor, "--retracted", "--reason", "Smith faked it.")
+    same(causes(coast, harbor), ["original-corrected", "own", "retracted"])
+    notice(coast, "--adopt")
+    notice(coast, "--retracted", "--reason", "Smith faked it.", "--archive", "https://a.example/")
+    same((causes(coast, harbor), causes(harbor, coast)), (["own"], ["own"]))
+    check("Smith faked" in coast.run("verify", coast.export("prove", claim)), "the proof")
+    harbor.run("takedown", signed, "--yes")
+    check("original-removed" in causes(coast, harbor), "a takedown")
+    same(found_in(coast.export(), {"Smith"}), set())
+    harbor.run("takedown", "--undo", signed, "--yes")
+    retract(harbor, signed)
+    same((causes(coast, harbor), causes(harbor, coast)), (["original-withdrawn", "own"], []))
+    same(found_in(coast.export(), {"Smith"}), {"Smith"})
+    harbor.run("retract", signed, "--erase", "--reason", "No.", "--yes")
+    same(causes(coast, harbor), ["original-removed"])
+    for words in (), ("prove", claim):
+        same(found_in(coast.export(*words), {"Smith"}), set())
+    take_step(coast, "page-notice", "to erase yours")
+    same(rows(coast, "page-notice"), [])
+
+
+def take_step(desk, kind, purpose):
+    (row,) = rows(desk, kind)
+    (command,) = (step["command"] for step in row["steps"] if step["purpose"] == purpose)
+    words = shlex.split(command.replace("RATING", "unproven"))[1:]
+    desk.run(*(words[2:] if words[0] == "--ledger" else words), "--yes")
+
+
+def a_verdict_on_a_retracted_page_is_warned_of(folder, _):
+    desk = new_desk(folder, is_open=False)
+    (one, cited, _), (two, _, down) = (check_on(desk, text, STUDY) for text in ("One.", "Two."))
+    three = desk.add_claim("Three.")
+    report = source(desk, three, "--url", "https://paper.example/")
+    desk.run("link", report, "rests-on", cited)
+    notice(desk, "--retracted", "--reason", REASON)
+    check(down in stale(desk), "it is stale")
+    desk.run("takedown", two, "--yes")
+    check(down not in stale(desk), "readers don't get it")
+    warning = f"rests on {STUDY}, which its publisher has retracted"
+    edit = "edit", one, "--speaker", "Bob", "--correction", "It was Bob.", "--publish"
+    seen = " ".join(desk.on_terminal(*edit, typed=b"n\n", code=1).split())
+    check(warning in seen and "--drop" in seen, seen)
+    desk.add_verdict(three, "false", "No.", "--cite", report)
+    check(warning in " ".join(desk.said.split()), desk.said)
+    take_step(desk, "page-notice", "to update it without that evidence")
+    check("Warning" not in desk.said, desk.said)
+    same((stale(desk), rows(desk, "page-notice")), ({}, []))
+
+
 if __name__ == "__main__":
     main([one_command_marks_ten_checks_in_three_rooms,
           a_notice_is_corrected_and_reaches_later_checks,
           a_study_is_retracted_at_all_addresses_and_gone_at_one,
           no_notice_misleads_its_desk,
           a_draft_and_its_file_stay_in_the_desk,
-          a_notice_goes_with_the_last_source_of_its_page])
+          a_notice_goes_with_the_last_source_of_its_page,
+          an_adopted_notice_follows_its_original,
+          a_verdict_on_a_retracted_page_is_warned_of])

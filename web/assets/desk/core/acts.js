@@ -167,9 +167,10 @@ export async function challenge(member, id, reason, cites) {
  */
 export async function pageNotice(member, typed, earlier = []) {
   const fields = drafts.pageNoticeFields(typed);
-  const request = { act: "page-notice", notice: encoded(fields) };
+  const { basis } = typed;
+  const request = { act: "page-notice", notice: encoded(fields), basis };
 
-  return idOf(member, request, { notice: { fields, earlier } });
+  return idOf(member, request, { notice: { fields, earlier, basis } });
 }
 
 /** @type {(member: Member, id: string, reason: string) => Promise<string>} */

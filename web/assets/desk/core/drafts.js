@@ -213,7 +213,7 @@ export const PAGE_EVENTS = ["retracted", "corrected", "gone", "moved"];
 
 /**
  * @typedef {{url: string, event: string, reason: Typed, new_url?: Typed,
- *   archive?: Typed}} PageNotice
+ *   basis?: string, archive?: Typed}} PageNotice
  */
 /** @type {(notice: PageNotice) => Fields} */
 export const pageNoticeFields = ({ url, event, reason, ...more }) => ({

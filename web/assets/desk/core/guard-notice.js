@@ -5,6 +5,7 @@
 // beside the source.
 
 import { KIND, RELATION } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
 import { checkSeen } from "./bundle.js";
 import { fieldsOf } from "./drafts.js";
 import { expect, need } from "./error.js";
@@ -39,7 +40,16 @@ export async function checkPageNotice(plan, record) {
   const { notice } = plan.wish;
 
   expect(notice && isEqual(fieldsOf(record), notice.fields));
-  expect(hasOnly(record, RELATION.editOf));
+  const replaced = await plan.find([
+    ...named(record, RELATION.editOf),
+    ...plan.records.flatMap((it) => named(it, RELATION.on)),
+  ]);
+  const originals = notice.basis
+    ? [hex(notice.basis)]
+    : replaced.flatMap((old) => named(old, RELATION.restsOn));
+
+  expect(hasOnly(record, RELATION.editOf, RELATION.restsOn));
+  expect(named(record, RELATION.restsOn).every((id) => originals.includes(id)));
   expect(plan.member.me.may_publish || isDraft(record));
   expect(plan.records.filter((it) => it.kind === record.kind).length === 1);
   for (const old of await plan.named(record, RELATION.editOf)) {

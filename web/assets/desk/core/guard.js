@@ -38,7 +38,7 @@ import { endsOf } from "./wordings.js";
  * @property {Change} [claim]
  * @property {Change & Judgement} [verdict]
  * @property {Change[]} [sources]
- * @property {{fields: Fields, earlier: string[]}} [notice] About a page.
+ * @property {{fields: Fields, earlier: string[], basis?: string}} [notice]
  * @property {string[]} [parts] The texts of a claim's parts.
  * @property {string} [text] A note or a reason.
  * @property {boolean} [approves]

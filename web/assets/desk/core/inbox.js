@@ -32,8 +32,9 @@ export const inboxCalls = (member) => ({
     }
     inbox.items.forEach(checkNote);
     // A notice about a page has no check, so its row shows all its words.
-    for (const { subject } of inbox.items) {
-      if (subject?.kind === "page-notice") member.seen.add(hex(subject.id));
+    for (const { subject, other } of inbox.items) {
+      [subject, other].filter((it) => it?.kind === "page-notice")
+        .forEach(({ id }) => member.seen.add(hex(id)));
     }
     return inbox;
   },

@@ -81,12 +81,12 @@ const isNews = (theirs, ours) => !ours.some(({ event }) =>
   event === theirs.event ||
   (event === "retracted" && theirs.event === "corrected"));
 
-/** @type {(session: Session, theirs: Json, earlier?: string[]) => unknown} */
+/** @type {(session: Session, theirs: Json, earlier: string[]) => unknown} */
 const adoptButton = (session, theirs, earlier) =>
   quietButton("adopt-notice.open", () => askToPublishNow(
     session,
     "adopt-notice",
-    (desk) => desk.pageNotice(theirs, earlier),
+    (desk) => desk.pageNotice({ ...theirs, basis: theirs.record.id }, earlier),
     pageNoticeView(theirs),
   ));
 
@@ -109,18 +109,21 @@ export function noticeButtons(session, check, source) {
  * A notice in a row of the inbox, with the step that it waits for.
  * @type {(session: Session, item: Json) => unknown}
  */
-export function noticeInInbox(session, { kind, cause, subject }) {
+export function noticeInInbox(session, { kind, cause, subject, other }) {
   const notice = { ...subject.body, record: subject };
   const { id } = subject;
+  const mayAdopt = kind === "page-notice" && PAGE_EVENTS.includes(cause);
+  const earlier = mayAdopt && other?.body ? [other] : [];
   const approve = () => askWithPage(session, "approve", (d) => d.approve(id));
   const publish = () =>
     askToPublishNow(session, "publish-notice", (d) => d.publish(id));
   return [
     pageNoticeView(notice),
+    earlier.map((record) => pageNoticeView({ ...record.body, record })),
     acts(
       kind === "approval" && quietButton("approve.do", approve),
       kind === "publish" && quietButton("publish.open", publish),
-      kind === "page-notice" && cause !== "own" && adoptButton(session, notice),
+      mayAdopt && adoptButton(session, notice, earlier.map((it) => it.id)),
       mayWithdraw(session, subject) && quietButton(
         `on-page.undo.${notice.event}`, () => withdraw(session, subject)),
     ),
