@@ -14,6 +14,7 @@ import { addressOf, pageNoticeView } from "../show/verdict.js";
 import { askToPublishNow, askWithPage } from "./publish.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
+/** @typedef {import("../core/drafts.js").PageNotice} PageNotice */
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
@@ -59,7 +60,8 @@ function askForNotice({ desk, overview }, source, own = {}) {
     if ((typed.event === "moved") !== Boolean(typed.new_url?.trim())) {
       throw problem("page-moved", "new_url");
     }
-    await desk.pageNotice({ ...typed, url }, noticeIds(source));
+    const notice = /** @type {PageNotice} */ ({ ...typed, url });
+    await desk.pageNotice(notice, noticeIds(source));
     announce(t(overview.me.may_publish ? "on-page.out" : "on-page.waits"));
   }
   return ask(
@@ -86,7 +88,10 @@ const adoptButton = (session, theirs, earlier) =>
   quietButton("adopt-notice.open", () => askToPublishNow(
     session,
     "adopt-notice",
-    (desk) => desk.pageNotice({ ...theirs, basis: theirs.record.id }, earlier),
+    (desk) => desk.pageNotice(
+      /** @type {PageNotice} */ ({ ...theirs, basis: theirs.record.id }),
+      earlier,
+    ),
     pageNoticeView(theirs),
   ));
 

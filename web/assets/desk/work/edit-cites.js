@@ -52,7 +52,9 @@ export function citationFields() {
       view.hidden = !newestVerdict(check) || sources.length === 0;
       // Drawing it anew would take the focus from a box.
       if (next === drawn) return;
-      view.open ||= !drawn && Boolean(newestVerdict(check)?.stale_source);
+      if (!drawn && newestVerdict(check)?.stale_source) {
+        view.setAttribute("open", "");
+      }
       drawn = next;
       fill(ticks, sources.map((it) => tick(it, dropped)));
     },

@@ -194,7 +194,7 @@ export async function askToPublish(session, act, check, earlier) {
 }
 
 /**
- * @type {(session: Session, key: string, act: Act, more: unknown) =>
+ * @type {(session: Session, key: string, act: Act, more?: unknown) =>
  *   Promise<boolean>}
  */
 export async function askToPublishNow(session, key, act, more) {
