@@ -36,7 +36,7 @@ void cli_sync_add(struct cli_sync *sync, const struct assay_key *node,
                   const char *place);
 
 /* The same for what the user has typed; the node checks it. */
-void cli_sync_add_text(struct cli_sync *sync, const char *address);
+void cli_sync_add_text(struct cli_sync *sync, const char *text);
 
 void cli_sync_strike(struct cli_sync *sync, const struct assay_key *node);
 

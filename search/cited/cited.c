@@ -154,7 +154,7 @@ struct search_cited search_cited_noticed(const struct assay_page_notice *said)
 bool search_cited_by_name(struct assay_bytes name,
                           struct search_cited *cited_out)
 {
-    constexpr size_t len = SEARCH_ADDRESS_KEY_SIZE - 2;
+    const size_t len = SEARCH_ADDRESS_KEY_SIZE - 2;
 
     *cited_out = (struct search_cited){.scope = SEARCH_CITED_PAGE, .key = "_"};
     if (name.len == len) {

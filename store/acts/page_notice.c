@@ -175,7 +175,7 @@ enum assay_err store_page_news_read(struct store_view *view,
     while (err == ASSAY_OK && (err = next_shown(&search, desk)) == ASSAY_OK) {
         const struct assay_id *team = store_item_team(&found->item);
 
-        if (assay_id_equal(team, desk)) {
+        if (store_item_is_by(&found->item, desk)) {
             news_out->own[found->said.event] = found->item.id;
             news_out->is_outdated[found->said.event] =
                 store_page_notice_outdated(view, search.row) != nullptr;

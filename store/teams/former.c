@@ -122,7 +122,7 @@ static struct store_former *entry_of(struct search *search,
     if (has(&search->live, team) || store_teams_have(search->desks, team)) {
         return nullptr;
     }
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; list != nullptr && i < count; i++) {
         if (assay_id_equal(&list[i].team, team)) {
             return &list[i];
         }

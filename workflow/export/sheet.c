@@ -411,7 +411,7 @@ static enum assay_err add_versions(const struct filling *filling)
     const struct assay_id *first = nullptr;
     struct store_check *check = nullptr;
 
-    if (!held->check.is_verdict) {
+    if (!held->check.is_verdict || team == nullptr) {
         return ASSAY_OK;
     }
     const enum assay_err err = read_check(filling, &check);

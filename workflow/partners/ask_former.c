@@ -263,7 +263,7 @@ static bool ask_best_room(struct round *round)
     const struct partners_path *list = system_array_items(rooms);
     const struct partners_path *spare = nullptr;
 
-    for (size_t i = 0; i < rooms->len / sizeof(*list); i++) {
+    for (size_t i = 0; list != nullptr && i < rooms->len / sizeof(*list); i++) {
         if (hears(round, &list[i])) {
             remember(round, &list[i], round->reader.room);
             round->paths.has_had_any = true;

@@ -36,10 +36,11 @@ export function alsoCited({ chain, verdicts }, source) {
   const others = (page?.verdicts ?? []).filter((/** @type {Json} */ it) =>
     !verdicts.some(({ record }) => record.id === it.verdict.id));
   const count = new Set(others.map(({ claim }) => claim)).size;
+  const key = page?.next ? "also-cited.more" : "also-cited";
   return count > 0 && h(
     "details",
     { "data-fold": `cited/${source.record.id}` },
-    h("summary", "", t(page.next ? "also-cited.more" : "also-cited", { count })),
+    h("summary", "", t(key, { count })),
     list("rows", others.map(restingRow)),
     page.next && h("p", "small", t("also-cited.all")),
   );
@@ -53,7 +54,9 @@ const noticeIds = ({ page_notices: notices = [] }) =>
 function askForNotice({ desk, overview }, source, own = {}) {
   const url = addressOf(source.place);
   const { event, reason, new_url: moved, archive } = own;
-  const values = { event, reason, new_url: moved ?? "", archive: archive ?? "" };
+  const values = {
+    event, reason, new_url: moved ?? "", archive: archive ?? "",
+  };
   /** @param {Json} typed */
   async function send(typed) {
     if (!typed.event) throw problem("page-event", "event");
