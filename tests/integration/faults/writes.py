@@ -86,6 +86,7 @@ def fill(desk, start):
     values["row"] = next(row["row"] for row in desk.json("inbox")["desks"][0]["waiting"]
                          if row["kind"] == "objection")
     desk.run("source", "add", claim, "--stance=refutes", "--capture", values["page"])
+    desk.run("source", "add", claim, "--stance=context", "--url=https://study.example/")
     desk.run("team", "profile", "--hold=yes")
     chat = desk.write("chat.txt", f"27/03/2026, 21:20 - Ann: My {CHAT.decode()} came back.\n"
                                   "27/03/2026, 21:21 - Bob: The bridge fell down.\n")
@@ -134,6 +135,7 @@ source add {claim} --stance=context --url=https://b.example/
 verdict add {claim} --rating=true --rationale=Now. --publish
 verdict review {verdict} --reason=Doubts.
 edit {claim} --rationale=Fares. --minor --publish
+cited https://study.example/ --retracted --reason=Wrong.
 endorse {verdict} --as=ben
 publish {quoted}
 retract {verdict} --reason=Wrong.
