@@ -153,16 +153,18 @@ def wait_until_heard(turn, laptop):
         turn.world.wait(lambda: next(turns), "the nodes' timers")
 
 
-def out_of_reach(turn):
+def out_of_reach(turn, known=None):
     """What an order without the right must not change at the server. The neighbour's
-    node may erase the words of its own desk's private notes, but the notes stay."""
+    node may erase the words of its own desk's private notes, but the notes stay. No
+    step waits for a record that doesn't stand, so one that isn't `known` is just late."""
     def fixed_part(record):
         is_own_note = (turn.who == "neighbour" and record["kind"] == "note" and
                        record["log"] == turn.world.teams["dune"])
         return record["state"]["validity"] if is_own_note else record
 
     server = turn.world.server
-    return server.hidden(), {id: fixed_part(each) for id, each in server.records().items()}
+    return server.hidden(), {id: fixed_part(each) for id, each in server.records().items()
+                             if known is None or id in known or each["state"]["stands"]}
 
 
 def order(turn, *words):
@@ -180,7 +182,8 @@ def order(turn, *words):
     wait_until_heard(turn, laptop)
     world.close_laptop()
     turn.expect_unchanged(view)
-    expect(out_of_reach(turn) == before, f"{turn.step.action} works without the right")
+    after = out_of_reach(turn, before[1])
+    expect(after == before, f"{turn.step.action} works without the right")
     return False
 
 

@@ -112,12 +112,38 @@ def is_erased(record):
     return record["state"]["body"] == "erased"
 
 
+def named_by(record):
+    return {each["id"] for each in record["about"]}
+
+
+def is_taken_back(record, records):
+    """Whether a takedown of its own team covers it, or what it is about in any wording."""
+    takedowns = [each for each in records.values()
+                 if each["kind"] == "takedown" and each["state"]["stands"] and
+                 not each["state"]["retraction"] and
+                 each["speaker"]["team"] == record["speaker"]["team"]]
+    rewordings = [named_by(each) for each in records.values()
+                  if any(about["relation"] == "replaces" for about in each["about"])]
+    reached, ahead = set(), {record["id"]}
+    if record["kind"] == "capture":  # It goes with the claims and sources that quote its page.
+        ahead |= {id for id, each in records.items()
+                  if named_by(each) & {record["id"], *named_by(record)}}
+    while ahead:
+        reached |= ahead
+        ahead = set().union(*(named_by(records[id]) for id in ahead if id in records),
+                            *(pair for pair in rewordings if pair & ahead)) - reached
+    return any(named_by(each) & reached for each in takedowns)
+
+
 def lacks(ours, theirs, gets_drafts):
-    """The records that a node has yet to get from another."""
+    """The records that a node has yet to get from another. Like a draft, the words
+    that a team has taken down go only to its own nodes."""
     def is_due(id, state):
         if not state["stands"] or (state["is_waiting"] and not gets_drafts(theirs[id])):
             return False
-        return id not in ours or (ours[id]["state"]["body"], state["body"]) == ("missing", "held")
+        return id not in ours or (
+            (ours[id]["state"]["body"], state["body"]) == ("missing", "held") and
+            (gets_drafts(theirs[id]) or not is_taken_back(theirs[id], theirs)))
     return [id for id, each in theirs.items() if is_due(id, each["state"])]
 
 
