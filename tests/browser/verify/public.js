@@ -42,7 +42,8 @@ export async function checkPublicProof({ page, node, ledger, as, ids }) {
   });
 
   await check("a large saved page is fetched when the reader asks", async () => {
-    const html = `<p>Caf\xe9 \x80 5</p><!--${"x".repeat(2_100_000)}-->`;
+    const html = "<meta charset=windows-1252><p>Caf\xe9 \x80 5</p>" +
+      `<!--${"x".repeat(2_100_000)}-->`;
     save("large.html", Buffer.from(html, "latin1"));
     const places = [{ capture: "large", quote: "Café € 5" }];
     const { cafe, large } = load(ledger, {
