@@ -210,7 +210,8 @@ for kind in claim source verdict capture; do
 done
 expect 1 'team list' show team1qqqqqqqqqqqq
 expect 1 'assay log' show record1qqqqqqqqqqqq
-expect 1 'list verdicts' endorse record1qqqqqqqqqqqq --as ann
+expect 1 'list verdicts' endorse verdict1qqqqqqqqqqqq --as ann
+expect 1 'assay log' endorse record1qqqqqqqqqqqq --as ann
 expect 1 'list captures' claim add --text "It ran." --as ann \
     --capture capture1qqqqqqqqqqqq --quote ran.
 
