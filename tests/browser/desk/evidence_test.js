@@ -256,7 +256,7 @@ async function addSource(fields, stance, choose) {
   const { file, ...typed } = fields;
   await ann.fill(typed);
   if (file) await ann.field("source.file").setInputFiles(file);
-  await ann.press(`source.${stance}`);
+  await page.click(`button[name=stance][value=${stance}]`);
   await choose?.();
   await page.locator(".sources > li").nth(count).waitFor();
 }

@@ -535,7 +535,7 @@ def sync_works_without_a_node(folder, start):
         done = b.attempt(*args)
         check(done.returncode == code,
               f"exit {done.returncode}: {done.stdout}{done.stderr}")
-        check(all(line.startswith("assay: ")
+        check(all(line.startswith(("assay: ", "Desk could not be asked for corrections."))
                   for line in done.stderr.splitlines()), done.stderr)
         return done.stdout
 

@@ -140,9 +140,10 @@ def view_of(get, team, claim):
 
 
 def lines_of(text, patterns):
-    """Ids, a picture's hash and the standing of one wording differ with each record."""
+    """Ids, a picture's hash and the standing of one wording differ with each record.
+    A page's key follows from its address, which is compared itself."""
     text = re.sub(ID, r"\1", without(patterns, text))
-    text = re.sub(r'preview-\w+|data-standing="\w+"', "", text)
+    text = re.sub(r'preview-\w+|/cited/\w+|data-standing="\w+"', "", text)
     return [line for each in re.split(r"(?=<)|\n", text) if (line := each.strip())]
 
 
