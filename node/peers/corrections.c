@@ -296,7 +296,8 @@ static void send_holds(struct node_corrections *corrections, struct talk *talk)
     }
 }
 
-/* PROTOCOL 5.9: "A stranger that has dialled in is no supplier." */
+/* PROTOCOL 5.9: "A stranger that has dialled in does not count as a supplier."
+ */
 static void note_supplier(const struct node_corrections *corrections,
                           const struct talk *talk, const struct node_link *link)
 {

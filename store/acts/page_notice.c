@@ -144,7 +144,7 @@ static bool is_said(const struct store_page_news *news,
     return is_set(&news->own[said]) && !news->is_outdated[said];
 }
 
-/* A copy of the desk's own notice, or of one that has ended, is no news. */
+/* Whether a notice was adopted from the desk, or from one that has ended. */
 static bool is_echo(struct store_view *view, struct store_row row,
                     const struct assay_id *desk)
 {

@@ -277,8 +277,8 @@ static enum assay_err find_on_wordings(struct store_view *view,
     return err;
 }
 
-/* Looks at a record that is no claim, at its earlier versions, and at the
- * claims to which it links. */
+/* For any record but a claim: looks for a takedown of it, of its earlier
+ * versions, or of the claims to which it links. */
 static enum assay_err find_on_versions(struct store_view *view,
                                        const struct assay_record *record,
                                        const struct assay_id *team)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What a check lacks: the new versions of verdicts, and the corrections of
- * desks from which none arrive any more. */
+ * desks that no longer reach this ledger. */
 #include "../public/visibility.h"
 #include "../teams/awaited.h"
 #include "../teams/former.h"

@@ -116,7 +116,7 @@ void website_answer_clear(struct website_answer *answer);
 const struct fmt_robots *website_robots(struct website_run *run,
                                         const char *url);
 
-/* The two carry a Crawl-delay from one visit to the next. 0 is no delay. */
+/* These two functions keep a Crawl-delay between visits. 0 means none. */
 void website_run_wait_until(struct website_run *run, uint64_t next_s);
 uint64_t website_run_next_s(const struct website_run *run);
 
