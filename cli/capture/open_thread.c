@@ -2,6 +2,7 @@
 #include "open_thread.h"
 
 #include "../report.h"
+#include "../thread_option.h"
 #include "formats/input/media_type.h"
 #include "formats/warc/limited_buffer.h"
 #include "messages.h"
@@ -134,8 +135,7 @@ enum cli_exit cli_thread_open(struct cli_context *context,
     if (store_url_begins(name, 0)) {
         return open_address(source, thread_out);
     }
-    if (!assay_ascii_has(name, 0, "capture1") ||
-        access(source->name, F_OK) == 0) {
+    if (!cli_thread_is_id(source->name)) {
         return open_file(source, thread_out);
     }
     const enum cli_exit code =

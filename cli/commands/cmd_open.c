@@ -3,6 +3,8 @@
 #include "../query/resolve.h"
 #include "../report.h"
 #include "../room_node.h"
+#include "../thread_option.h"
+#include "formats/text/shell.h"
 #include "present/readers/visit.h"
 #include "web/query.h"
 
@@ -40,18 +42,41 @@ static enum cli_exit find_page(const struct cli_context *context,
     return CLI_DONE;
 }
 
+static enum cli_exit find_thread_page(struct cli_context *context,
+                                      struct store_view *view, const char *text,
+                                      char page_out[PAGE_SIZE])
+{
+    struct present_thread_work work;
+    char id[ASSAY_ID_TEXT_MAX];
+    enum cli_exit code = cli_thread_find(context, view, text, nullptr, &work);
+
+    if (code == CLI_DONE && !work.is_page_public) {
+        cli_report("this thread has no page, since no published check quotes "
+                   "it. See: assay thread %s",
+                   fmt_shell_word(text).text);
+        code = CLI_NO;
+    }
+    assay_id_format(ASSAY_ID_CAPTURE, work.page.hash, id);
+    (void)snprintf(page_out, PAGE_SIZE, "thread/%s/", id);
+    present_thread_work_clear(&work);
+    return code;
+}
+
 static enum cli_exit find_named_page(struct cli_context *context,
-                                     const char *text, char page_out[PAGE_SIZE])
+                                     const char *text, bool is_thread,
+                                     char page_out[PAGE_SIZE])
 {
     struct store_view *view = NULL;
     struct assay_id claim;
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
     if (code == CLI_DONE) {
-        code = cli_resolve_claim(context, view, text, &claim);
+        code = is_thread ? find_thread_page(context, view, text, page_out)
+                         : cli_resolve_claim(context, view, text, &claim);
     }
     store_view_end(view);
-    return code == CLI_DONE ? find_page(context, &claim, page_out) : code;
+    return code == CLI_DONE && !is_thread ? find_page(context, &claim, page_out)
+                                          : code;
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -60,12 +85,14 @@ static enum cli_exit run(struct cli_context *context,
     const struct cli_room_settings settings = {
         .port = cli_args_value(args, "port")};
     const char *claim = cli_args_positional(args, 0);
+    const char *thread = cli_args_value(args, "thread");
     struct cli_room_node node;
     char page[PAGE_SIZE] = "";
     uint64_t port = 0;
 
-    if (claim != NULL && cli_args_has(args, "operator")) {
-        cli_report("give either a claim or --operator.");
+    if ((claim != NULL) + (thread != NULL) + cli_args_has(args, "operator") >
+        1) {
+        cli_report("give either a claim, --thread or --operator.");
         return CLI_USAGE;
     }
     if (!web_query_number(settings.port, &port) || port > UINT16_MAX) {
@@ -74,8 +101,9 @@ static enum cli_exit run(struct cli_context *context,
     }
     enum cli_exit code = cli_context_open(context, STORE_READ);
 
-    if (code == CLI_DONE && claim != NULL) {
-        code = find_named_page(context, claim, page);
+    if (code == CLI_DONE && (claim != NULL || thread != NULL)) {
+        code = find_named_page(context, claim != NULL ? claim : thread,
+                               thread != NULL, page);
     }
     if (code == CLI_DONE) {
         code = cli_room_node_start(context, args, &settings, &node);
@@ -91,6 +119,7 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
+    CLI_THREAD_OPTION("show the page of this thread"),
     {"operator", NULL, "show the node's health, size and peers", false, false},
     {"port", "N", "the port to serve on (default: 8420, or else a free one)",
      false, false},

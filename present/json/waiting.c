@@ -80,8 +80,8 @@ static enum assay_err find_editors(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static enum assay_err find_reason(struct store_view *view,
-                                  struct present_waiting *entry)
+enum assay_err present_waiting_find_reason(struct store_view *view,
+                                           struct present_waiting *entry)
 {
     const struct assay_authority *author = entry->item.validity.authority;
     const struct assay_record *record = &entry->item.row->record;
@@ -282,7 +282,7 @@ static enum assay_err add(const struct walk *walk, struct store_row *row,
     }
     err = store_item_fill(walk->view, row, false, &entry.item);
     if (err == ASSAY_OK) {
-        err = find_reason(walk->view, &entry);
+        err = present_waiting_find_reason(walk->view, &entry);
     }
     if (err == ASSAY_OK) {
         err = cover(walk->view, &entry, shown);

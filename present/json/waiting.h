@@ -46,6 +46,12 @@ enum assay_err present_waiting_on(struct store_view *view,
                                   const struct store_wordings *wordings,
                                   present_waiting_fn visit, void *context);
 
+/* Fills in the schedule, approvals and editors of an entry that has its item.
+ * The view's errors; ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err present_waiting_find_reason(struct store_view *view,
+                                           struct present_waiting *entry);
+
 /* Whether a record may still go out: nothing does that is on a dropped draft.
  * What is on a reworded one is still somebody's work. */
 bool present_waiting_is_alive(struct store_view *view,

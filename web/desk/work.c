@@ -2,10 +2,9 @@
 #include "work.h"
 
 #include "entries.h"
+#include "present/desk/progress.h"
 #include "search/query/search.h"
 #include "store/damaged.h"
-#include "store/desk/schedule.h"
-#include "store/desk/stage.h"
 #include "store/fact_check/date.h"
 #include "store/presented/read.h"
 #include "store/refs.h"
@@ -21,17 +20,7 @@
 /* Notes on a claim that are looked at for their authors. */
 #define NOTES_MAX 500
 
-enum state {
-    OPEN,
-    WAITING,
-    SCHEDULED,
-    PUBLISHED,
-    CORRECTED,
-    WITHDRAWN,
-    STATES
-};
-
-static const char *const state_names[STATES] = {
+static const char *const state_names[PRESENT_LISTS] = {
     "open", "waiting", "scheduled", "published", "corrected", "withdrawn"};
 
 struct listing {
@@ -41,11 +30,9 @@ struct listing {
     size_t key_count; /* 0: anybody. */
 };
 
-/* What is known of one check. */
+/* Whether one of the people asked for has worked on a check. */
 struct facts {
     const struct listing *listing;
-    bool is_in[STATES];
-    bool was_public;
     bool has_person;
 };
 
@@ -70,9 +57,7 @@ static void note_notes(struct facts *facts, const struct assay_id *claim)
     static const uint64_t kinds[] = {ASSAY_KIND_NOTE, ASSAY_KIND_DRAFT};
     struct store_row row;
 
-    for (size_t k = 0;
-         facts->listing->key_count > 0 && k < sizeof(kinds) / sizeof(kinds[0]);
-         k++) {
+    for (size_t k = 0; k < sizeof(kinds) / sizeof(kinds[0]); k++) {
         uint64_t after = 0;
 
         for (size_t i = 0; i < NOTES_MAX && !facts->has_person &&
@@ -84,34 +69,12 @@ static void note_notes(struct facts *facts, const struct assay_id *claim)
     }
 }
 
-static bool has_hour(const struct web_desk_call *call,
-                     const struct assay_id *on)
-{
-    struct store_schedule schedule;
-
-    return store_schedule_find(call->view, on, &call->me, &schedule) ==
-               ASSAY_OK &&
-           schedule.state == STORE_SCHEDULE_SET;
-}
-
 static void note_verdict(struct facts *facts,
                          const struct store_verdict *verdict)
 {
-    const struct web_desk_call *call = facts->listing->call;
-    const struct store_item *item = &verdict->item;
-    struct store_stage stage;
-
-    note_item(facts, item);
+    note_item(facts, &verdict->item);
     for (size_t i = 0; i < verdict->endorsements.count; i++) {
         note_item(facts, &verdict->endorsements.list[i].item);
-    }
-    facts->was_public |= item->publication.was_public;
-    if (verdict->is_published && !item->is_waiting) {
-        facts->is_in[PUBLISHED] |= verdict->is_latest;
-    } else if (store_stage_of(call->view, item->row, &stage) == ASSAY_OK &&
-               !stage.is_dropped) {
-        facts->is_in[WAITING] = true;
-        facts->is_in[SCHEDULED] |= has_hour(call, &item->id);
     }
 }
 
@@ -122,7 +85,6 @@ static void note_wording(struct facts *facts,
 
     note_item(facts, wording->item);
     note_notes(facts, &wording->item->id);
-    facts->is_in[SCHEDULED] |= has_hour(call, &wording->item->id);
     for (size_t i = 0; i < wording->source_count; i++) {
         note_item(facts, &wording->sources[i].item);
     }
@@ -133,59 +95,17 @@ static void note_wording(struct facts *facts,
     }
 }
 
-static void note_event(struct facts *facts, const struct store_event *event)
+static bool has_person(const struct listing *listing,
+                       const struct store_check *check)
 {
-    facts->is_in[CORRECTED] |=
-        (event->kind == STORE_EVENT_REWORDED ||
-         event->kind == STORE_EVENT_CHANGED ||
-         event->kind == STORE_EVENT_ERROR ||
-         event->kind == STORE_EVENT_NEW_FACTS) &&
-        web_desk_is_ours(facts->listing->call, &event->of->row->record);
-}
+    struct facts facts = {listing, listing->key_count == 0};
 
-static struct facts facts_of(const struct listing *listing,
-                             const struct store_check *check)
-{
-    struct facts facts = {.listing = listing,
-                          .has_person = listing->key_count == 0};
-    bool *is_in = facts.is_in;
-
-    for (size_t i = 0; i < check->statement_count; i++) {
+    for (size_t i = 0; !facts.has_person && i < check->statement_count; i++) {
         if (check->statements[i].is_wording) {
             note_wording(&facts, &check->statements[i]);
         }
     }
-    if (check->state == STORE_STATE_WITHDRAWN ||
-        check->item->validity.state != ASSAY_STANDS) {
-        memset(facts.is_in, 0, sizeof(facts.is_in));
-        is_in[WITHDRAWN] = true;
-        return facts;
-    }
-    for (size_t i = 0; i < check->history.count; i++) {
-        note_event(&facts, &check->history.list[i]);
-    }
-    is_in[PUBLISHED] |=
-        check->state == STORE_STATE_IN_PARTS && !check->item->is_waiting;
-    is_in[WAITING] = is_in[WAITING] && !is_in[SCHEDULED];
-    is_in[WITHDRAWN] = facts.was_public && !is_in[PUBLISHED];
-    is_in[OPEN] = !is_in[WAITING] && !is_in[SCHEDULED] && !is_in[PUBLISHED] &&
-                  !is_in[WITHDRAWN];
-    return facts;
-}
-
-static bool is_listed_wording(struct web_desk_call *call,
-                              const struct store_check *check)
-{
-    const struct store_statement *own = check->statements;
-    const struct assay_id *claim = &own->item->id;
-    struct store_wordings wordings;
-
-    if (own->shown != own->newest) {
-        return own->shown == own;
-    }
-    return present_desk_wordings(web_desk_of(call), claim, &wordings) ==
-               ASSAY_OK &&
-           assay_id_equal(&wordings.current, claim);
+    return facts.has_person;
 }
 
 /* A check is taken down besides its states, and may be a settled one. */
@@ -209,24 +129,24 @@ static void add_hit(const struct listing *listing, const struct search_hit *hit,
                     json_t *list)
 {
     struct web_desk_call *call = listing->call;
-    const struct facts facts = facts_of(listing, hit->check);
+    const struct present_lists lists =
+        present_lists_of(web_desk_of(call), hit->check);
     bool has_state =
         listing->state == NULL || (wants_taken_down(listing) &&
                                    is_taken_down(call, &hit->check->item->id));
 
-    for (size_t i = 0; i < STATES && !has_state; i++) {
-        has_state =
-            facts.is_in[i] && strcmp(listing->state, state_names[i]) == 0;
+    for (size_t i = 0; i < PRESENT_LISTS && !has_state; i++) {
+        has_state = lists.has[i] && strcmp(listing->state, state_names[i]) == 0;
     }
-    if (!has_state || !facts.has_person ||
-        !is_listed_wording(call, hit->check)) {
+    if (!has_state || !has_person(listing, hit->check) ||
+        !present_lists_wording(web_desk_of(call), hit->check)) {
         return;
     }
     json_t *entry = web_entry_of_check(call, hit->check);
     json_t *states = web_desk_list(call, entry, "states");
 
-    for (size_t i = 0; i < STATES; i++) {
-        if (facts.is_in[i]) {
+    for (size_t i = 0; i < PRESENT_LISTS; i++) {
+        if (lists.has[i]) {
             fmt_doc_add_text(&call->doc, states,
                              assay_bytes_of(state_names[i]));
         }
@@ -269,8 +189,9 @@ enum assay_err web_desk_work(struct web_desk_call *call)
         .topic = fmt_doc_text(in, "topic"),
         .since_s = time_of(in, "since"),
         .until_s = time_of(in, "until"),
-        .skips_settled = listing.state != NULL && !wants_taken_down(&listing) &&
-                         strcmp(listing.state, state_names[PUBLISHED]) != 0,
+        .skips_settled =
+            listing.state != NULL && !wants_taken_down(&listing) &&
+            strcmp(listing.state, state_names[PRESENT_LIST_PUBLISHED]) != 0,
         .with_withdrawn = true,
         .with_erased = true,
         .sort = SEARCH_SORT_NEWEST,
