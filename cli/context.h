@@ -74,6 +74,7 @@ struct cli_context {
     struct assay_id desk;
     struct cli_publishing publishing;
     struct cli_effect effect;
+    struct cli_session *session; /* As in write/session.h; or NULL. */
 };
 
 /* The folder of the ledger: --ledger, or what store/where.h finds. malloc'ed;

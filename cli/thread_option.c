@@ -55,36 +55,48 @@ enum cli_exit cli_thread_desk(struct cli_context *context,
     return code;
 }
 
+enum cli_exit cli_thread_work(const struct cli_context *context,
+                              const struct present_desk *desk, const char *name,
+                              const uint8_t *sha256,
+                              struct present_thread_work *work_out)
+{
+    struct present_thread_name known = {};
+    struct assay_id id;
+    enum cli_exit code = CLI_DONE;
+
+    *work_out = (struct present_thread_work){};
+    if (store_url_begins(assay_bytes_of(name), 0)) {
+        known.url = assay_bytes_of(name);
+    } else if (cli_thread_is_id(name)) {
+        known.capture = &id;
+        code = cli_context_record(desk->view, name, ASSAY_KIND_CAPTURE, &id);
+    } else {
+        known.sha256 = sha256 != nullptr ? sha256 : id.hash;
+        code = sha256 != nullptr ? CLI_DONE : hash_file(name, id.hash);
+    }
+    return code == CLI_DONE
+               ? cli_context_err(
+                     context, present_thread_work_find(desk, known, work_out))
+               : code;
+}
+
 enum cli_exit cli_thread_find(struct cli_context *context,
                               struct store_view *view, const char *name,
                               const struct assay_id *team,
                               struct present_thread_work *work_out)
 {
-    const struct assay_bytes text = assay_bytes_of(name);
-    struct present_thread_name known = {};
     struct present_desk desk;
-    struct assay_id id;
     enum cli_exit code = cli_thread_desk(context, view, team, &desk);
 
     *work_out = (struct present_thread_work){};
-    if (code == CLI_DONE && store_url_begins(text, 0)) {
-        known.url = text;
-    } else if (code == CLI_DONE && cli_thread_is_id(name)) {
-        known.capture = &id;
-        code = cli_context_record(view, name, ASSAY_KIND_CAPTURE, &id);
-    } else if (code == CLI_DONE) {
-        known.sha256 = id.hash;
-        code = hash_file(name, id.hash);
-    }
     if (code == CLI_DONE) {
-        code = cli_context_err(
-            context, present_thread_work_find(&desk, known, work_out));
+        code = cli_thread_work(context, &desk, name, nullptr, work_out);
     }
     if (code == CLI_DONE && !work_out->is_saved && work_out->count == 0) {
         cli_report("no check quotes %s%s. For the saved threads, see: assay "
                    "list captures",
                    name,
-                   known.sha256 != nullptr ? ", or the file has changed since"
+                   access(name, F_OK) == 0 ? ", or the file has changed since"
                                            : "");
         code = CLI_NO;
     }
@@ -160,6 +172,7 @@ void cli_thread_link_print(struct store_view *view, const struct assay_id *team,
                  fmt_shell_word(name).text);
     }
     cli_term_open(&term, stdout, nullptr);
+    cli_unwrap(&term);
     cli_put(&term, CLI_PLAIN,
             work->is_page_public
                 ? "The thread's page: "

@@ -9,7 +9,8 @@
 #include "context.h"
 #include "present/desk/thread_work.h"
 
-#define CLI_THREAD_OPTION(help) {"thread", "THREAD", help, false, false}
+#define CLI_THREAD_OPTION(help)                                                \
+    {"thread", "FILE|URL|CAPTURE", help, false, false}
 
 /* The desk whose work a command shows: team, or if that is NULL the one of
  * cli_context_desk; zeros if there is none. Clear its counted teams in any
@@ -18,6 +19,13 @@ enum cli_exit cli_thread_desk(struct cli_context *context,
                               struct store_view *view,
                               const struct assay_id *team,
                               struct present_desk *desk_out);
+
+/* The work on a thread, which may be none. sha256 is that of a file which was
+ * read already; or NULL. Reports failures. Clear the work in any case. */
+enum cli_exit cli_thread_work(const struct cli_context *context,
+                              const struct present_desk *desk, const char *name,
+                              const uint8_t *sha256,
+                              struct present_thread_work *work_out);
 
 /* team is as above, and the view must not be a batch's. CLI_NO if the ledger
  * has neither a copy of the thread nor a claim from it. Reports failures. Clear

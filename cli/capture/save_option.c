@@ -28,12 +28,15 @@ static enum cli_exit check_file(void *context, const struct assay_capture *page,
 }
 
 static enum cli_exit save(struct cli_statement *statement,
-                          struct capture_job job, const char *name, int fd)
+                          struct capture_job job, const char *name, int fd,
+                          bool may_reuse)
 {
     const struct cli_capture_input input = {
         .name = name,
         .fd = fd,
         .is_whole = cli_args_has(statement->args, "whole"),
+        .may_reuse = may_reuse,
+        .is_apart = cli_args_has(statement->args, "apart"),
         .id_out = &statement->saved,
         .check = fd < 0 ? NULL : check_file,
         .context = statement};
@@ -62,10 +65,10 @@ static enum cli_exit save_page(struct cli_statement *statement)
             "--save fetches a page, so it needs --url and no --capture.");
         return CLI_USAGE;
     }
-    return save(statement, job, cli_args_value(args, "url"), -1);
+    return save(statement, job, cli_args_value(args, "url"), -1, false);
 }
 
-static enum cli_exit save_file(struct cli_statement *statement)
+static enum cli_exit save_file(struct cli_statement *statement, bool may_reuse)
 {
     const char *path = cli_args_value(statement->args, "capture");
     struct capture_job job = {.timeout_s = CAPTURE_FETCH_TIMEOUT_S};
@@ -81,7 +84,7 @@ static enum cli_exit save_file(struct cli_statement *statement)
         cli_report("%s: %s", path, strerror(errno));
         return CLI_ENVIRONMENT;
     }
-    code = save(statement, job, path, fd);
+    code = save(statement, job, path, fd, may_reuse);
     (void)close(fd);
     return code;
 }
@@ -105,7 +108,7 @@ enum cli_exit cli_save_option_run(struct cli_statement *statement)
         return save_page(statement);
     }
     if (cli_save_option_has_file(statement->args)) {
-        return save_file(statement);
+        return save_file(statement, false);
     }
     if (text != NULL && strchr(text, '.') != NULL &&
         strstr(text, "://") == NULL && !cli_hint_begins_as_id(text)) {
@@ -116,4 +119,17 @@ enum cli_exit cli_save_option_run(struct cli_statement *statement)
         return CLI_USAGE;
     }
     return CLI_DONE;
+}
+
+enum cli_exit cli_save_option_run_for_claim(struct cli_statement *statement)
+{
+    if (!cli_args_has(statement->args, "save") &&
+        cli_save_option_has_file(statement->args)) {
+        return save_file(statement, true);
+    }
+    if (cli_args_has(statement->args, "apart")) {
+        cli_report("--apart needs a file as --capture, and no id or --save.");
+        return CLI_USAGE;
+    }
+    return cli_save_option_run(statement);
 }

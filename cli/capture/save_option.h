@@ -22,4 +22,9 @@ bool cli_save_option_has_file(const struct cli_args *args);
 /* Fits prepare of a statement's form. */
 enum cli_exit cli_save_option_run(struct cli_statement *statement);
 
+/* The same, but a file that another claim quotes keeps its capture, unless
+ * --apart is given. A source's file never does: that would tell readers that
+ * two checks rest on one private document. */
+enum cli_exit cli_save_option_run_for_claim(struct cli_statement *statement);
+
 #endif

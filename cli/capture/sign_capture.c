@@ -7,9 +7,11 @@
 #include "../terminal/lines.h"
 #include "../write/choices.h"
 #include "../write/originals.h"
+#include "../write/same_file.h"
 #include "../write/sign_post.h"
 #include "formats/text/display.h"
 #include "messages.h"
+#include "present/desk/same_bytes.h"
 #include "store/desk/stale.h"
 #include "workflow/capture/hollow_page.h"
 #include "workflow/capture/live_page.h"
@@ -149,6 +151,16 @@ static void tell_of_file(struct run *run, const struct capture_saved *saved)
     }
 }
 
+static enum cli_exit keep_apart(const struct run *run,
+                                struct store_batch *batch)
+{
+    struct store_act act;
+
+    cli_act_begin(run->context, batch, run->signer, &act);
+    present_same_bytes_keep_apart(&act, &run->ids[CAPTURE_DOCUMENT]);
+    return cli_context_err(run->context, act.err);
+}
+
 /* Signs all parts, or none. */
 static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
 {
@@ -174,6 +186,9 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
             code = cli_signer_put(context, batch, run->signer,
                                   &run->builder.store, &run->ids[part]);
         }
+    }
+    if (code == CLI_DONE && run->input->is_apart) {
+        code = keep_apart(run, batch);
     }
     if (code == CLI_DONE) {
         code = cli_choices_guard(context, &(struct store_act){.batch = batch},
@@ -211,6 +226,30 @@ static void warn_if_hollow(const struct run *run,
     }
 }
 
+static enum cli_exit reuse_or_sign(struct run *run,
+                                   const struct capture_saved *saved)
+{
+    const struct cli_capture_input *input = run->input;
+    const struct cli_same_file file = {
+        .capture = &saved->parts[CAPTURE_DOCUMENT],
+        .is_original = stays_in_desk(run),
+        .is_for_excerpt = stays_in_desk(run) && run->id_out != NULL};
+    struct assay_id id;
+    const enum cli_exit code =
+        run->is_file && input->may_reuse && !input->is_apart
+            ? cli_same_file_find(run->context, run->signer, file, &id)
+            : CLI_NO;
+
+    if (code != CLI_DONE) {
+        return code == CLI_NO ? sign(run, saved) : code;
+    }
+    if (run->context->session == NULL) {
+        cli_note("Another check quotes this file, so readers will see that "
+                 "both are from one text. To prevent that, use --apart.");
+    }
+    return give_id(run, &id);
+}
+
 static enum cli_exit check_and_sign(struct run *run,
                                     const struct capture_saved *saved)
 {
@@ -221,7 +260,7 @@ static enum cli_exit check_and_sign(struct run *run,
             : input->check(input->context, &saved->parts[CAPTURE_DOCUMENT],
                            &run->thread);
 
-    return code == CLI_DONE ? sign(run, saved) : code;
+    return code == CLI_DONE ? reuse_or_sign(run, saved) : code;
 }
 
 static bool take(void *context, const struct capture_saved *saved)

@@ -13,7 +13,9 @@ struct cli_capture_input {
     const char *name; /* Of a file, or a web address. */
     int fd;           /* -1 for an address. */
     bool is_web_archive;
-    bool is_whole;           /* A local file is signed like a fetched page. */
+    bool is_whole;  /* A local file is signed like a fetched page. */
+    bool may_reuse; /* An earlier capture of the file (write/same_file.h). */
+    bool is_apart;  /* The new one never serves again. */
     struct assay_id *id_out; /* Gets the page's id; NULL prints it. */
     /* Can refuse a page before anything is signed; may be NULL. */
     enum cli_exit (*check)(void *context, const struct assay_capture *page,

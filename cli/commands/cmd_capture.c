@@ -6,6 +6,7 @@
 #include "../write/input.h"
 #include "../write/originals.h"
 #include "../write/record_builder.h"
+#include "../write/same_file.h"
 #include "store/url/split.h"
 #include "workflow/capture/fetch.h"
 
@@ -24,6 +25,7 @@ static const struct cli_option options[] = {
     {"published", "DATE", "the date of publication", false, false},
     {"captured-at", "TIME", "when the copy was saved", false, false},
     CLI_WHOLE_OPTION,
+    CLI_APART_OPTION,
     {"allow-private", NULL,
      "fetch from this computer and private networks, too", false, false},
     {"timeout", "SECONDS", "how long fetching may take (default: 60)", false,
@@ -78,6 +80,7 @@ static const struct {
     {"published", JOBS_SINGLE, FOR_SINGLE},
     {"captured-at", JOB_FILE,
      "is for a file. A fetched or archived page has its own time"},
+    {"apart", JOB_FILE, "is for a file. Leave it out"},
     {"allow-private", JOBS_WEB, FOR_WEB},
     {"timeout", JOBS_WEB, FOR_WEB},
     {"browser", JOBS_WEB, FOR_WEB},
@@ -250,6 +253,8 @@ static enum cli_exit write_capture(struct cli_context *context,
             .name = path,
             .fd = fd,
             .is_whole = cli_args_has(args, "whole"),
+            .may_reuse = true,
+            .is_apart = cli_args_has(args, "apart"),
             .is_web_archive = is_web_archive};
         const struct capture_job asked = {
             .said = *capture,
@@ -312,7 +317,9 @@ const struct cli_command cli_cmd_capture = {
     .options = options,
     .details =
         "Prints the id of the copy, to cite it with. Saving the same file "
-        "again takes no extra space. FILE can be - for standard input, and can "
+        "again takes no extra space, and if a claim quotes the earlier copy, "
+        "its id is printed, unless you add --apart. FILE can be - for standard "
+        "input, and can "
         "have at most 64 MiB; video and sound, 2 GiB.\n\nA page is fetched "
         "from its web address, and kept with a WARC file of the server's "
         "answers, headers and redirects. Without --allow-private only public "

@@ -3,6 +3,7 @@
 #include "../query/search_options.h"
 #include "../report.h"
 #include "../write/place_details.h"
+#include "../write/same_file.h"
 
 #include "formats/quote/signed_words.h"
 #include "protocol/kinds/claim.h"
@@ -13,6 +14,7 @@ static const struct cli_option options[] = {
     CLI_CLAIM_QUOTE_OPTIONS,
     CLI_PLACE_DETAIL_OPTIONS,
     CLI_SAVE_OPTIONS,
+    CLI_APART_OPTION,
     {"url", "URL", "the web address where it appears", false, false},
     {"speaker", "NAME", "who said it", false, false},
     {"said", "DATE", "when it was said", false, false},
@@ -105,7 +107,7 @@ static enum cli_exit run(struct cli_context *context,
     static const struct cli_statement_form form = {
         .option = "text",
         .hint = "Write in one sentence what is claimed.",
-        .prepare = cli_save_option_run,
+        .prepare = cli_save_option_run_for_claim,
         .read = read_place,
         .plan = plan,
         .then = hint_at_similar};
@@ -144,7 +146,8 @@ const struct cli_command cli_cmd_claim_add = {
         "own words are signed. If they appear several times, --prefix "
         "and --suffix say which place is meant.\n\n--capture also takes a "
         "file, and saves it as assay capture does. Without --text, the "
-        "quote from that file is then the claim.",
+        "quote from that file is then the claim. Claims from one file share a "
+        "page, unless you add --apart.",
     .example = "assay claim add --text \"The controls take effect on November "
                "8.\" --url https://example.org/post --speaker \"A. Person\" "
                "--lang en",

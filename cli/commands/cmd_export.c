@@ -10,6 +10,7 @@
 #include "../report.h"
 #include "../restored.h"
 #include "../team_option.h"
+#include "../thread_option.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
 #include "formats/text/shell.h"
@@ -201,6 +202,7 @@ static const struct cli_option options[] = {
     {"search", "WORDS", "only checks that a search for these words finds",
      false, false},
     CLI_SEARCH_OPTIONS,
+    CLI_THREAD_OPTION("only checks of this thread"),
     {"corrected", NULL, "only checks that were corrected", false, false},
     {0},
 };
@@ -227,7 +229,8 @@ static bool is_filter(const char *name)
             return true;
         }
     }
-    return strcmp(name, "search") == 0 || strcmp(name, "corrected") == 0;
+    return strcmp(name, "search") == 0 || strcmp(name, "corrected") == 0 ||
+           strcmp(name, "thread") == 0;
 }
 
 static bool goes_with(const struct format *format, const char *name)

@@ -6,6 +6,7 @@
 #include "../render/waiting.h"
 #include "../report.h"
 #include "../team_option.h"
+#include "../thread_option.h"
 #include "../write/input.h"
 #include "formats/text/characters.h"
 #include "protocol/kinds/source.h"
@@ -23,8 +24,9 @@ struct filter {
     struct assay_bytes topic; /* None: any. */
     struct cli_team_filter of;
     struct store_parted parted;
-    enum assay_rating rating; /* 0: any. */
-    enum assay_stance stance; /* 0: any. */
+    const struct present_thread_work *thread; /* NULL: any. */
+    enum assay_rating rating;                 /* 0: any. */
+    enum assay_stance stance;                 /* 0: any. */
     uint64_t since_s;
     uint64_t until_s; /* Not included. */
 };
@@ -102,6 +104,10 @@ static enum cli_exit take_filter(const struct cli_context *context,
         !fits(args, "rating", filter->kind, ASSAY_KIND_VERDICT) ||
         !fits(args, "stance", filter->kind, ASSAY_KIND_SOURCE) ||
         !take_words(args, filter)) {
+        return CLI_USAGE;
+    }
+    if (filter->thread != NULL && filter->kind == ASSAY_KIND_FOUND) {
+        cli_report("--thread doesn't work with the list of teams.");
         return CLI_USAGE;
     }
     if (since != NULL) {
@@ -203,6 +209,8 @@ static enum assay_err walk(struct cli_page *page, struct filter *filter)
     while (err == ASSAY_OK) {
         err = matches(page->view, filter, &row.record, &is_match);
         if (err == ASSAY_OK && is_match &&
+            (filter->thread == NULL ||
+             present_thread_work_has(filter->thread, page->view, row)) &&
             store_parted_lists(&filter->parted, &row)) {
             if (page->count == page->limit) {
                 page->next = last;
@@ -222,6 +230,7 @@ static const struct cli_option options[] = {
     {"topic", "TOPIC", "only claims with this topic", false, false},
     {"speaker", "NAME",
      "only claims by this speaker, shown as by \"assay search\"", false, false},
+    CLI_THREAD_OPTION("only records of this thread and its checks"),
     {"sort", "newest|spread|speaker",
      "sort and show claims as \"assay search\" does", false, false},
     {"rating", "RATING", "only verdicts with this rating", false, false},
@@ -237,7 +246,8 @@ static const struct cli_option options[] = {
 
 static enum cli_exit list_waiting(const struct cli_context *context,
                                   const struct cli_args *args,
-                                  struct store_view *view)
+                                  struct store_view *view,
+                                  const struct present_thread_work *thread)
 {
     const char *team_text = context->team_option;
     struct assay_id team;
@@ -245,7 +255,8 @@ static enum cli_exit list_waiting(const struct cli_context *context,
 
     for (const struct cli_option *option = options; option->name != NULL;
          option++) {
-        if (cli_args_has(args, option->name)) {
+        if (cli_args_has(args, option->name) &&
+            strcmp(option->name, "thread") != 0) {
             cli_report("--%s doesn't work with the list of drafts.",
                        option->name);
             return CLI_USAGE;
@@ -258,7 +269,8 @@ static enum cli_exit list_waiting(const struct cli_context *context,
     }
     if (code == CLI_DONE) {
         code = cli_page_end(
-            &page, cli_waiting_list(&page, team_text == NULL ? NULL : &team),
+            &page,
+            cli_waiting_list(&page, team_text == NULL ? NULL : &team, thread),
             "assay-waiting/1");
     }
     return code;
@@ -281,39 +293,48 @@ static enum cli_exit list_stale(struct cli_context *context,
     return cli_stale_list(context, args, view);
 }
 
-static enum cli_exit list_records(struct cli_context *context,
-                                  const struct cli_args *args)
+static enum cli_exit list_kind(const struct cli_context *context,
+                               const struct cli_args *args,
+                               struct store_view *view,
+                               const struct present_thread_work *thread)
 {
-    struct filter filter = {0};
+    struct filter filter = {.thread = thread};
     struct cli_page page;
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+    enum cli_exit code = take_filter(context, args, view, &filter);
 
-    if (code == CLI_DONE &&
-        strcmp(cli_args_positional(args, 0), "waiting") == 0) {
-        code = list_waiting(context, args, view);
-        store_view_end(view);
-        return code;
-    }
-    if (code == CLI_DONE &&
-        strcmp(cli_args_positional(args, 0), "stale") == 0) {
-        code = list_stale(context, args, view);
-        store_view_end(view);
-        return code;
-    }
-    if (code == CLI_DONE) {
-        code = take_filter(context, args, view, &filter);
-    }
     if (filter.kind == ASSAY_KIND_CLAIM) {
         store_reads_spare_verdicts();
     }
     if (code == CLI_DONE) {
         code = cli_page_begin(&page, view, args, context->json);
-        if (code == CLI_DONE) {
-            code = cli_page_end(&page, walk(&page, &filter), "assay-list/1");
-        }
+    }
+    if (code == CLI_DONE) {
+        code = cli_page_end(&page, walk(&page, &filter), "assay-list/1");
     }
     store_parted_clear(&filter.parted);
+    return code;
+}
+
+static enum cli_exit list_records(struct cli_context *context,
+                                  const struct cli_args *args)
+{
+    const char *noun = cli_args_positional(args, 0);
+    const char *name = cli_args_value(args, "thread");
+    const bool is_stale = strcmp(noun, "stale") == 0;
+    struct present_thread_work thread = {};
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE && name != NULL && !is_stale) {
+        code = cli_thread_find(context, view, name, NULL, &thread);
+    }
+    if (code == CLI_DONE && is_stale) {
+        code = list_stale(context, args, view);
+    } else if (code == CLI_DONE) {
+        code = (strcmp(noun, "waiting") == 0 ? list_waiting : list_kind)(
+            context, args, view, name != NULL ? &thread : NULL);
+    }
+    present_thread_work_clear(&thread);
     store_view_end(view);
     return code;
 }

@@ -2,12 +2,14 @@
 #include "../query/resolve_text.h"
 #include "../query/search_options.h"
 #include "../report.h"
+#include "../thread_option.h"
 #include "formats/url/claim_page.h"
 #include "search/index/index.h"
 #include "search/query/names.h"
 
 static const struct cli_option options[] = {
     CLI_SEARCH_OPTIONS,
+    CLI_THREAD_OPTION("only claims from this thread"),
     {"corrected", NULL, "only claims with a corrected or retracted verdict",
      false, false},
     {"withdrawn", NULL, "also search withdrawn and superseded records", false,
@@ -65,7 +67,8 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_search_run(&search, CLI_FIND_MATCHES);
     }
-    if (code == CLI_DONE && search_names_are_asked(&search.query)) {
+    if (code == CLI_DONE && !cli_args_has(args, "thread") &&
+        search_names_are_asked(&search.query)) {
         const enum assay_err err =
             search_names_find(search.view, search.query.words, &search.names);
 

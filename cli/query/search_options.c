@@ -6,6 +6,7 @@
 #include "../render/json.h"
 #include "../render/paging.h"
 #include "../report.h"
+#include "../thread_option.h"
 #include "../values.h"
 #include "../write/input.h"
 #include "background_index.h"
@@ -247,6 +248,14 @@ static void write_hint(const struct search_hits *hits,
     }
 }
 
+static bool is_in_thread(void *context, const struct store_row *row)
+{
+    const struct cli_search *search = context;
+
+    return row->record.payload.kind != ASSAY_KIND_CLAIM ||
+           present_thread_work_has(&search->thread, search->view, *row);
+}
+
 enum cli_exit cli_search_begin(struct cli_search *search,
                                struct cli_context *context,
                                const struct cli_args *args)
@@ -261,6 +270,14 @@ enum cli_exit cli_search_begin(struct cli_search *search,
         code =
             cli_context_team(search->view, context->team_option, &search->team);
     }
+    if (code == CLI_DONE && cli_args_has(args, "thread")) {
+        search->query.with_pages = false;
+        search->asker.context = search;
+        search->asker.shows = is_in_thread;
+        code = cli_thread_find(context, search->view,
+                               cli_args_value(args, "thread"), NULL,
+                               &search->thread);
+    }
     return code;
 }
 
@@ -268,6 +285,7 @@ void cli_search_end(struct cli_search *search)
 {
     search_hits_free(search->hits);
     store_parted_clear(&search->parted);
+    present_thread_work_clear(&search->thread);
     store_view_end(search->view);
     free(search->own_teams);
     assay_buffer_clear(&search->words);
@@ -308,7 +326,8 @@ enum cli_exit cli_search_run(struct cli_search *search, enum cli_find find)
         cli_index_in_background(search->context->ledger, search->view)) {
         search->asker.has_budget = true;
     }
-    if (find == CLI_FIND_MATCHES && is_list_of_work(&search->query)) {
+    if (find == CLI_FIND_MATCHES && search->asker.shows == NULL &&
+        is_list_of_work(&search->query)) {
         store_parted_init(&search->parted, search->view);
         search->asker.context = &search->parted;
         search->asker.shows = store_parted_lists;

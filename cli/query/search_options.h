@@ -7,6 +7,7 @@
 #define ASSAY_CLI_QUERY_SEARCH_OPTIONS_H
 
 #include "../context.h"
+#include "present/desk/thread_work.h"
 #include "search/similar/similar.h"
 #include "store/desk/parted.h"
 
@@ -29,7 +30,8 @@ struct cli_search {
     struct search_asker asker;
     struct search_query query;
     struct store_parted parted;
-    const struct assay_id *except; /* As in search_similar. */
+    struct present_thread_work thread; /* Of --thread. */
+    const struct assay_id *except;     /* As in search_similar. */
     struct search_hits *hits;
     struct assay_id *own_teams;
     struct assay_id team;

@@ -5,10 +5,12 @@
 #include "claim_words.h"
 #include "formats/text/characters.h"
 #include "hits.h"
+#include "present/json/fields.h"
 #include "protocol/reading/ascii.h"
 #include "search/query/hits.h"
 #include "store/handle.h"
 #include "store/public/cover.h"
+#include "work.h"
 
 #include <inttypes.h>
 
@@ -30,6 +32,8 @@ static const struct {
 struct writing {
     struct cli_term *term;
     const struct search_marks *marks;
+    const struct present_desk *desk;
+    const struct present_thread_work *work;
     struct store_visibility room;
     bool is_brief;
     bool needs_gap; /* Before whatever comes next. */
@@ -44,9 +48,29 @@ static void write_gap(struct writing *writing)
     writing->needs_gap = false;
 }
 
-static void write_check(struct cli_term *term, const struct search_hit *hit)
+/* A finished check of another text needs no word on the desk's work. */
+static bool find_progress(struct writing *writing,
+                          const struct store_check *check,
+                          struct present_progress *progress_out)
 {
-    if (hit->check->state != STORE_STATE_RATED) {
+    if (writing->desk == NULL) {
+        return false;
+    }
+    writing->err = present_progress_of(writing->desk, check, progress_out);
+    return writing->err == ASSAY_OK &&
+           (progress_out->step < PRESENT_STEP_PUBLISHED ||
+            (progress_out->step == PRESENT_STEP_PUBLISHED &&
+             present_thread_work_of(writing->work, &check->item->id) != NULL));
+}
+
+static void write_check(struct writing *writing, const struct search_hit *hit)
+{
+    struct cli_term *term = writing->term;
+    struct present_progress progress;
+    const bool has_progress = find_progress(writing, hit->check, &progress);
+
+    if (hit->check->state != STORE_STATE_RATED &&
+        !(has_progress && hit->check->state == STORE_STATE_NONE)) {
         cli_dot(term);
         cli_check_state_words(term, CLI_PLAIN, hit->check);
     }
@@ -54,7 +78,10 @@ static void write_check(struct cli_term *term, const struct search_hit *hit)
         cli_dot(term);
         cli_put(term, CLI_PLAIN, "part of a longer claim");
     }
-    if (hit->check->item->is_waiting) {
+    if (has_progress) {
+        cli_dot(term);
+        cli_work_put(term, &progress);
+    } else if (hit->check->item->is_waiting) {
         cli_dot(term);
         cli_put(term, CLI_WARN, "not published");
     }
@@ -98,7 +125,7 @@ static void write_mark(struct writing *writing,
         cli_put(term, CLI_WARN, "taken down or hidden");
     }
     if (hit != NULL) {
-        write_check(term, hit);
+        write_check(writing, hit);
     }
     cli_end(term);
     cli_claim_put(
@@ -272,6 +299,43 @@ static void write_weak(struct writing *writing)
     }
 }
 
+static bool is_marked(const struct search_marks *marks,
+                      const struct assay_id *claim)
+{
+    for (size_t i = 0; i < marks->count; i++) {
+        if (search_degree_shows_rating(marks->list[i].degree) &&
+            assay_id_equal(&marks->list[i].claim, claim)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A claim may have no quote, or one that this copy of the thread lacks. */
+static void write_unmarked(struct writing *writing,
+                           const struct present_progress *progress)
+{
+    struct cli_term *term = writing->term;
+    struct store_row row;
+
+    if (is_marked(writing->marks, &progress->claim) ||
+        store_view_by_id(writing->marks->view, &progress->claim, &row) !=
+            ASSAY_OK) {
+        return;
+    }
+    write_gap(writing);
+    cli_put(term, CLI_BOLD, "Also from this text");
+    cli_dot(term);
+    cli_put_id(term, CLI_DIM, ASSAY_ID_CLAIM, progress->claim.hash, 0);
+    cli_dot(term);
+    cli_work_put(term, progress);
+    cli_end(term);
+    cli_put(term, CLI_DIM, "Claim: ");
+    cli_put_text(term, CLI_DIM, present_fields_gist(&row.record), CLI_LINE);
+    cli_end(term);
+    writing->needs_gap = true;
+}
+
 static void write_head(struct cli_term *term, const struct fmt_thread *thread)
 {
     put_field(term, CLI_BOLD, "", thread->title);
@@ -304,12 +368,17 @@ static void write_tally(struct cli_term *term, const struct search_marks *marks)
 }
 
 enum assay_err cli_thread_write(struct cli_term *term,
-                                const struct search_marks *marks, bool is_brief)
+                                const struct search_marks *marks,
+                                const struct present_desk *desk,
+                                const struct present_thread_work *work,
+                                bool is_brief)
 {
     const struct fmt_thread *thread = marks->thread;
     struct writing writing = {
         .term = term,
         .marks = marks,
+        .desk = desk,
+        .work = work,
         .room = {.ledger = store_view_ledger(marks->view), .view = marks->view},
         .is_brief = is_brief,
         .needs_gap = thread->service != NULL || thread->title.len > 0};
@@ -318,6 +387,9 @@ enum assay_err cli_thread_write(struct cli_term *term,
     write_head(term, thread);
     for (size_t i = 0; i < thread->post_count; i++) {
         write_post(&writing, i, &stretch);
+    }
+    for (size_t i = 0; desk != NULL && i < work->count; i++) {
+        write_unmarked(&writing, &work->claims[i]);
     }
     if (!is_brief && search_marks_tally(marks).counts[SEARCH_DEGREE_WEAK] > 0) {
         write_weak(&writing);

@@ -114,6 +114,7 @@ static void put_reason(struct cli_term *term,
 struct listing {
     struct cli_page *page;
     bool names_desk;
+    const struct present_thread_work *thread;
 };
 
 static void put_text(const struct listing *listing,
@@ -161,6 +162,11 @@ static void put_entry(void *context, const struct present_waiting *entry)
     const struct listing *listing = context;
     struct cli_page *page = listing->page;
 
+    if (listing->thread != NULL &&
+        !present_thread_work_has(listing->thread, page->view,
+                                 *entry->item.row)) {
+        return;
+    }
     page->count++;
     if (page->list == NULL) {
         put_text(listing, entry);
@@ -190,7 +196,8 @@ static void note_team(void *context, const struct present_waiting *entry)
 }
 
 enum assay_err cli_waiting_list(struct cli_page *page,
-                                const struct assay_id *team)
+                                const struct assay_id *team,
+                                const struct present_thread_work *thread)
 {
     struct mixing mixing = {NULL, false};
 
@@ -202,9 +209,13 @@ enum assay_err cli_waiting_list(struct cli_page *page,
             return err;
         }
     }
-    page->if_empty = "No drafts are waiting in this ledger. Colleagues' drafts "
-                     "reach it only if it is a desk node. See: assay desk list";
-    return present_waiting_each(page->view, team, PRESENT_WAITING_IMPORTS,
-                                put_entry,
-                                &(struct listing){page, mixing.is_mixed});
+    page->if_empty =
+        thread != NULL
+            ? "No drafts of this thread are waiting."
+            : "No drafts are waiting in this ledger. Colleagues' drafts "
+              "reach it only if it is a desk node. See: assay desk list";
+    return present_waiting_each(
+        page->view, team,
+        thread != NULL ? PRESENT_WAITING_CHECKS : PRESENT_WAITING_IMPORTS,
+        put_entry, &(struct listing){page, mixing.is_mixed, thread});
 }

@@ -6,11 +6,13 @@
 #define ASSAY_CLI_RENDER_WAITING_H
 
 #include "paging.h"
+#include "present/desk/thread_work.h"
 
 /* Writes an entry for each waiting check whose words are in this ledger. team
- * may be NULL: of any team. The view's errors; ASSAY_E_NOMEM. */
+ * and thread may be NULL: of any. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err cli_waiting_list(struct cli_page *page,
-                                const struct assay_id *team);
+                                const struct assay_id *team,
+                                const struct present_thread_work *thread);
 
 #endif

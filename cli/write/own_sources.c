@@ -128,7 +128,9 @@ enum cli_exit cli_own_sources_cite(struct cli_statement *statement,
     if (err != ASSAY_OK) {
         return cli_report_err("reading the claim's sources", err, NULL);
     }
-    if (cites_all) {
+    /* A session has just asked for the verdict's sources. */
+    if (cites_all ||
+        (statement->context->session != NULL && sources.count > 0)) {
         return cite(cites, &sources);
     }
     return sources.count > 0 ? warn(statement) : CLI_DONE;

@@ -82,6 +82,16 @@ static enum cli_exit settle_quote(struct cli_statement *statement,
     return code;
 }
 
+static struct assay_capture said_of(const struct assay_capture *file,
+                                    struct assay_bytes url)
+{
+    struct assay_capture said = {
+        .url = url, .media_type = file->media_type, .size = file->size};
+
+    memcpy(said.sha256, file->sha256, sizeof(said.sha256));
+    return said;
+}
+
 /* Naming a file that waits in the desk would publish it with the check. */
 static enum cli_exit read_capture(struct cli_statement *statement,
                                   struct assay_place *place)
@@ -109,6 +119,10 @@ static enum cli_exit read_capture(struct cli_statement *statement,
         stage.waits ? cli_original_check(statement, &row) : CLI_DONE;
 
     (void)capture_file_is(&row.record, &posts.file);
+    /* The capture of a file that is named again may say more than was typed. */
+    if (stays && statement->has_saved && posts.file.tool.len == 0) {
+        posts.file = said_of(&posts.file, place->url);
+    }
     /* A file that is shown gets its copy later. */
     posts.is_original = stays && !cli_args_has(statement->args, "show");
     if (code == CLI_DONE && place->exact.data != NULL) {
@@ -116,7 +130,8 @@ static enum cli_exit read_capture(struct cli_statement *statement,
     } else if (code == CLI_DONE && cli_posts_are_private(&posts)) {
         code = cli_post_of_private(&posts, &statement->post);
     }
-    if (code == CLI_DONE && stays && !posts.thread.is_chat) {
+    if (code == CLI_DONE && stays && !posts.thread.is_chat &&
+        statement->context->session == NULL) {
         cli_original_tell("--whole");
     }
     if (code == CLI_DONE) {

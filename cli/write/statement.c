@@ -8,6 +8,7 @@
 #include "formats/text/display.h"
 #include "input.h"
 #include "schedules.h"
+#include "session.h"
 #include "store/acts/admit.h"
 #include "store/acts/publish.h"
 
@@ -241,8 +242,10 @@ static enum cli_exit sign(struct cli_statement *statement,
         code = plan(statement, attempt, batch, text);
     }
     code = cli_act_end(context, &attempt->act, code);
-    if (code == CLI_DONE && attempt->act.schedule_lsn != 0 &&
-        cli_args_has(statement->args, "at")) {
+    if (context->session != NULL) {
+        context->session->last = outcome->id;
+    } else if (code == CLI_DONE && attempt->act.schedule_lsn != 0 &&
+               cli_args_has(statement->args, "at")) {
         cli_print_id(ASSAY_ID_RECORD, outcome->schedule.hash);
     } else if (code == CLI_DONE) {
         cli_print_id(attempt->type, outcome->id.hash);
@@ -348,7 +351,7 @@ enum cli_exit cli_statement_make(struct cli_context *context,
                                  void *request)
 {
     struct cli_statement *statement = calloc(1, sizeof(*statement));
-    enum cli_exit exit_code;
+    enum cli_exit exit_code = CLI_DONE;
 
     if (statement == NULL) {
         return cli_report_err("memory", ASSAY_E_NOMEM, NULL);
@@ -357,18 +360,24 @@ enum cli_exit cli_statement_make(struct cli_context *context,
     statement->args = args;
     statement->text_option = form->option;
     statement->request = request;
-    exit_code =
-        cli_signer_choose(context, form->needs_root, &statement->signer);
+    if (context->session != NULL) {
+        statement->signer = context->session->signer;
+    } else {
+        exit_code =
+            cli_signer_choose(context, form->needs_root, &statement->signer);
+    }
     if (exit_code == CLI_DONE && form->prepare != NULL) {
         exit_code = form->prepare(statement);
     }
     if (exit_code == CLI_DONE) {
         exit_code = make(statement, form);
     }
-    if (exit_code != CLI_DONE && statement->has_saved) {
-        tell_of_capture(statement);
+    if (context->session == NULL) {
+        if (exit_code != CLI_DONE && statement->has_saved) {
+            tell_of_capture(statement);
+        }
+        cli_signer_clear(&statement->signer);
     }
-    cli_signer_clear(&statement->signer);
     assay_buffer_clear(&statement->quoted);
     cli_post_clear(&statement->post);
     free(statement);

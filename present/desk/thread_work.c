@@ -7,6 +7,7 @@
 #include "store/lists.h"
 #include "store/url/posts.h"
 #include "system/array.h"
+#include "workflow/blackout/same_file.h"
 
 struct finding {
     const struct present_desk *desk;
@@ -15,6 +16,7 @@ struct finding {
     size_t capture_count;
     struct listed *list;
     size_t count;
+    struct assay_buffer *members;
     size_t page_count; /* The checks of the best page so far. */
 };
 
@@ -80,14 +82,13 @@ static enum assay_err add_named(struct finding *finding,
     return err;
 }
 
-static bool is_listed(const struct present_desk *desk,
-                      const struct store_check *check)
+static bool is_of_thread(const struct present_desk *desk,
+                         const struct store_check *check)
 {
     static const struct assay_id nobody = {};
     const struct store_item *claim = check->item;
 
-    return store_item_is_live(claim) &&
-           (!claim->is_waiting || store_item_is_by(claim, &desk->team) ||
+    return (!claim->is_waiting || store_item_is_by(claim, &desk->team) ||
             assay_id_equal(&desk->team, &nobody)) &&
            present_lists_wording(desk, check);
 }
@@ -105,7 +106,15 @@ static enum assay_err add_check(struct finding *finding,
             return ASSAY_OK;
         }
     }
-    if (!is_listed(finding->desk, check)) {
+    if (!is_of_thread(finding->desk, check)) {
+        return ASSAY_OK;
+    }
+    for (size_t i = 0; i < check->statement_count; i++) {
+        if (check->statements[i].is_wording) {
+            SYSTEM_ARRAY_ADD(finding->members, check->statements[i].item->id);
+        }
+    }
+    if (!store_item_is_live(check->item)) {
         return ASSAY_OK;
     }
     struct listed listed = {.first_lsn = check->first->item->row->lsn,
@@ -225,6 +234,11 @@ static int compare_listed(const void *left, const void *right)
     return system_array_order(a->first_lsn, b->first_lsn);
 }
 
+static int compare_ids(const void *left, const void *right)
+{
+    return assay_id_compare(left, right);
+}
+
 static enum assay_err finish(struct finding *finding,
                              struct present_thread_work *work)
 {
@@ -232,6 +246,7 @@ static enum assay_err finish(struct finding *finding,
 
     work->is_saved = finding->capture_count > 0;
     for (size_t i = 0; err == ASSAY_OK && i < finding->capture_count; i++) {
+        SYSTEM_ARRAY_ADD(&work->members, finding->captures[i]);
         err = add_quoting(finding, &finding->captures[i], work);
     }
     if (finding->count > 0) {
@@ -243,7 +258,9 @@ static enum assay_err finish(struct finding *finding,
         err = SYSTEM_ARRAY_PUSH(work->claims, work->count,
                                 &finding->list[i].progress);
     }
-    return err;
+    (void)system_array_unique(&work->members, sizeof(struct assay_id),
+                              compare_ids);
+    return err == ASSAY_OK ? assay_buffer_err(&work->members) : err;
 }
 
 enum assay_err present_thread_work_find(const struct present_desk *desk,
@@ -251,6 +268,7 @@ enum assay_err present_thread_work_find(const struct present_desk *desk,
                                         struct present_thread_work *work_out)
 {
     struct finding finding = {.desk = desk,
+                              .members = &work_out->members,
                               .asker = {.desk = &desk->team,
                                         .own_teams = desk->counted.ids,
                                         .own_team_count = desk->counted.count,
@@ -288,8 +306,28 @@ present_thread_work_of(const struct present_thread_work *work,
     return nullptr;
 }
 
+static bool is_member(const struct present_thread_work *work,
+                      const struct assay_id *id)
+{
+    return system_array_has(&work->members, id, sizeof(*id), compare_ids);
+}
+
+bool present_thread_work_has(const struct present_thread_work *work,
+                             struct store_view *view, struct store_row row)
+{
+    if (row.record.payload.kind != ASSAY_KIND_CAPTURE) {
+        return present_move_to_claim(view, &row) &&
+               is_member(work, &row.record.id);
+    }
+    const struct assay_id *whole = blackout_taken_from(&row.record);
+
+    return is_member(work, &row.record.id) ||
+           (whole != nullptr && is_member(work, whole));
+}
+
 void present_thread_work_clear(struct present_thread_work *work)
 {
     free(work->claims);
+    assay_buffer_clear(&work->members);
     *work = (struct present_thread_work){};
 }

@@ -26,6 +26,8 @@ struct present_thread_work {
     size_t count;
     size_t counts[PRESENT_STEPS];
     bool is_saved; /* The ledger has a capture of it. */
+    /* Ids of its captures, and of all wordings, also of withdrawn claims. */
+    struct assay_buffer members;
     /* The page thread/ID/ that has the most of these checks, or will have. */
     bool has_page;
     struct assay_id page;
@@ -44,6 +46,11 @@ enum assay_err present_thread_work_find(const struct present_desk *desk,
 const struct present_progress *
 present_thread_work_of(const struct present_thread_work *work,
                        const struct assay_id *claim);
+
+/* Whether a record is of one of its checks, or is a capture of the thread or of
+ * a part of it. */
+bool present_thread_work_has(const struct present_thread_work *work,
+                             struct store_view *view, struct store_row row);
 
 void present_thread_work_clear(struct present_thread_work *work);
 

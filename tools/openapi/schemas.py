@@ -52,6 +52,8 @@ class Schemas:
 
         page = (root / "docs/engineers/json.md").read_text(encoding="utf-8")
         self.objects = json_form.read_table(page)
+        # A thread's second form is only for its desk.
+        self.objects = self.objects | {"assay-thread/1": self.objects["assay-thread/1"][:1]}
         self.found = {}
 
     def refer(self, name):

@@ -2,13 +2,13 @@
 #include "captures.h"
 
 #include "formats/input/media_type.h"
+#include "present/desk/same_bytes.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "protocol/text.h"
 #include "quota.h"
 #include "run_assay.h"
-#include "same_bytes.h"
 #include "store/captures/file.h"
 #include "store/captures/page.h"
 #include "store/teams/hosted.h"
@@ -24,6 +24,9 @@
 #include <sodium.h>
 #include <stdlib.h>
 #include <unistd.h>
+
+/* The app asks for each capture of the same bytes. */
+#define SAME_BYTES_MAX 8
 
 /* A web archive with a few videos. */
 #define UPLOAD_MAX ((uint64_t)512 * 1024 * 1024)
@@ -272,7 +275,19 @@ static enum assay_err look_for_same_bytes(struct web_desk_call *call)
                        NULL, NULL, NULL) != 0) {
         return ASSAY_E_MALFORMED;
     }
-    return web_desk_put_same_bytes(call, sha256);
+    json_t *list = web_desk_list(call, call->out, "same_bytes");
+    struct store_row row = {};
+    enum assay_err err = ASSAY_OK;
+
+    while (json_array_size(list) < SAME_BYTES_MAX &&
+           (err = present_same_bytes_next(web_desk_of(call), sha256, &row)) ==
+               ASSAY_OK) {
+        char id[ASSAY_ID_TEXT_MAX];
+
+        assay_id_format(ASSAY_ID_CAPTURE, row.record.id.hash, id);
+        fmt_doc_add(&call->doc, list, json_string(id));
+    }
+    return assay_allow_not_found(err);
 }
 
 enum assay_err web_desk_save(struct web_desk_call *call)

@@ -3,6 +3,7 @@
 
 #include "captures.h"
 #include "formats/threads/sandboxed.h"
+#include "present/desk/thread_json.h"
 #include "present/json/thread.h"
 #include "similar.h"
 #include "workflow/capture/file_kind.h"
@@ -18,7 +19,8 @@
 
 /* A chat in a PDF or a mail is split into its messages, too. */
 static enum assay_err open_capture(struct web_desk_call *call,
-                                   struct fmt_thread *thread)
+                                   struct fmt_thread *thread,
+                                   struct assay_id *id_out)
 {
     struct store_ledger *ledger = call->desk->ledger;
     struct assay_capture capture;
@@ -31,6 +33,7 @@ static enum assay_err open_capture(struct web_desk_call *call,
     if (err != ASSAY_OK) {
         return err;
     }
+    *id_out = row.record.id;
     if (web_desk_is_encoding_unclear(call, &capture)) {
         thread->problem = FMT_THREAD_UNCLEAR_ENCODING;
         return ASSAY_E_MALFORMED;
@@ -57,8 +60,30 @@ static size_t take_page(struct fmt_thread *thread, uint64_t from)
     return left > size ? first + size : 0;
 }
 
+static enum assay_err put_work(struct web_desk_call *call,
+                               const struct search_marks *marks,
+                               const struct assay_id *capture)
+{
+    const struct present_thread_name name = {.capture = capture,
+                                             .sha256 = marks->thread->sha256,
+                                             .has_budget = true};
+    struct present_thread_work work;
+    const enum assay_err err =
+        present_thread_work_find(web_desk_of(call), name, &work);
+
+    if (err == ASSAY_OK) {
+        fmt_doc_put(&call->doc, call->out, "work",
+                    present_thread_work_json(&call->doc, web_desk_of(call),
+                                             &work, marks, ASSAY_BYTES_NONE));
+    }
+    present_thread_work_clear(&work);
+    return err;
+}
+
+/* capture is NULL for a pasted text. */
 static enum assay_err put_marks(struct web_desk_call *call,
-                                struct fmt_thread *thread)
+                                struct fmt_thread *thread,
+                                const struct assay_id *capture)
 {
     struct search_marks marks = {.view = call->view,
                                  .asker = web_desk_asker(call),
@@ -79,6 +104,7 @@ static enum assay_err put_marks(struct web_desk_call *call,
         if (next > 0) {
             fmt_doc_put_number(&call->doc, call->out, "next", next);
         }
+        err = is_unmarked ? ASSAY_OK : put_work(call, &marks, capture);
     } else if (err == ASSAY_E_LIMIT) {
         err = web_desk_refuse(
             call, WEB_TOO_LONG,
@@ -96,12 +122,13 @@ enum assay_err web_desk_thread(struct web_desk_call *call)
     const bool takes_problem =
         json_is_true(json_object_get(call->in, "or_problem"));
     struct fmt_thread thread = {0};
+    struct assay_id id;
     enum assay_err err = pasted.bytes.len > 0
                              ? fmt_sandboxed_thread_read(&pasted, &thread)
-                             : open_capture(call, &thread);
+                             : open_capture(call, &thread, &id);
 
     if (err == ASSAY_OK) {
-        err = put_marks(call, &thread);
+        err = put_marks(call, &thread, pasted.bytes.len > 0 ? NULL : &id);
     } else if (thread.problem != NULL && takes_problem) {
         fmt_doc_put_word(&call->doc, call->out, "problem", thread.problem);
         fmt_doc_put_bool(&call->doc, call->out, "is_chat", thread.is_chat);

@@ -60,8 +60,9 @@ enum assay_err export_selection_make(struct export_selection *selection,
     struct assay_buffer *claims = &selection->claims;
 
     selection->query = *query;
-    selection->has_searched =
-        query->words.len > 0 || query->standings != 0 || query->is_corrected;
+    selection->has_searched = query->words.len > 0 || query->standings != 0 ||
+                              query->is_corrected ||
+                              (asker != NULL && asker->shows != NULL);
     claims->len = 0;
     const enum assay_err err = selection->has_searched
                                    ? find_claims(selection, view, asker)

@@ -15,9 +15,9 @@ struct export_selection {
     struct assay_buffer claims; /* The ids that were found, sorted. */
 };
 
-/* Selects among the checks of query->team. Only words, standings and
- * is_corrected need the index. Borrows the query's texts. The errors of
- * search_claims. */
+/* Selects among the checks of query->team. Only words, standings,
+ * is_corrected and an asker's filter need the index. Borrows the query's texts.
+ * The errors of search_claims. */
 ASSAY_MUST_CHECK
 enum assay_err export_selection_make(struct export_selection *selection,
                                      struct store_view *view,

@@ -139,6 +139,21 @@ await step("a chat's page has only what was published", async () => {
   assert.doesNotMatch(shown, /Annika|Sample|secret|gym|chat\.example/);
 });
 
+await step("the view says how far each check is, and links to the page", async () => {
+  await takeIn(ann, CHAT);
+  await pick("So does the gym");
+  const steps = await page.locator(".margin li b").allInnerTexts();
+  assert.deepEqual(steps.map((words) => words.split(" by ")[0]).sort(),
+    ["writing", "published", "published"].map((key) => ann.t(`progress.${key}`)));
+  await ann.sees("progress.next.writing");
+  const link = page.getByRole("link", { name: ann.t("progress.page") });
+  assert.ok((await link.getAttribute("href")).endsWith(await threadOf(pool)));
+  await axe(page);
+  await page.setViewportSize(WIDE);
+  await screenshot(page, "thread-work-1280");
+  await page.setViewportSize(PHONE);
+});
+
 await step("a check can be kept apart from its chat", async () => {
   await ann.open(`quote=${pool}`);
   await pick("My secret");

@@ -164,6 +164,7 @@ async function signCopy(desk, choices, editor) {
   if (choices.isApart && choices.isInUse) {
     choices.id = await desk.repeatOriginal(choices.id);
     choices.isInUse = false;
+    await desk.note("apart", choices.id, true);
   }
   const { id, signed } = choices;
   const [from, title] = [choices.from, choices.title ?? ""]
@@ -303,6 +304,7 @@ export async function copyMaker(desk, choices, onChange) {
   return {
     choices,
     kind: editor.kind,
+    thread: saved.thread,
     original: [
       choices.known?.[0] && h("p", "notice", t("quote.bars")),
       h("p", "small", t(stays)), media, editor.original,

@@ -4,7 +4,7 @@
 // sentences have been checked.
 import { squeezed } from "../core/quotes.js";
 import { byline, h, outsideLink, prose, said, tame } from "../page/dom.js";
-import { day, t } from "../page/words.js";
+import { day, eitherOf, t, when } from "../page/words.js";
 import { applies, excerpt, quoted, stateBadge } from "./finding.js";
 
 /** @import { Json } from "../page/dom.js" */
@@ -126,7 +126,11 @@ export async function readSaved(desk, id, known = {}) {
   const answer = await askFor(desk, saved);
   /** @type {Record<string, Json[]>} */
   const { posts = [], checks = [] } = answer;
-  const byId = new Map(checks.map((hit) => [hit.id, hit]));
+  /** @type {Json[]} */
+  const listed = [answer.work?.claims ?? [], answer.work?.others ?? []].flat();
+  const progress = new Map(listed.map((each) => [each.claim, each]));
+  const byId = new Map(checks.map((hit) =>
+    [hit.id, { ...hit, progress: progress.get(hit.id) }]));
   const hasPosts = answer.service && !saved.original && !saved.postOf;
   const shown =
     hasPosts && answer.is_transcript ? posts.map(withSentences) : posts;
@@ -226,18 +230,30 @@ function hitBadge({ check_state: state, lead, verdicts }) {
     raters.map((it) => ({ ...it, speaker: { team: it.team } })));
 }
 
+/** How far the desk is with a check. @param {Json} progress */
+function stepOf({ step, is_change: isChange, names, publish_at: time }) {
+  const who = step === "approval" ? eitherOf(names) : names.join(", ");
+  const key = names.length > 0 || time ? `${step}.detail` : step;
+  const words = t(`progress.${key}`, { who, time: time && when(time) });
+  const change = isChange && `${t("progress.change")} `;
+  return h("small", "", h("b", "", change, words));
+}
+
 /** Only a mark with a check may show a rating. @param {Json} mark */
 function markRow({ degree, claim, text, check, ...mark }) {
   const { verdicts = [], check_state: state } = check?.claim ?? {};
   const label = mark.is_earlier ? "earlier" : degree;
   const name = state === "none" ? "listed" : label;
-  const badge = check?.claim && hitBadge(check.claim);
+  const progress = check?.progress;
+  const isUntold = progress && state === "none";
+  const badge = check?.claim && !isUntold && hitBadge(check.claim);
   const words = quoted(null, excerpt(text));
   return h(
     "li",
     degree,
     h("small", "", t(`thread.degree.${name}`)),
     h("a", { href: `#claim=${claim}` }, badge, " ", words),
+    progress && stepOf(progress),
     (degree === "same" || mark.is_earlier) &&
       sourceOf({ ...mark, checked: state !== "none" && mark.checked }),
     verdicts.filter(applies)

@@ -27,9 +27,11 @@ import { takeAgain } from "./another-claim.js";
 import { hoursField, takeOn } from "./inside.js";
 import { samePicture, similarTo } from "./similar.js";
 import { StartHere } from "./start-here.js";
+import { threadWork } from "./thread-work.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
+/** @typedef {import("../session.js").Session} Session */
 /** @typedef {Awaited<ReturnType<typeof copyMaker>>} Maker */
 /**
  * @typedef {object} Work
@@ -206,13 +208,14 @@ function warningView({ warning, media_type: type }, retry) {
 }
 
 /**
- * @param {Desk} desk
+ * @param {Session} session
  * @param {Work} work
  * @param {HTMLTextAreaElement} text The claim's.
  */
-async function pageView(desk, work, text) {
+async function pageView(session, work, text) {
+  const { desk } = session;
   const { taken } = work;
-  const view = h("div");
+  const [view, progress] = [h("div"), h("div")];
   const chosen = h("blockquote", { dir: "auto", "aria-live": "polite" });
   /** @type {ReturnType<typeof sharingFields>} */
   let shares;
@@ -240,6 +243,7 @@ async function pageView(desk, work, text) {
     const page = media ?? savedView(desk, saved, pick);
     const warning = warningView(saved, taken.url && saveWithBrowser);
     fill(view, origin, warning, page, shares?.view, fields, seen);
+    fill(progress, threadWork(session, saved.thread));
     work.start.draw();
   }
   async function saveWithBrowser() {
@@ -249,21 +253,23 @@ async function pageView(desk, work, text) {
   }
   await open(taken.page ?? taken.pages[0]);
   const chooser = taken.pages[1] && (await pageChooser(desk, taken, open));
-  return section("saved.copy", chooser, view, chosen);
+  return section("saved.copy", chooser, view, chosen, progress);
 }
 
-/** @type {(desk: Desk, maker: Maker) => unknown} */
-const originalView = (desk, { original, kind, choices, offer }) =>
+/** @type {(session: Session, maker: Maker) => unknown} */
+const originalView = (session, { original, kind, choices, offer, thread }) =>
   kind === "picture"
-    ? section("saved.picture", original, samePicture(desk, choices.id, offer))
-    : section("saved.original", original);
+    ? section("saved.picture", original,
+      samePicture(session.desk, choices.id, offer))
+    : section("saved.original", original, threadWork(session, thread));
 
 /**
- * @param {import("../session.js").Session} session
+ * @param {Session} session
  * @param {string} id Of what intake.js has kept; or a claim, for another one
  *   from the same place.
  */
-export async function quoteScreen({ desk }, id) {
+export async function quoteScreen(session, id) {
+  const { desk } = session;
   const name = `taken/${id}`;
   const isAnother = id.startsWith("claim1");
   const taken = unsent(name) ?? (isAnother && (await takeAgain(desk, id)));
@@ -278,8 +284,8 @@ export async function quoteScreen({ desk }, id) {
   const claim = claimForm(desk, work);
   changed();
   const views = [
-    taken.pages[0] && (await pageView(desk, work, claim.text)),
-    ...work.makers.map((maker) => originalView(desk, maker)),
+    taken.pages[0] && (await pageView(session, work, claim.text)),
+    ...work.makers.map((maker) => originalView(session, maker)),
   ].filter(Boolean);
   const similar = similarTo(desk, claim, (all) => work.start.setSimilar(all));
   const parts = [section("quote.form", claim), similar];
