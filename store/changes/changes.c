@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "changes.h"
 
+#include "../chain/takedown.h"
 #include "../damaged.h"
 #include "../erased.h"
 #include "../index.h"
@@ -141,10 +142,21 @@ static enum assay_err check_log(struct store_view *view,
     return err;
 }
 
-/* A takedown may be on a name, which views remember. */
-static bool changes_all(uint64_t kind)
+/* Whether a record changes every page by naming another. Views remember names,
+ * and which of the blacked-out files are taken down (../public/file_cover.c).
+ */
+static bool changes_all(uint64_t kind, const struct assay_about *about,
+                        const struct store_row *named)
 {
-    return store_kind_is_about_authors(kind) || kind == ASSAY_KIND_TAKEDOWN;
+    const uint64_t named_kind = named->record.payload.kind;
+
+    if (store_kind_is_about_authors(named_kind)) {
+        return true;
+    }
+    return kind == ASSAY_KIND_TAKEDOWN
+               ? named_kind == ASSAY_KIND_CAPTURE && named->is_erased
+               : named_kind == ASSAY_KIND_TAKEDOWN ||
+                     about->relation == ASSAY_REL_CANCELS;
 }
 
 /* Every draft names its team, and that changes nothing about the team. */
@@ -153,7 +165,8 @@ static enum assay_err touch_named(struct store_view *view,
                                   struct store_changes *changes)
 {
     const bool has_effect = payload->kind == ASSAY_KIND_RETRACT ||
-                            payload->kind == ASSAY_KIND_PUBLISH;
+                            payload->kind == ASSAY_KIND_PUBLISH ||
+                            payload->kind == ASSAY_KIND_TAKEDOWN;
     struct store_row named;
     enum assay_err err = ASSAY_OK;
 
@@ -167,8 +180,7 @@ static enum assay_err touch_named(struct store_view *view,
         if (has_effect) {
             err = store_view_by_id(view, &about->id, &named);
             changes->is_all |=
-                err == ASSAY_OK && (changes_all(named.record.payload.kind) ||
-                                    about->relation == ASSAY_REL_CANCELS);
+                err == ASSAY_OK && changes_all(payload->kind, about, &named);
         }
         err = assay_allow_not_found(err);
     }
@@ -184,6 +196,17 @@ static bool is_lone_claim(struct store_view *view, const struct store_row *row)
            store_index_seek(view, &first_reference) == ASSAY_E_NOT_FOUND;
 }
 
+/* Until then, no page has looked for any. */
+static bool is_first_takedown(struct store_view *view,
+                              const struct store_row *row)
+{
+    uint64_t first = 0;
+
+    return row->record.payload.kind == ASSAY_KIND_TAKEDOWN &&
+           (store_takedown_find_first(view, &first) != ASSAY_OK ||
+            first == row->lsn);
+}
+
 static enum assay_err touch_record(struct store_view *view,
                                    const struct store_row *row,
                                    struct store_changes *changes)
@@ -194,8 +217,9 @@ static enum assay_err touch_record(struct store_view *view,
     enum assay_err err = store_log_find(view, grant, &log);
 
     /* A key's first record makes its team one of the ledger's own. */
-    changes->is_all |= changes_all(row->record.payload.kind) ||
-                       row->record.payload.prev_count == 0;
+    changes->is_all |= store_kind_is_about_authors(row->record.payload.kind) ||
+                       row->record.payload.prev_count == 0 ||
+                       is_first_takedown(view, row);
     touch(changes, store_input_of_id(&row->record.id));
     if (!is_lone_claim(view, row)) {
         touch(changes, STORE_INPUT_CHECKS);

@@ -14,11 +14,9 @@
 #include "../chain/stale_copy.h"
 #include "../chain/version.h"
 #include "../chain/wordings.h"
-#include "../damaged.h"
 #include "../erased.h"
 #include "../fact_check/wordings.h"
 #include "../handle.h"
-#include "../lists.h"
 #include "../order_terms.h"
 #include "../teams/awaited.h"
 #include "../view_memo.h"
@@ -529,24 +527,14 @@ bool store_cover_is_decided(struct store_visibility *visibility,
 
 bool store_cover_is_possible(struct store_visibility *visibility)
 {
-    static const struct store_list_query takedowns = {
-        .list = STORE_LIST_KIND, .kind = ASSAY_KIND_TAKEDOWN};
-
     if (!visibility->knows_covers && !visibility->ignores_covers) {
         struct store_view *view = visibility->view;
         struct store_erased erased = {0};
-        struct store_row row;
         uint64_t lsn = 0;
-        struct store_fence fence = store_fence_begin(view);
 
         visibility->knows_covers = true;
-        /* An unreadable one fails the walks that come to it, and no others. */
-        visibility->has_takedowns =
-            store_visibility_is_ok(
-                visibility,
-                store_fence_end(
-                    &fence, store_list_next(view, &takedowns, &lsn, &row))) ||
-            fence.unreadable_lsn != 0;
+        visibility->has_takedowns = store_visibility_is_ok(
+            visibility, store_takedown_find_first(view, &lsn));
         visibility->has_removals = store_late_is_possible(visibility);
         visibility->has_erasures = store_visibility_is_ok(
             visibility, store_erased_next(view, &erased));

@@ -4,6 +4,7 @@
 #include "../chain/chain.h"
 #include "../changes/takedowns.h"
 #include "../erased.h"
+#include "../inputs.h"
 #include "../lists.h"
 #include "../teams/mirrored.h"
 #include "../view_cache.h"
@@ -57,12 +58,14 @@ static bool read_lost(struct store_visibility *visibility, struct file *file)
 }
 
 /* Lists the blacked-out captures about which somebody has decided. A black-out
- * adds one, but that changes no page: it has covered its twins before. */
+ * adds one, but that changes no page: it has covered its twins before. A later
+ * decision about one changes all pages, so this notes no inputs. */
 static void list_lost(struct store_visibility *visibility)
 {
     struct store_view *view = visibility->view;
     struct assay_buffer decided = {0};
     struct assay_buffer key = {0};
+    struct store_inputs *inputs = store_inputs_into(nullptr);
 
     visibility->knows_lost_files = true;
     assay_buffer_add_byte(&key, 1);
@@ -88,6 +91,7 @@ static void list_lost(struct store_visibility *visibility)
     }
     store_visibility_is_ok(visibility,
                            assay_buffer_err(&visibility->lost_files));
+    (void)store_inputs_into(inputs);
     assay_buffer_clear(&decided);
     assay_buffer_clear(&key);
 }

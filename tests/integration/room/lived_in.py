@@ -1,0 +1,164 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Daily work reads no more in a ledger with a longer history, and its results stay right.
+The measure is the records that a program fetches."""
+
+import pathlib
+import shutil
+
+from driver import check, main, new_desk, new_ledger, same
+from integration.room.viral import Counter, add_ordinary_checks
+
+URL = "https://a.example/checks/"
+STUDY = "https://study.example/ferry"
+THREAD = "".join(f"The ferry has {n} leaks.\n" for n in range(3))
+
+
+def contents(folder):
+    return {str(file.relative_to(folder)): file.read_bytes()
+            for file in pathlib.Path(folder).rglob("[!.]*") if file.is_file()}
+
+
+def rows_of(desk, *words, **more):
+    counter = Counter(desk)
+    desk.run(*words, env=counter.env, **more)
+    return counter.read()
+
+
+def add_corrected_checks(desk, count):
+    verdict = {"rating": "false", "rationale": "It is not so."}
+    return desk.load(claims=[
+        {"key": f"c{n}", "text": f"Old rumour {n} is about the pier.",
+         "verdicts": [verdict | {"rating": "mixed"}, verdict | {"correction": "We misread it."}]}
+        for n in range(count)])
+
+
+def add_check(desk, text, *options):
+    claim = desk.run("claim", "add", "--text", text, *options)
+    return claim, desk.add_verdict(claim, "false", f"Not so: {text}")
+
+
+def things_to_take_down(desk):
+    """Adds each with its check, and names it."""
+    yield "the first claim", add_check(desk, "The first.")[0]
+    yield "a verdict", add_check(desk, "The second.")[1]
+    whole, part = (add_check(desk, text)[0] for text in ("The whole.", "The part."))
+    desk.run("link", part, "part-of", whole)
+    yield "a part", part
+    partner = new_desk(desk.folder, "valley")
+    theirs, _ = add_check(partner, "The joined one.")
+    lent, basis = add_check(partner, "The borrowed one.")
+    desk.trust(partner.team).run("import", partner.export())
+    joined, _ = add_check(desk, "The joined one, in our words.")
+    desk.run("link", joined, "same-as", theirs)
+    desk.add_verdict(lent, "false", "As they say.", "--rests-on", basis)
+    yield "a joined claim", joined
+    partner.run("takedown", basis)
+    yield "the basis of a borrowed verdict", ("import", partner.export())
+    cited = [desk.run("claim", "add", "--text", f"Study {n} says so.") for n in range(2)]
+    sources = [desk.run("source", "add", each, "--stance", "refutes", "--url", STUDY) for each in cited]
+    for claim in cited:
+        desk.add_verdict(claim, "false", "It does not.", "--cite-all")
+    yield "a cited source", sources[0]
+    thread = desk.run("capture", desk.write("thread.txt", THREAD))
+    posts = [add_check(desk, f"Leak {n}.", "--capture", thread, "--quote", f"has {n} leaks")[0]
+             for n in range(2)]
+    yield "a claim of a thread", posts[0]
+    yield "the thread", thread
+    page = "Orla Wick has sold the pier."
+    twins = [desk.run("capture", desk.write(f"{n}.txt", page), "--title", f"Copy {n}") for n in range(2)]
+    claims = [add_check(desk, f"Sale {n}.", "--capture", twins[n])[0] for n in range(2)]
+    desk.run("blackout", claims[0], "--words", "Orla Wick")
+    yield "a file before its black-out", twins[0]
+    desk.add_member("ann", "editor", by="desk")
+    byline = desk.by("ann", "name", "set", "Ann Quill")
+    desk.add_verdict(whole, "true", "It is so after all.", "--correction", "We misread it.", by="ann")
+    yield "a name", ("--as", "desk", "takedown", byline)
+
+
+def a_site_after_a_takedown_equals_a_new_one(folder, _):
+    desk = new_desk(folder)
+    site, anew = desk.folder / "site", desk.folder / "anew"
+    for what, thing in things_to_take_down(desk):
+        desk.run("site", site, "--url", URL, "--lang", "en")
+        before = contents(site)
+        desk.run(*thing if isinstance(thing, tuple) else ("takedown", thing))
+        for each in site, anew:
+            desk.run("site", each, "--url", URL, "--lang", "en")
+        after, wanted = contents(site), contents(anew)
+        stale = sorted(name for name in after | wanted if after.get(name) != wanted.get(name))
+        check(not stale, f"after the takedown of {what}, these are stale: {stale}")
+        check(after != before, f"the takedown of {what} has changed nothing")
+        shutil.rmtree(anew)
+
+
+def a_takedown_leaves_other_checks_files_alone(folder, _):
+    desk = new_desk(folder)
+    claims = list(add_ordinary_checks(desk, 30).values())
+    words = "site", desk.folder / "site", "--lang", "en"
+    desk.run("takedown", claims[0])
+    desk.run(*words)
+    add_check(desk, "The ferry is free.")
+    after_check = rows_of(desk, *words)
+    desk.run("takedown", claims[1])
+    after_takedown = rows_of(desk, *words)
+    check(after_takedown < 1.5 * after_check, f"{after_takedown} rows, against {after_check}")
+
+
+def histories(folder, add):
+    """Two desks that differ in how much is old. Each has one check of today."""
+    for count in 2, 20:
+        desk = new_desk(folder, f"desk{count}")
+        add(desk, count)
+        add_check(desk, "The ferry is free.")
+        desk.run("search", "ferry")
+        yield desk
+
+
+def check_alike(what, rows):
+    short, long = rows
+    check(long < 1.5 * short, f"{what} reads {long} rows with a history, and {short} without")
+
+
+def add_joined_checks(desk, count):
+    partner = new_desk(desk.folder, f"partner{count}")
+    theirs, ours = add_ordinary_checks(partner, count), add_ordinary_checks(desk, count)
+    desk.trust(partner.team).run("import", partner.export())
+    for key, claim in ours.items():
+        desk.run("link", claim, "same-as", theirs[key])
+
+
+def lists_by_standing_pass_over_settled_checks(folder, _):
+    def add(desk, count):
+        add_corrected_checks(desk, count)
+        add_joined_checks(desk, count)
+
+    desks = list(histories(folder, add))
+    for standing in "contested", "none":
+        check_alike(standing, [rows_of(desk, "search", "--standing", standing, code=1) for desk in desks])
+
+
+def a_joined_check_is_open_for_those_who_count_neither_desk(folder, _):
+    desk = new_desk(folder)
+    add_joined_checks(desk, 1)
+    reader = new_ledger(folder, "reader")
+    reader.run("import", desk.export())
+    same(len(reader.json("search", "--standing", "none")["hits"]), 2)
+
+
+def a_preview_changes_nothing_on_the_disk(folder, _):
+    desk = new_desk(folder)
+    page = desk.write("page.html", "<p>Orla Wick has sold the pier.</p>")
+    claim, _ = add_check(desk, "Orla Wick has sold it.", "--capture", page, "--quote", "sold the pier")
+    desk.run("chain", claim)
+    before = contents(desk.path / "cache")
+    check(before, "the cache is empty")
+    for words in (("blackout", claim, "--words", "Orla Wick"), ("erase", claim, "--all", "--reason", "No."),
+                  ("retract", claim, "--erase", "--all", "--reason", "No.")):
+        desk.run(*words, "--dry-run")
+        check(before.items() <= contents(desk.path / "cache").items(), f"{words} has emptied the cache")
+
+
+if __name__ == "__main__":
+    main([a_site_after_a_takedown_equals_a_new_one, a_takedown_leaves_other_checks_files_alone,
+          lists_by_standing_pass_over_settled_checks,
+          a_joined_check_is_open_for_those_who_count_neither_desk, a_preview_changes_nothing_on_the_disk])
