@@ -44,6 +44,7 @@ struct store_batch {
     struct store_batch_drop *drops;
     size_t drop_count;
     bool has_drops; /* Captured bytes are noted that may have to go. */
+    bool drops_cache;
 };
 
 /* As store_batch_begin, for the batch that wipes the database file. */

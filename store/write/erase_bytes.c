@@ -44,12 +44,9 @@ enum assay_err store_erase_bytes_note(struct store_batch *batch,
 
     /* The cache tells where in a page a quote was, and has claims drawn across
      * pictures. */
-    if (row->record.payload.kind == ASSAY_KIND_CLAIM ||
-        assay_record_about(&row->record, ASSAY_REL_CAPTURE) != NULL) {
-        enum assay_err err = store_cache_drop(batch->view.ledger);
-
-        (void)err; /* The erasure matters more. */
-    }
+    batch->drops_cache |=
+        row->record.payload.kind == ASSAY_KIND_CLAIM ||
+        assay_record_about(&row->record, ASSAY_REL_CAPTURE) != NULL;
     return store_erase_bytes_of(&row->record, sha256)
                ? store_erase_bytes_doubt(batch, sha256)
                : ASSAY_OK;
@@ -96,6 +93,11 @@ enum assay_err store_erase_bytes_decide(struct store_batch *batch)
     size_t from_len = 0;
     enum assay_err err = ASSAY_OK;
 
+    if (batch->drops_cache) {
+        const enum assay_err dropped = store_cache_drop(batch->view.ledger);
+
+        (void)dropped; /* The erasure matters more. */
+    }
     while (batch->has_drops && err == ASSAY_OK) {
         struct store_batch_drop drop;
         struct assay_bytes key;
