@@ -33,6 +33,14 @@ struct dated {
     uint32_t date;
     uint32_t team; /* Its facet. */
     enum assay_rating rating;
+    bool is_last; /* A verdict that readers get, and that nothing replaces. */
+};
+
+struct rated {
+    struct assay_id verdict;
+    struct assay_id team;
+    size_t claim_index;
+    enum assay_rating rating;
 };
 
 /* The claim, and all claims that anybody's links join to it. */
@@ -40,8 +48,9 @@ struct group {
     struct assay_id claims[GROUP_RECORDS_MAX + 1];
     size_t claim_count;
     size_t record_count;
+    struct rated verdicts[GROUP_RECORDS_MAX];
     size_t verdict_count;
-    unsigned ratings; /* A bit for each. */
+    uint32_t standing; /* The last of the facets ALL to DIFFERING so far. */
 };
 
 struct work {
@@ -61,8 +70,9 @@ struct work {
     uint32_t repeat_count;
     bool is_corrected;
     bool has_retraction; /* Of the claim or a verdict. */
-    bool has_sure_verdict;
-    size_t verdict_count;
+    bool is_reworded;
+    bool has_unfinished_verdict;
+    uint32_t sure_team; /* The facet of a team whose verdict counts; or 0. */
 };
 
 static bool next_about(struct work *work, const struct assay_id *id,
@@ -80,7 +90,9 @@ static bool read_verdict(const struct store_row *row,
            assay_verdict_read(row->record.body, verdict_out, NULL) == ASSAY_OK;
 }
 
-static uint32_t team_facet(struct work *work, const struct store_row *row)
+/* NULL if it is not known. */
+static const struct assay_id *team_of(struct work *work,
+                                      const struct store_row *row)
 {
     const struct assay_authority *author = NULL;
     enum assay_err err = store_view_authority(
@@ -88,11 +100,19 @@ static uint32_t team_facet(struct work *work, const struct store_row *row)
 
     if (err == ASSAY_E_AUTH || !search_index_found(work->index, err) ||
         author == NULL) {
-        return SEARCH_FACET_ALL;
+        return nullptr;
     }
-    return search_facet_of(
-        SEARCH_FACET_TEAM,
-        (struct assay_bytes){author->team.hash, ASSAY_ID_SIZE});
+    return &author->team;
+}
+
+static uint32_t team_facet(struct work *work, const struct store_row *row)
+{
+    const struct assay_id *team = team_of(work, row);
+
+    return team == nullptr ? SEARCH_FACET_ALL
+                           : search_facet_of(SEARCH_FACET_TEAM,
+                                             (struct assay_bytes){
+                                                 team->hash, ASSAY_ID_SIZE});
 }
 
 static struct store_date date_of(struct work *work, const struct store_row *row)
@@ -105,9 +125,10 @@ static struct store_date date_of(struct work *work, const struct store_row *row)
 }
 
 static void add_dated(struct work *work, const struct store_row *row,
-                      uint32_t date, enum assay_rating rating)
+                      uint32_t date, enum assay_rating rating, bool is_last)
 {
-    const struct dated dated = {row->lsn, date, team_facet(work, row), rating};
+    const struct dated dated = {row->lsn, date, team_facet(work, row), rating,
+                                is_last};
 
     SYSTEM_ARRAY_ADD(&work->dated, dated);
 }
@@ -116,23 +137,46 @@ static void add_dated(struct work *work, const struct store_row *row,
  * the first page would have to pass all claims of an archive that came in
  * today. */
 static void add_check(struct work *work, const struct store_row *row,
-                      enum assay_rating rating)
+                      enum assay_rating rating, bool is_last)
 {
     const struct store_date date = date_of(work, row);
     const uint32_t key = search_listing_date(work->view, row, date);
 
-    add_dated(work, row, key, rating);
+    add_dated(work, row, key, rating, is_last);
     if (date.stated.len > 0 && row->log_lsn == work->row.log_lsn &&
         key < work->date) {
         work->date = key;
     }
 }
 
-static void count_verdict(struct group *group, enum assay_rating rating)
+/* A verdict and one that it supersedes never count at the same time, also not
+ * in the past. */
+static void count_verdict(struct work *work, size_t claim_index,
+                          const struct store_row *row, enum assay_rating rating)
 {
-    group->record_count++;
-    group->verdict_count++;
-    group->ratings |= 1U << (unsigned)rating;
+    struct group *group = &work->group;
+    const struct assay_id *team = team_of(work, row);
+    const struct rated next = {row->record.id,
+                               team != nullptr ? *team : row->record.id,
+                               claim_index, rating};
+    uint32_t standing = SEARCH_FACET_CHECKED;
+
+    if (++group->record_count > GROUP_RECORDS_MAX) {
+        return;
+    }
+    for (size_t i = 0;
+         i < group->verdict_count && standing != SEARCH_FACET_DIFFERING; i++) {
+        const struct rated *other = &group->verdicts[i];
+
+        if (other->claim_index != claim_index ||
+            !assay_id_equal(&other->team, &next.team) ||
+            !assay_names_earlier(&row->record, &other->verdict)) {
+            standing = other->rating == rating ? SEARCH_FACET_SEVERAL
+                                               : SEARCH_FACET_DIFFERING;
+        }
+    }
+    group->verdicts[group->verdict_count++] = next;
+    group->standing = standing > group->standing ? standing : group->standing;
 }
 
 static bool has_retraction(struct work *work, const struct store_row *row)
@@ -157,19 +201,15 @@ static bool stands(struct work *work, const struct store_row *row)
            result.state == ASSAY_STANDS;
 }
 
-/* Whether a verdict counts for all who count its team and hide nothing. */
-static bool is_sure(struct work *work, const struct store_row *row)
+/* Whether a verdict is public, has its sign-offs, and was not withdrawn. */
+static bool is_out(struct work *work, const struct store_row *row)
 {
     struct assay_validity *validity = NULL;
     struct assay_validity_result result;
-    struct store_row later;
-    uint64_t cursor = 0;
     size_t signoffs = 0;
     bool is_public = false;
 
-    return assay_record_is_on(&row->record, &work->row.record.id) &&
-           assay_record_about(&row->record, ASSAY_REL_RESTS_ON) == NULL &&
-           !assay_body_is_malformed(&row->record) &&
+    return !assay_body_is_malformed(&row->record) &&
            search_index_found(work->index,
                               store_view_validity(work->view, &validity)) &&
            search_index_found(
@@ -180,8 +220,6 @@ static bool is_sure(struct work *work, const struct store_row *row)
                               store_gate_shows(work->view, STORE_AT_HOME,
                                                &row->record, &is_public)) &&
            is_public && !has_retraction(work, row) &&
-           !next_about(work, &row->record.id, ASSAY_KIND_VERDICT, &cursor,
-                       &later) &&
            (result.authority->signoffs == 0 ||
             (search_index_found(
                  work->index,
@@ -191,22 +229,47 @@ static bool is_sure(struct work *work, const struct store_row *row)
              signoffs >= result.authority->signoffs));
 }
 
+/* A verdict that only rests on this one is no version of it. */
+static bool has_later_version(struct work *work, const struct store_row *row)
+{
+    const struct assay_id *id = &row->record.id;
+    struct store_row later;
+
+    for (uint64_t at = 0;
+         next_about(work, id, ASSAY_KIND_VERDICT, &at, &later);) {
+        if (assay_names_earlier(&later.record, id) ||
+            !assay_record_names(&later.record, ASSAY_REL_RESTS_ON, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void take_verdict(struct work *work, const struct store_row *row)
 {
     struct assay_verdict verdict = {.rating = 0};
+    const bool is_read = read_verdict(row, &verdict);
+    const bool is_finished =
+        is_read && assay_record_is_on(&row->record, &work->row.record.id) &&
+        is_out(work, row);
+    const bool is_last = is_finished && !has_later_version(work, row);
 
-    if (read_verdict(row, &verdict)) {
-        work->has_sure_verdict = work->has_sure_verdict || is_sure(work, row);
-        count_verdict(&work->group, verdict.rating);
+    if (is_read) {
+        count_verdict(work, 0, row, verdict.rating);
         search_wording_add_review(&work->wording, verdict.review_url,
                                   verdict.headline.len > 0 ? verdict.headline
                                                            : verdict.rationale);
     }
-    work->verdict_count++;
-    add_check(work, row, verdict.rating);
+    /* It then counts for all who count its team and hide nothing. */
+    if (is_last && work->sure_team == 0 &&
+        assay_record_about(&row->record, ASSAY_REL_RESTS_ON) == NULL) {
+        work->sure_team = team_facet(work, row);
+    }
+    add_check(work, row, verdict.rating, is_last);
+    work->has_unfinished_verdict |= !is_finished;
     work->has_retraction |= has_retraction(work, row);
-    work->is_corrected |=
-        assay_has_earlier(&row->record) || work->has_retraction;
+    work->is_corrected |= assay_has_earlier(&row->record) ||
+                          work->has_retraction || verdict.change.cause != 0;
 }
 
 static void read_checks(struct work *work)
@@ -223,7 +286,7 @@ static void read_checks(struct work *work)
         if (row.record.body.data != NULL &&
             assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
             source.check.desk.len > 0) {
-            add_check(work, &row, source.check.rating);
+            add_check(work, &row, source.check.rating, false);
             search_wording_add_review(&work->wording, source.place.url,
                                       source.note);
         }
@@ -257,7 +320,7 @@ static void read_originals(struct work *work)
                 add_dated(
                     work, &row,
                     search_listing_date(work->view, &row, date_of(work, &row)),
-                    verdict.rating);
+                    verdict.rating, false);
             }
         }
     }
@@ -296,8 +359,9 @@ static void read_links(struct work *work)
         uint64_t lsn = 0;
 
         join(&work->group, other);
-        work->is_corrected |=
+        work->is_reworded |=
             assay_record_about(&row.record, ASSAY_REL_REPLACES) != NULL;
+        work->is_corrected |= work->is_reworded;
         if (other != NULL &&
             search_index_found(work->index,
                                store_lsn_of(work->view, other, &lsn))) {
@@ -329,17 +393,12 @@ static uint32_t read_group(struct work *work)
              group->record_count <= GROUP_RECORDS_MAX &&
              next_about(work, id, ASSAY_KIND_VERDICT, &at, &row);) {
             if (read_verdict(&row, &verdict)) {
-                count_verdict(group, verdict.rating);
+                count_verdict(work, i, &row, verdict.rating);
             }
         }
     }
-    if (group->record_count > GROUP_RECORDS_MAX ||
-        (group->ratings & (group->ratings - 1)) != 0) {
-        return SEARCH_FACET_DIFFERING;
-    }
-    return group->verdict_count > 1
-               ? SEARCH_FACET_SEVERAL
-               : SEARCH_FACET_ALL + (uint32_t)group->verdict_count;
+    return group->record_count > GROUP_RECORDS_MAX ? SEARCH_FACET_DIFFERING
+                                                   : group->standing;
 }
 
 static void list(struct work *work, uint32_t facet, uint32_t key, uint64_t tie)
@@ -387,26 +446,44 @@ static uint32_t speaker_key(struct work *work)
                : 0;
 }
 
-/* The claim is then in its team's list at all its dates. */
-static bool is_checked_by_own_team(const struct work *work)
+static bool is_shared(const struct work *work)
 {
     const struct dated *dated = system_array_items(&work->dated);
 
     for (size_t i = 1; i < work->dated.len / sizeof(*dated); i++) {
         if (dated[i].team != dated[0].team) {
-            return false;
+            return true;
         }
     }
-    return work->has_sure_verdict && work->group.claim_count == 1;
+    return work->group.claim_count > 1;
 }
 
+static bool has_last_verdict(const struct work *work, uint32_t team)
+{
+    const struct dated *dated = system_array_items(&work->dated);
+
+    for (size_t i = 0; i < work->dated.len / sizeof(*dated); i++) {
+        if (dated[i].is_last && dated[i].team == team) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the check is just published, for each team that has a part in it. */
 static bool is_settled(struct work *work)
 {
+    const struct dated *dated = system_array_items(&work->dated);
     struct store_row schedule;
     uint64_t cursor = 0;
+    bool is_done = !work->has_unfinished_verdict && !work->has_retraction &&
+                   !work->is_reworded &&
+                   work->group.record_count <= GROUP_RECORDS_MAX;
 
-    return is_checked_by_own_team(work) && work->verdict_count == 1 &&
-           !work->is_corrected && stands(work, &work->row) &&
+    for (size_t i = 0; is_done && i < work->dated.len / sizeof(*dated); i++) {
+        is_done = has_last_verdict(work, dated[i].team);
+    }
+    return is_done && stands(work, &work->row) &&
            !next_about(work, &work->row.record.id, ASSAY_KIND_SCHEDULE, &cursor,
                        &schedule);
 }
@@ -427,9 +504,10 @@ static void list_claim(struct work *work)
          facet--) {
         list_at_all_dates(work, facet);
     }
-    if (!is_checked_by_own_team(work)) {
-        list_at_all_dates(work, SEARCH_FACET_OPEN);
-    }
+    /* Those who don't count that team look for open claims in its list. */
+    list_at_all_dates(work, work->sure_team != 0 && !work->is_reworded
+                                ? work->sure_team
+                                : SEARCH_FACET_OPEN);
     if (work->is_corrected) {
         list_at_all_dates(work, SEARCH_FACET_CORRECTED);
     }
@@ -473,20 +551,24 @@ static void refresh(struct work *work, struct assay_buffer *again)
     }
     work->dated.len = work->listings.len = work->linked.len = 0;
     work->repeat_count = 0;
-    work->verdict_count = 0;
-    work->has_sure_verdict = false;
+    work->sure_team = 0;
+    work->is_reworded = work->has_unfinished_verdict = false;
     work->has_retraction = has_retraction(work, &work->row);
     work->is_corrected = work->has_retraction;
-    work->group = (struct group){.claims = {record->id}, .claim_count = 1};
+    work->group = (struct group){
+        .claims = {record->id}, .claim_count = 1, .standing = SEARCH_FACET_ALL};
     work->date =
         search_listing_date(work->view, &work->row, date_of(work, &work->row));
     search_wording_begin(&work->wording, &work->claim);
     read_checks(work);
     read_originals(work);
     read_links(work);
-    add_dated(work, &work->row, work->date, 0);
+    add_dated(work, &work->row, work->date, 0, false);
     if (has_text || work->linked.len > 0 || work->is_corrected) {
         list_claim(work);
+    }
+    if (is_shared(work)) {
+        list_at_all_dates(work, SEARCH_FACET_SHARED);
     }
     if (!is_settled(work)) {
         list_at_all_dates(work, SEARCH_FACET_UNSETTLED);

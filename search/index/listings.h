@@ -21,14 +21,14 @@
 enum search_facet {
     SEARCH_FACET_ALL = 1,
     SEARCH_FACET_CHECKED,    /* With joined claims, it has a verdict, */
-    SEARCH_FACET_SEVERAL,    /* two verdicts, */
-    SEARCH_FACET_DIFFERING,  /* two ratings. */
+    SEARCH_FACET_SEVERAL,    /* two that may count at once, */
+    SEARCH_FACET_DIFFERING,  /* two such with different ratings. */
     SEARCH_FACET_CORRECTED,  /* Claim or verdict: replaced or retracted. */
     SEARCH_FACET_BY_SPREAD,  /* The key is its spread. */
     SEARCH_FACET_BY_SPEAKER, /* The key is a hash of its speaker; 0: nobody. */
-    SEARCH_FACET_OPEN, /* Unless its team alone has checked it, for sure. */
-    SEARCH_FACET_UNSETTLED, /* Unless one such verdict is all that has happened.
-                             */
+    SEARCH_FACET_OPEN,       /* Unless a team has checked it, for sure. */
+    SEARCH_FACET_UNSETTLED,  /* Unless all who took part have published. */
+    SEARCH_FACET_SHARED,     /* It is joined, or another team has checked it. */
     SEARCH_FACET_TEAM,
     SEARCH_FACET_TOPIC,
     SEARCH_FACET_SPEAKER,

@@ -390,7 +390,8 @@ void search_filter_begin(struct search_filter *filter,
     filter->facet_count = 0;
     filter->work = 0;
     filter->quotes.view = filter->view;
-    need(filter, query->is_corrected, SEARCH_FACET_CORRECTED);
+    need(filter, query->is_corrected || query->skips_unchanged,
+         SEARCH_FACET_CORRECTED);
     need(filter, query->skips_settled, SEARCH_FACET_UNSETTLED);
     need(filter, query->speaker.len > 0,
          search_facet_of(SEARCH_FACET_SPEAKER, query->speaker));

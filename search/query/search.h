@@ -76,7 +76,8 @@ struct search_query {
     bool is_corrected;    /* A verdict (of team) was superseded or retracted. */
     bool is_by_corrector; /* A hit is as the list of the desk that corrected it
                              has it. */
-    bool skips_settled;   /* May leave out what is settled: see unsettled.h. */
+    bool skips_settled;   /* May leave out checks that are just published, */
+    bool skips_unchanged; /* or those that were never changed. */
     bool is_joined_once;  /* Of joined claims, only the first that fits. */
     bool is_check_once;   /* One entry for a check, even with_withdrawn.
                            */

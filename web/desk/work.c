@@ -108,12 +108,12 @@ static bool has_person(const struct listing *listing,
     return facts.has_person;
 }
 
-/* A check is taken down besides its states, and may be a settled one. */
-static bool wants_taken_down(const struct listing *listing)
+static bool wants(const struct listing *listing, const char *state)
 {
-    return listing->state != NULL && strcmp(listing->state, "taken-down") == 0;
+    return listing->state != NULL && strcmp(listing->state, state) == 0;
 }
 
+/* A check is taken down besides its states. */
 static bool is_taken_down(struct web_desk_call *call,
                           const struct assay_id *claim)
 {
@@ -132,11 +132,11 @@ static void add_hit(const struct listing *listing, const struct search_hit *hit,
     const struct present_lists lists =
         present_lists_of(web_desk_of(call), hit->check);
     bool has_state =
-        listing->state == NULL || (wants_taken_down(listing) &&
+        listing->state == NULL || (wants(listing, "taken-down") &&
                                    is_taken_down(call, &hit->check->item->id));
 
     for (size_t i = 0; i < PRESENT_LISTS && !has_state; i++) {
-        has_state = lists.has[i] && strcmp(listing->state, state_names[i]) == 0;
+        has_state = lists.has[i] && wants(listing, state_names[i]);
     }
     if (!has_state || !has_person(listing, hit->check) ||
         !present_lists_wording(web_desk_of(call), hit->check)) {
@@ -189,9 +189,11 @@ enum assay_err web_desk_work(struct web_desk_call *call)
         .topic = fmt_doc_text(in, "topic"),
         .since_s = time_of(in, "since"),
         .until_s = time_of(in, "until"),
-        .skips_settled =
-            listing.state != NULL && !wants_taken_down(&listing) &&
-            strcmp(listing.state, state_names[PRESENT_LIST_PUBLISHED]) != 0,
+        .skips_settled = wants(&listing, state_names[PRESENT_LIST_OPEN]) ||
+                         wants(&listing, state_names[PRESENT_LIST_WAITING]) ||
+                         wants(&listing, state_names[PRESENT_LIST_SCHEDULED]) ||
+                         wants(&listing, state_names[PRESENT_LIST_WITHDRAWN]),
+        .skips_unchanged = wants(&listing, state_names[PRESENT_LIST_CORRECTED]),
         .with_withdrawn = true,
         .with_erased = true,
         .sort = SEARCH_SORT_NEWEST,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "unsettled.h"
+#include "shared.h"
 
 #include "../index/listings.h"
 #include "../index/update.h"
@@ -21,7 +21,7 @@ static void read_list(struct search_index *index, void *context)
     asking->lsns->len = 0;
     struct search_statement *rows = SEARCH_SQL(
         &index->sql, "SELECT claim FROM lists WHERE facet = ? AND claim <= ?",
-        SEARCH_FACET_UNSETTLED, store_view_last_lsn(asking->view));
+        SEARCH_FACET_SHARED, store_view_last_lsn(asking->view));
 
     while (!asking->is_behind && search_sql_next(rows)) {
         const uint64_t lsn = search_sql_number(rows, 0);
@@ -45,8 +45,8 @@ static enum assay_err add_all(struct store_view *view,
     return assay_allow_not_found(err);
 }
 
-enum assay_err search_unsettled_list(struct store_view *view,
-                                     struct assay_buffer *lsns_out)
+enum assay_err search_shared_list(struct store_view *view,
+                                  struct assay_buffer *lsns_out)
 {
     struct asking asking = {view, lsns_out, false};
     enum assay_err err = search_index_use(
