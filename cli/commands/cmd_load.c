@@ -5,6 +5,7 @@
 #include "../report.h"
 #include "../write/choices.h"
 #include "formats/text/encoding.h"
+#include "present/inbox/scan.h"
 #include "system/files.h"
 
 #include <errno.h>
@@ -270,6 +271,10 @@ static enum cli_exit run(struct cli_context *context,
         (void)close(folder_fd);
     }
     cli_manifest_free(manifest);
+    (void)fflush(stdout);
+    for (bool goes_on = exit_code == CLI_DONE; goes_on;) {
+        goes_on = present_inbox_scan(context->ledger);
+    }
     return exit_code;
 }
 

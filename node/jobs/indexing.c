@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "../process/memory.h"
+#include "present/inbox/scan.h"
 #include "search/model/rest.h"
 #include "store/captures/remote.h"
 #include "system/library.h"
@@ -165,6 +166,10 @@ void node_indexing_run(struct node_job_run *run)
     const uint64_t began_ms = node_clock_ms();
 
     step(run);
+    /* While records arrive in bulk, the index comes first. */
+    const bool has_more =
+        indexing->follow.is_behind || present_inbox_scan(run->ledger);
+
     /* Each thread of the pool would otherwise keep what a long step needs. */
     if (node_clock_ms() - began_ms > LONG_STEP_MS) {
         node_memory_trim();
@@ -172,8 +177,7 @@ void node_indexing_run(struct node_job_run *run)
     report_failure(run);
     if (indexing->err != ASSAY_OK) {
         run->pause_ms = FAILURE_PAUSE_MS;
-    } else if (indexing->follow.is_behind ||
-               indexing->embedding.made_count > 0) {
+    } else if (has_more || indexing->embedding.made_count > 0) {
         run->pause_ms = STEP_PAUSE_MS;
     }
 }
