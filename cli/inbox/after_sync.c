@@ -72,7 +72,7 @@ bool cli_after_sync(const struct cli_context *context)
             result.draft_count == 1 ? "its records" : "their records");
     }
     if (result.has_more) {
-        (void)cli_inbox_each(&own, count_fallen, &count);
+        (void)cli_inbox_each_fallen(&own, count_fallen, &count);
     }
     if (count > 0) {
         cli_note("Some work has become invalid, and counts only once it is "

@@ -144,6 +144,7 @@ static enum assay_err read_items(struct cli_inbox *inbox)
 struct tour {
     cli_inbox_fn visit;
     void *context;
+    bool has_only_fallen;
     size_t count;
 };
 
@@ -155,6 +156,7 @@ static enum cli_exit visit_desk(struct cli_context *context,
         .desk = {.ledger = context->ledger,
                  .team = *team,
                  .now_s = context->now_s},
+        .all.has_only_fallen = tour->has_only_fallen,
         .taker = {.ledger = context->ledger_option,
                   .names_team =
                       roll->desks.count > 1 || context->team_option != NULL}};
@@ -190,10 +192,8 @@ static enum cli_exit report_no_desk(const struct cli_context *context)
     return CLI_DONE;
 }
 
-enum cli_exit cli_inbox_each(struct cli_context *context, cli_inbox_fn visit,
-                             void *visit_context)
+static enum cli_exit visit_desks(struct cli_context *context, struct tour tour)
 {
-    struct tour tour = {visit, visit_context, 0};
     struct roll roll = {.grants = NULL};
     enum cli_exit code = read_roll(context, &roll);
 
@@ -207,6 +207,18 @@ enum cli_exit cli_inbox_each(struct cli_context *context, cli_inbox_fn visit,
     store_teams_clear(&roll.desks);
     free(roll.grants);
     return code == CLI_DONE && tour.count == 0 ? report_no_desk(context) : code;
+}
+
+enum cli_exit cli_inbox_each(struct cli_context *context, cli_inbox_fn visit,
+                             void *visit_context)
+{
+    return visit_desks(context, (struct tour){visit, visit_context, false, 0});
+}
+
+enum cli_exit cli_inbox_each_fallen(struct cli_context *context,
+                                    cli_inbox_fn visit, void *visit_context)
+{
+    return visit_desks(context, (struct tour){visit, visit_context, true, 0});
 }
 
 const struct cli_inbox_member *

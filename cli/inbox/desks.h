@@ -33,6 +33,10 @@ typedef enum cli_exit (*cli_inbox_fn)(void *context, struct cli_inbox *inbox);
 enum cli_exit cli_inbox_each(struct cli_context *context, cli_inbox_fn visit,
                              void *visit_context);
 
+/* The same with only the rows of invalid work, which takes less time. */
+enum cli_exit cli_inbox_each_fallen(struct cli_context *context,
+                                    cli_inbox_fn visit, void *visit_context);
+
 /* The member here for whom an item waits, an editor if possible; or NULL. */
 const struct cli_inbox_member *
 cli_inbox_member_of(const struct cli_inbox *inbox,

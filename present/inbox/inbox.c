@@ -123,6 +123,7 @@ static const struct {
     {PRESENT_INBOX_REPORTED, PRESENT_LOOK_AGAIN, "corrected"},
 };
 
+/* Fallen work comes first, for has_only_fallen. */
 static const struct present_inbox_source sources[] = {
     {present_inbox_add_fallen, PRESENT_INBOX_UNTIL_WRITE},
     {present_inbox_add_drafts, PRESENT_INBOX_UNTIL_WRITE},
@@ -241,10 +242,11 @@ static void keep_open(struct present_inbox *inbox)
 enum assay_err present_inbox_read(struct present_inbox *inbox,
                                   struct present_inbox_cache *cache)
 {
+    const size_t count =
+        inbox->has_only_fallen ? 1 : sizeof(sources) / sizeof(sources[0]);
     enum assay_err err = ASSAY_OK;
 
-    for (size_t i = 0;
-         err == ASSAY_OK && i < sizeof(sources) / sizeof(sources[0]); i++) {
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
         struct store_fence fence = store_fence_begin(inbox->desk->view);
 
         /* The other sources still speak, and the last tells of the damage. */

@@ -112,7 +112,8 @@ struct present_inbox {
     const struct present_desk *desk;
     struct present_inbox_item *items;
     size_t count;
-    bool has_failed; /* Memory has run out. */
+    bool has_failed;      /* Memory has run out. */
+    bool has_only_fallen; /* Set it to spare the search for the other kinds. */
 };
 
 struct present_inbox_cache;
