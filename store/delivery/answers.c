@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "answers.h"
 
+#include "../internal.h"
 #include "../memo.h"
 #include "protocol/cbor.h"
 #include "system/array.h"
@@ -175,6 +176,25 @@ static uint64_t trusted_lsn(const struct store_answers *answers,
                : 0;
 }
 
+static bool is_whole(const struct store_view *view)
+{
+    return view->as_of_s == STORE_NOW && !view->is_batch &&
+           view->mask.picks == nullptr;
+}
+
+static bool is_as_loaded(struct store_ledger *ledger, const char *name,
+                         const struct assay_buffer *loaded)
+{
+    struct assay_buffer content = {0};
+
+    (void)store_memo_load(ledger, name, &content);
+    const bool is_same = assay_bytes_equal(assay_buffer_bytes(&content),
+                                           assay_buffer_bytes(loaded));
+
+    assay_buffer_clear(&content);
+    return is_same;
+}
+
 enum assay_err store_answers_load(struct store_ledger *ledger,
                                   struct store_view *view,
                                   const struct assay_id *team, uint64_t now_s,
@@ -191,9 +211,17 @@ enum assay_err store_answers_load(struct store_ledger *ledger,
                    answers_out)) {
         store_answers_clear(answers_out);
     }
-    assay_buffer_clear(&content);
     answers_out->team = *team;
-    return store_answers_update(answers_out, view, now_s, &has_new);
+    const enum assay_err err =
+        store_answers_update(answers_out, view, now_s, &has_new);
+
+    /* Without a node, nobody else would. A node's newer answers must stay. */
+    if (err == ASSAY_OK && answers_out->unsaved_count > UNSAVED_MAX &&
+        is_whole(view) && is_as_loaded(ledger, name, &content)) {
+        store_answers_save(ledger, answers_out);
+    }
+    assay_buffer_clear(&content);
+    return err;
 }
 
 enum assay_err store_answers_update(struct store_answers *answers,

@@ -2,10 +2,10 @@
 /*
  * answers.h - a team's tracked records, and what each node has said about them.
  *
- * They are kept in a memo, which only the node writes. Whoever reads it adds
- * the records that have come since, so it is never behind the ledger. If the
- * memo is lost, the week's records are found and asked about again. Errors are
- * the view's and ASSAY_E_NOMEM. Not installed.
+ * They are kept in a memo. Whoever reads it adds the records that have come
+ * since, so it is never behind the ledger, and saves it if they were many. If
+ * the memo is lost, the week's records are found and asked about again. Errors
+ * are the view's and ASSAY_E_NOMEM. Not installed.
  */
 #ifndef ASSAY_STORE_DELIVERY_ANSWERS_H
 #define ASSAY_STORE_DELIVERY_ANSWERS_H
