@@ -44,7 +44,7 @@ def each_claim_says_how_far_it_is(folder, start):
     count = len(desk.json("log")["records"])
     seen = desk.run("thread", file, "--brief")
     for words in ["not begun\n", "being written by Ben Ito\n", "for approval by the root key or Eve Roth", "· published\n",
-                  "waiting to be published\n", "scheduled for 1 Mar 2099",
+                  "waiting to be published\n", "scheduled for 2099-03-01 06:00 UTC",
                   "6 claims from this text: 1 not begun, 1 being written, 1 waiting for approval, "
                   "1 waiting to be published, 1 scheduled, 1 published.",
                   f"thread '{file}' --enter\n", f"endorse --thread '{file}'\n"]:
