@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "findings.h"
 
-#include "search/query/shared.h"
+#include "search/query/shortlists.h"
 #include "store/presented/read.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -146,7 +146,7 @@ enum assay_err present_findings_each(const struct present_desk *desk,
 {
     struct assay_buffer claims = {0};
     struct store_row row;
-    enum assay_err err = search_shared_list(desk->view, &claims);
+    enum assay_err err = search_shortlist_shared(desk->view, &claims);
     const uint64_t *lsns = system_array_items(&claims);
 
     for (size_t i = 0; err == ASSAY_OK && i < claims.len / sizeof(*lsns); i++) {

@@ -124,6 +124,13 @@ static struct store_date date_of(struct work *work, const struct store_row *row)
     return date;
 }
 
+static void list(struct work *work, uint32_t facet, uint32_t key, uint64_t tie)
+{
+    const struct search_listing listing = {facet, key, tie};
+
+    SYSTEM_ARRAY_ADD(&work->listings, listing);
+}
+
 static void add_dated(struct work *work, const struct store_row *row,
                       uint32_t date, enum assay_rating rating, bool is_last)
 {
@@ -143,6 +150,9 @@ static void add_check(struct work *work, const struct store_row *row,
     const uint32_t key = search_listing_date(work->view, row, date);
 
     add_dated(work, row, key, rating, is_last);
+    if (key < date.time_s) {
+        list(work, SEARCH_FACET_POSTDATED, key, row->lsn);
+    }
     if (date.stated.len > 0 && row->log_lsn == work->row.log_lsn &&
         key < work->date) {
         work->date = key;
@@ -399,13 +409,6 @@ static uint32_t read_group(struct work *work)
     }
     return group->record_count > GROUP_RECORDS_MAX ? SEARCH_FACET_DIFFERING
                                                    : group->standing;
-}
-
-static void list(struct work *work, uint32_t facet, uint32_t key, uint64_t tie)
-{
-    const struct search_listing listing = {facet, key, tie};
-
-    SYSTEM_ARRAY_ADD(&work->listings, listing);
 }
 
 static void list_at_all_dates(struct work *work, uint32_t facet)

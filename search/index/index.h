@@ -15,7 +15,7 @@
 #include <sys/stat.h>
 
 /* An index of any other format is made again. */
-#define SEARCH_INDEX_FORMAT "15"
+#define SEARCH_INDEX_FORMAT "16"
 
 #define SEARCH_INDEX_FILE STORE_PATH_SEARCH "/index.db"
 #define SEARCH_PAGE_SIZE 4096

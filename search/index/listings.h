@@ -29,6 +29,7 @@ enum search_facet {
     SEARCH_FACET_OPEN,       /* Unless a team has checked it, for sure. */
     SEARCH_FACET_UNSETTLED,  /* Unless all who took part have published. */
     SEARCH_FACET_SHARED,     /* It is joined, or another team has checked it. */
+    SEARCH_FACET_POSTDATED,  /* A check whose own date is later than its key. */
     SEARCH_FACET_TEAM,
     SEARCH_FACET_TOPIC,
     SEARCH_FACET_SPEAKER,

@@ -250,9 +250,9 @@ static enum assay_err add_elements(struct store_view *view,
 
     while (err == ASSAY_OK) {
         page->next = cursor;
-        err = workflow_check_next_current(view, team, &cursor, &markup->held);
-        if (err != ASSAY_OK || !markup->held.check.is_verdict ||
-            !export_selection_has(page->selection, &markup->held)) {
+        err = export_selection_next(page->selection, view, team, &cursor,
+                                    &markup->held);
+        if (err != ASSAY_OK || !markup->held.check.is_verdict) {
             continue;
         }
         if (page->limit != 0 && json_array_size(elements) == page->limit) {

@@ -13,6 +13,8 @@ struct export_selection {
     struct search_query query;
     bool has_searched;
     struct assay_buffer claims; /* The ids that were found, sorted. */
+    bool has_shortlist; /* Only the records in shortlist can have the dates. */
+    struct assay_buffer shortlist;
 };
 
 /* Selects among the checks of query->team. Only words, standings,
@@ -25,8 +27,13 @@ enum assay_err export_selection_make(struct export_selection *selection,
                                      const struct search_query *query);
 void export_selection_clear(struct export_selection *selection);
 
-/* Whether a completed check is selected. NULL selects all. */
-bool export_selection_has(const struct export_selection *selection,
-                          const struct workflow_check *held);
+/* As workflow_check_next_current, for the checks that are selected. NULL
+ * selects all; only then is the cursor an LSN. */
+ASSAY_MUST_CHECK
+enum assay_err export_selection_next(const struct export_selection *selection,
+                                     struct store_view *view,
+                                     const struct assay_id *team,
+                                     uint64_t *cursor,
+                                     struct workflow_check *held);
 
 #endif

@@ -506,9 +506,9 @@ enum assay_err export_sheet_add(struct export_sheet *sheet,
         filling.room_url = room.len > 0 ? (const char *)room.data : "/";
     }
     while (err == ASSAY_OK) {
-        err = workflow_check_next_current(masked.view, team, &cursor,
-                                          &filling.held);
-        if (err == ASSAY_OK && export_selection_has(selection, &filling.held)) {
+        err = export_selection_next(selection, masked.view, team, &cursor,
+                                    &filling.held);
+        if (err == ASSAY_OK) {
             err = forms[sheet->rows].add(&filling);
             sheet->lacks_room |= sheet->room_url == nullptr && room.len == 0;
         }

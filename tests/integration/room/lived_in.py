@@ -5,10 +5,11 @@ The measure is the records that a program fetches."""
 import pathlib
 import shutil
 
-from driver import check, main, new_desk, new_ledger, same
+from driver import check, main, new_desk, new_ledger, same, until
 from integration.room.viral import Counter, add_ordinary_checks
 
 URL = "https://a.example/checks/"
+MORE = 18
 STUDY = "https://study.example/ferry"
 THREAD = "".join(f"The ferry has {n} leaks.\n" for n in range(3))
 
@@ -106,7 +107,7 @@ def a_takedown_leaves_other_checks_files_alone(folder, _):
 
 def histories(folder, add):
     """Two desks that differ in how much is old. Each has one check of today."""
-    for count in 2, 20:
+    for count in 2, 2 + MORE:
         desk = new_desk(folder, f"desk{count}")
         add(desk, count)
         add_check(desk, "The ferry is free.")
@@ -116,7 +117,7 @@ def histories(folder, add):
 
 def check_alike(what, rows):
     short, long = rows
-    check(long < 1.5 * short, f"{what} reads {long} rows with a history, and {short} without")
+    check(0 < long < short + MORE, f"{what} reads {long} rows with a history, and {short} without")
 
 
 def add_joined_checks(desk, count):
@@ -145,6 +146,45 @@ def a_joined_check_is_open_for_those_who_count_neither_desk(folder, _):
     same(len(reader.json("search", "--standing", "none")["hits"]), 2)
 
 
+def an_export_since_a_day_reads_only_those_checks(folder, _):
+    def add(desk, count):
+        desk.load(claims=[
+            {"text": f"Rumour {n} is of {day}.",
+             "verdicts": [{"rating": "false", "rationale": "No.", "published": day}]}
+            for n, day in enumerate(["2001-01-01"] * 3 * count + ["2021-01-01", "2999-01-01"])])
+
+    short, long = histories(folder, add)
+    words = "export", "--csv", "--since"
+    check_alike("the export", [rows_of(desk, *words, "2020-01-01") for desk in (short, long)])
+    sheets = {day: long.run(*words, day) for day in ("2020-01-01", "2998-01-01")}
+    same([len(sheet.splitlines()) for sheet in sheets.values()], [1 + 3, 1 + 1])
+    shutil.rmtree(long.path / "search")
+    same({day: long.run(*words, day) for day in sheets}, sheets)
+
+
+def an_inbox_reads_what_was_judged_before(folder, start):
+    def add(desk, count):
+        desk.write("page.html", "".join(f"<p>Entry {n} says no.</p>" for n in range(count)))
+        desk.load(captures=[{"key": "page", "file": "page.html"}], claims=[{
+            "text": "The pier is shut.", "verdicts": [{"rating": "false", "rationale": "No."}],
+            "sources": [{"stance": "refutes", "capture": "page", "quote": f"Entry {n} says"}
+                        for n in range(count)]}])
+
+    _, desk = histories(folder, add)
+    memos = desk.path / "cache/memos"
+    check(list(memos.glob("quotes-*")), "assay load has not judged its quotes")
+    shutil.rmtree(desk.path / "cache")
+    start(desk).ready()
+    until(lambda: list(memos.glob("quotes-*")), "the node judges them")
+    desk.node.end()
+    entries = [file for file in memos.parent.iterdir() if file.is_file()]
+    for entry in entries:
+        entry.unlink()
+    desk.run("inbox")
+    same([entry for entry in entries if entry.exists()], [])
+    check(len(entries) > MORE, f"the node has kept {len(entries)} results")
+
+
 def a_preview_changes_nothing_on_the_disk(folder, _):
     desk = new_desk(folder)
     page = desk.write("page.html", "<p>Orla Wick has sold the pier.</p>")
@@ -161,4 +201,6 @@ def a_preview_changes_nothing_on_the_disk(folder, _):
 if __name__ == "__main__":
     main([a_site_after_a_takedown_equals_a_new_one, a_takedown_leaves_other_checks_files_alone,
           lists_by_standing_pass_over_settled_checks,
-          a_joined_check_is_open_for_those_who_count_neither_desk, a_preview_changes_nothing_on_the_disk])
+          a_joined_check_is_open_for_those_who_count_neither_desk,
+          an_export_since_a_day_reads_only_those_checks, an_inbox_reads_what_was_judged_before,
+          a_preview_changes_nothing_on_the_disk])
