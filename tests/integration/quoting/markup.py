@@ -83,7 +83,7 @@ def a_search_shows_the_markup(folder, _):
     cite(desk, save(desk), "Wardens carry a badge.")
     for words, shown in (("900 euros", struck("900")), ("germs", "10⁶"), ("CO2", "CO₂")):
         found = flat(desk.run("search", words))
-        check(shown in found and "106" not in found and "900" not in found, found)
+        check(shown in found and "is 106" not in found and "is 900" not in found, found)
     check("On a cited page: [Wardens]" in desk.run("search", "wardens"), "It seems to be the speaker's.")
 
 

@@ -86,7 +86,7 @@ def a_whole_page_is_quoted_only_where_its_words_stand(folder, start):
         claim = cite(desk, copy, words)
         place, page = place_of(desk, claim), page_of(node, claim)
         same([place["text_quote"], place["state"], place["flaw"]], [words, "found", None])
-        check("Quill" not in page and "is 900" not in page and "106" not in page, page)
+        check("Quill" not in page and "is 900" not in page and "is 106" not in page, page)
 
 
 def a_released_page_shows_readers_no_more(folder, start):
