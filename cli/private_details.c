@@ -22,10 +22,8 @@ static void tell(const json_t *warning)
                  words);
     } else if (assay_ascii_is(sort, "page-retracted")) {
         cli_note("Warning: the verdict rests on %s, which its publisher has "
-                 "retracted. "
-                 "A verdict that is newer than the notice is not marked as "
-                 "stale. To drop that evidence: "
-                 "assay edit CLAIM --drop SOURCE --update TEXT",
+                 "retracted. If it should not, stop citing that source. See: "
+                 "assay help edit",
                  words);
     } else if (assay_ascii_is(sort, "not-found")) {
         cli_note("Warning: \"%s\" is nowhere in this check. Is it spelt right?",

@@ -2,6 +2,7 @@
 #include "proof_roots.h"
 
 #include "protocol/kinds/capture.h"
+#include "protocol/rules/judged.h"
 #include "protocol/rules/publication.h"
 #include "protocol/rules/retraction.h"
 #include "store/chain/page_notices.h"
@@ -350,21 +351,20 @@ static bool is_retracted_since(const struct assay_proof *proof,
                                const struct assay_record *verdict)
 {
     const struct assay_record *notice;
-    struct assay_publication publication;
     struct assay_page_notice said;
+    struct assay_id judged;
     size_t index = 0;
 
     while ((notice = cli_proof_next_page_notice(proof, source, &index,
                                                 &said)) != nullptr) {
         if (said.event != ASSAY_PAGE_RETRACTED ||
             !is_same_team(proof, notice, verdict) ||
-            assay_publication_find(assay_proof_view(proof),
-                                   assay_proof_validity(proof), verdict,
-                                   &publication) != ASSAY_OK) {
+            assay_judged_find(assay_proof_view(proof),
+                              assay_proof_validity(proof), verdict,
+                              &judged) != ASSAY_OK) {
             continue;
         }
-        const struct assay_record *origin =
-            assay_proof_find(proof, &publication.origin);
+        const struct assay_record *origin = assay_proof_find(proof, &judged);
 
         if (is_later(first_told(proof, notice),
                      origin != nullptr ? origin : verdict)) {

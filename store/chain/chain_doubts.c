@@ -4,6 +4,7 @@
 #include "chain_walk.h"
 #include "copies.h"
 #include "page_notices.h"
+#include "protocol/rules/judged.h"
 #include "protocol/rules/trace.h"
 #include "version.h"
 
@@ -345,13 +346,13 @@ static void add_doubt(const struct store_source *source,
 }
 
 /* A desk answers the lesser doubts by judging again; a black-out won't do.
- * ASSAY_E_NOT_FOUND unless the cause is later than the verdict. */
+ * ASSAY_E_NOT_FOUND unless the cause is later than that version. */
 static enum assay_err find_unanswered(struct store_chain_walk *walk,
                                       const struct assay_id *cause,
-                                      const struct store_item *verdict)
+                                      const struct store_item *verdict,
+                                      const struct assay_id *version)
 {
-    enum assay_err err =
-        store_view_by_id(walk->view, &verdict->publication.origin, &walk->row);
+    enum assay_err err = store_view_by_id(walk->view, version, &walk->row);
 
     if (err == ASSAY_OK) {
         err = find_disclosure(walk, cause, verdict, &walk->named);
@@ -369,8 +370,14 @@ static enum assay_err weigh_retraction(struct store_chain_walk *walk,
                                        struct store_verdict *verdict)
 {
     const struct assay_id first = store_page_notice_first(walk->view, notice);
-    const enum assay_err err = find_unanswered(walk, &first, &verdict->item);
+    struct assay_id judged;
+    enum assay_err err =
+        assay_judged_find(store_view_logs(walk->view), walk->validity,
+                          &verdict->item.row->record, &judged);
 
+    if (err == ASSAY_OK) {
+        err = find_unanswered(walk, &first, &verdict->item, &judged);
+    }
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
     }
@@ -406,7 +413,8 @@ enum assay_err store_chain_weigh_doubt(struct store_chain_walk *walk,
         return err;
     }
     if (source->doubt != STORE_DOUBT_WITHDRAWN) {
-        err = find_unanswered(walk, &source->doubt_by, &verdict->item);
+        err = find_unanswered(walk, &source->doubt_by, &verdict->item,
+                              &verdict->item.publication.origin);
     }
     if (err == ASSAY_OK) {
         add_doubt(source, verdict);

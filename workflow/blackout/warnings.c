@@ -131,7 +131,7 @@ static void read_file(struct search *search,
     assay_buffer_clear(&text);
 }
 
-/* A verdict that is signed after a page's retraction is not marked as stale. */
+/* A verdict that is judged after a page's retraction is not marked as stale. */
 static void find_retracted_pages(struct search *search,
                                  const struct blackout_outgoing *outgoing)
 {

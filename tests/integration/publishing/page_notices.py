@@ -314,12 +314,34 @@ def a_verdict_on_a_retracted_page_is_warned_of(folder, _):
     warning = f"rests on {STUDY}, which its publisher has retracted"
     edit = "edit", one, "--speaker", "Bob", "--correction", "It was Bob.", "--publish"
     seen = " ".join(desk.on_terminal(*edit, typed=b"n\n", code=1).split())
-    check(warning in seen and "--drop" in seen, seen)
+    check(warning in seen, seen)
     desk.add_verdict(three, "false", "No.", "--cite", report)
     check(warning in " ".join(desk.said.split()), desk.said)
     take_step(desk, "page-notice", "to update it without that evidence")
     check("Warning" not in desk.said, desk.said)
     same((stale(desk), rows(desk, "page-notice")), ({}, []))
+
+
+def only_judging_again_answers_a_retraction(folder, _):
+    desk = new_desk(folder, is_open=False)
+    kept, rated = (check_on(desk, text, STUDY)[0] for text in ("One.", "Two."))
+    notice(desk, "--retracted", "--reason", REASON)
+
+    def is_stale_after(claim, *changes):
+        desk.run("edit", claim, *changes, "--publish", "--yes")
+        said = desk.run("verify", desk.export("prove", claim))
+        proved = "stale" in said.split("Joined claims")[0]
+        same(len(stale(desk)), proved + (claim == kept))
+        return proved
+
+    for changes in (["--speaker", "Bob", "--correction", "It was Bob."],
+                    ["--rationale", "It was 12, not 21.", "--correction", "A number."],
+                    ["--text", "One more.", "--update", "It was said again."]):
+        check(is_stale_after(kept, *changes), changes)
+    check(not is_stale_after(kept, "--rationale", "It holds anyway.", "--update", "We looked."),
+          "new reasons")
+    check(not is_stale_after(kept, "--speaker", "Ann", "--correction", "Ann."), "it stays answered")
+    check(not is_stale_after(rated, "--rating", "unproven", "--correction", "No study."), "a rating")
 
 
 if __name__ == "__main__":
@@ -330,4 +352,5 @@ if __name__ == "__main__":
           a_draft_and_its_file_stay_in_the_desk,
           a_notice_goes_with_the_last_source_of_its_page,
           an_adopted_notice_follows_its_original,
-          a_verdict_on_a_retracted_page_is_warned_of])
+          a_verdict_on_a_retracted_page_is_warned_of,
+          only_judging_again_answers_a_retraction])
