@@ -224,7 +224,7 @@ static enum cli_exit end_alone(struct cli_context *context,
     struct cli_client *client = NULL;
 
     if (asked != CLI_FORMER_NONE_ASKED) {
-        return asked == CLI_FORMER_BEHIND ? CLI_NO : CLI_DONE;
+        return asked == CLI_FORMER_BEHIND ? CLI_ENVIRONMENT : CLI_DONE;
     }
     /* This time it says why no node answers. */
     const enum cli_exit code = cli_client_open(context, args, false, &client);
@@ -322,7 +322,8 @@ const struct cli_command cli_cmd_sync = {
         "waits three seconds for the absent ones, and names the colleagues and "
         "partners that are not connected. "
         "The exit code is 1 if the ledgers still differ, and 4 if a node that "
-        "you have named cannot be reached.\n\nIf stricter "
+        "you have named, or the only room to ask, cannot be reached.\n\nIf "
+        "stricter "
         "terms have made work of a key in this ledger invalid, the command "
         "signs that work again, as drafts, and sends it. It also asks the "
         "rooms for the corrections of other desks whose records no longer "
