@@ -127,6 +127,29 @@ static void add_citing(struct store_bearing *bearing,
     store_lsn_set_clear(&found);
 }
 
+/* A team that the room doesn't show can still reword a claim that others have
+ * rated, and change a verdict that they have borrowed. */
+static void add_dependents(struct store_bearing *bearing,
+                           const struct assay_record *record)
+{
+    const struct assay_id *reworded =
+        assay_record_about(record, ASSAY_REL_REPLACES);
+    struct store_row claim;
+
+    if (store_bearing_find_claim(bearing->room.view, record->id, &claim)) {
+        add_borrowers(bearing, &claim);
+    }
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        if (store_bearing_find_claim(bearing->room.view,
+                                     record->payload.about[i].id, &claim)) {
+            add_borrowers(bearing, &claim);
+        }
+    }
+    if (reworded != nullptr) {
+        add_claim_of(bearing, reworded);
+    }
+}
+
 /* Adds the claims of a record that is new, or that has changed. */
 static void add_subjects(struct store_bearing *bearing,
                          const struct assay_record *record)
@@ -134,7 +157,6 @@ static void add_subjects(struct store_bearing *bearing,
     const struct assay_payload *payload = &record->payload;
     const bool is_shown =
         store_visibility_may_have_shown(&bearing->room, record);
-    struct store_row claim;
 
     if (is_shown && payload->kind == ASSAY_KIND_CAPTURE) {
         add_users(bearing, &record->id, ASSAY_KIND_CLAIM);
@@ -146,10 +168,8 @@ static void add_subjects(struct store_bearing *bearing,
         for (size_t i = 0; i < payload->about_count; i++) {
             add_claim_of(bearing, &payload->about[i].id);
         }
-    } else if (store_visibility_is_published(&bearing->room, record) &&
-               store_bearing_find_claim(bearing->room.view, record->id,
-                                        &claim)) {
-        add_borrowers(bearing, &claim);
+    } else if (store_visibility_is_published(&bearing->room, record)) {
+        add_dependents(bearing, record);
     }
 }
 

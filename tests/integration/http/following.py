@@ -114,7 +114,25 @@ def a_cursor_of_an_older_version_goes_on(folder, start):
     same((follower.follow(), follower.restarts), (new, 0))
 
 
+def a_rewording_by_a_desk_that_is_not_shown_is_told(folder, start):
+    room, _ = new_room(folder)
+    author = new_ledger(folder, "author")
+    author.new_team("Coast")
+    checks = [(claim := author.add_claim(text), author.add_verdict(claim, "false", "No."))
+              for text in ("Ann sank the ferry.", "Ann sold the pier.", "Ann shut the lock.")]
+    room.run("import", author.export())
+    (borrowed, verdict), (rated, _), (unused, _) = checks
+    room.add_verdict(borrowed, "false", "We agree.", "--rests-on", verdict)
+    room.add_verdict(rated, "false", "We looked.")
+    follower = Follower(serve(room, start))
+    follower.follow()
+    for claim, told in (borrowed, {borrowed}), (rated, {rated}), (unused, set()):
+        author.run("edit", claim, "--text", f"Bob did {claim}.", "--correction", "Bob.", "--publish")
+        room.run("import", author.export())
+        same(follower.follow() & {borrowed, rated, unused}, told)
+
+
 if __name__ == "__main__":
     main([a_restore_makes_only_those_begin_again_who_are_ahead,
           a_hiding_after_a_restore_is_told, a_rollback_is_noticed_by_the_takedowns_cursor,
-          a_cursor_of_an_older_version_goes_on])
+          a_cursor_of_an_older_version_goes_on, a_rewording_by_a_desk_that_is_not_shown_is_told])
