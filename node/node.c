@@ -150,6 +150,7 @@ static void reload(struct node *node)
     }
     node_peers_configure(node->peers);
     node_room_configure(node);
+    node_runner_wake(node->jobs);
     node_log_event(&node->log, NODE_LOG_INFO, "reloaded", NULL, NULL);
 }
 

@@ -247,12 +247,13 @@ void node_front_run(struct node_front *front)
     (void)uv_async_send(front->wake);
 }
 
-void node_front_sweep(struct node_front *front)
+bool node_front_sweep(struct node_front *front)
 {
     node_connections_sweep(&front->connections, node_clock_ms());
     node_cache_sweep(&front->exchanges.cache, node_clock_ms());
     node_lanes_sweep(&front->exchanges, node_clock_ms());
     node_front_run(front);
+    return !TAILQ_EMPTY(&front->connections.list);
 }
 
 void node_front_free(struct node_front *front)

@@ -52,8 +52,9 @@ void node_front_add(struct node_front *front, const uv_tcp_t *tcp);
 /* Does what can be done without waiting. */
 void node_front_run(struct node_front *front);
 
-/* Enforces deadlines; call it several times a second. */
-void node_front_sweep(struct node_front *front);
+/* Enforces deadlines. Returns whether there are connections; while there are,
+ * call it several times a second. */
+bool node_front_sweep(struct node_front *front);
 
 /* Waits for the answers that are being made, and closes all connections.
  * Accepts NULL. */

@@ -9,6 +9,9 @@
 
 #define SWEEP_MS 250
 
+/* Without connections, only the cache has anything to sweep. */
+#define IDLE_SWEEP_MS 5000
+
 struct node_server {
     uv_loop_t loop;
     uv_thread_t thread;
@@ -44,8 +47,10 @@ static void on_poll(uv_poll_t *poll, int status, int events)
 static void on_sweep(uv_timer_t *timer)
 {
     const struct node_server *server = timer->loop->data;
+    const uint64_t pause_ms =
+        node_front_sweep(server->front) ? SWEEP_MS : IDLE_SWEEP_MS;
 
-    node_front_sweep(server->front);
+    ASSAY_CHECK(uv_timer_start(timer, on_sweep, pause_ms, 0) == 0);
 }
 
 static void on_connection(void *context, uv_stream_t *listener)
@@ -56,6 +61,9 @@ static void on_connection(void *context, uv_stream_t *listener)
     if (tcp != NULL) {
         node_front_add(server->front, tcp);
         node_net_close(tcp);
+    }
+    if (uv_timer_get_due_in(&server->sweep) > SWEEP_MS) {
+        ASSAY_CHECK(uv_timer_start(&server->sweep, on_sweep, SWEEP_MS, 0) == 0);
     }
 }
 
@@ -80,8 +88,7 @@ static enum assay_err start(struct node_server *server,
         return ASSAY_E_IO;
     }
     ASSAY_CHECK(uv_timer_init(&server->loop, &server->sweep) == 0);
-    ASSAY_CHECK(uv_timer_start(&server->sweep, on_sweep, SWEEP_MS, SWEEP_MS) ==
-                0);
+    ASSAY_CHECK(uv_timer_start(&server->sweep, on_sweep, SWEEP_MS, 0) == 0);
     server->has_thread =
         uv_thread_create(&server->thread, serve, &server->loop) == 0;
     return server->has_thread ? ASSAY_OK : ASSAY_E_NOMEM;

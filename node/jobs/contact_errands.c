@@ -17,6 +17,7 @@ struct survey {
     struct store_peer_states states;
     struct assay_id desk; /* Whose ties are being walked. */
     bool is_for_host;
+    bool is_for_ally;
     struct assay_buffer *errands;
 };
 
@@ -42,6 +43,7 @@ static void add_showing(const struct survey *survey,
     struct node_errand errand = {.team = survey->desk,
                                  .node = *node,
                                  .is_for_host = survey->is_for_host,
+                                 .is_for_ally = survey->is_for_ally,
                                  .allows_private = allows_private};
     struct assay_desk_node named = {.cursor = 0};
 
@@ -83,10 +85,11 @@ static void add_fetching(const struct survey *survey,
 
 static enum assay_err look_at_tie(void *context, const struct store_tie *tie)
 {
-    const struct survey *survey = context;
+    struct survey *survey = context;
     struct store_known_nodes nodes = {NULL, 0};
     const enum assay_err err = store_known_nodes_add(survey->view, tie, &nodes);
 
+    survey->is_for_ally = tie->sort == STORE_TIE_ALLY;
     for (size_t i = 0; i < nodes.count; i++) {
         const struct store_known_node *node = &nodes.list[i];
 

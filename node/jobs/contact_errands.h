@@ -18,6 +18,7 @@ struct node_errand {
 
     bool fetches;
     bool is_for_host; /* That node has hosted the desk. */
+    bool is_for_ally;
     bool allows_private;
 
     uint64_t due_ms;

@@ -20,6 +20,9 @@
 #define REST_MIN_MS 5000
 #define REST_MAX_MS 3600000
 
+/* An ally refuses a new member until the roster reaches it. */
+#define ROSTER_WAIT_MS 20000
+
 #define EARLIER_INTERVAL_MS 300000
 
 static void log_unwritten(const struct node_job_run *run, enum assay_err err)
@@ -129,6 +132,7 @@ static void keep_times(const struct assay_buffer *before,
     const struct node_errand *old = system_array_items(before);
 
     errand->rest_ms = REST_MIN_MS;
+    errand->due_ms = errand->is_for_ally ? node_clock_ms() + ROSTER_WAIT_MS : 0;
     for (size_t i = 0; i < before->len / sizeof(*old); i++) {
         if (assay_id_equal(&old[i].team, &errand->team) &&
             assay_id_equal(&old[i].record, &errand->record) &&
@@ -164,6 +168,7 @@ void node_contacts_run(struct node_job_run *run)
             errand->due_ms = node_clock_ms() + errand->rest_ms;
             errand->rest_ms *= errand->rest_ms < REST_MAX_MS ? 2 : 1;
         }
+        node_job_wake_at(run, errand->due_ms);
     }
     assay_buffer_clear(&contacts->errands);
     contacts->errands = found;

@@ -83,6 +83,7 @@ static void ask_due(struct node_job_run *run,
             !(formers[i].is_chosen && found->is_comparing)) {
             ask(run, &asking, &formers[i], &turns[i]);
         }
+        node_job_wake_at(run, turns[i].due_ms);
     }
     assay_buffer_clear(&asking.dead);
 }
@@ -115,6 +116,7 @@ void node_former_partners_run(struct node_job_run *run)
     if (!job->has_begun) {
         job->has_begun = true;
         run->pause_ms = 1;
+        run->rest_ms = 0;
     } else if (err == ASSAY_OK &&
                partners_former_find(run->ledger, now_s, &found) == ASSAY_OK) {
         run->pause_ms += FIND_PAUSE_FACTOR * (node_clock_ms() - began_ms);

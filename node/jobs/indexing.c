@@ -180,6 +180,13 @@ void node_indexing_run(struct node_job_run *run)
     } else if (has_more || indexing->embedding.made_count > 0) {
         run->pause_ms = STEP_PAUSE_MS;
     }
+    if (indexing->err != ASSAY_OK || indexing->embedding.err != ASSAY_OK ||
+        indexing->model_trouble[0] != '\0' || run->pause_ms == STEP_PAUSE_MS) {
+        run->rest_ms = 0;
+    }
+    if (indexing->next_wipe_ms > began_ms + run->pause_ms) {
+        node_job_wake_at(run, indexing->next_wipe_ms);
+    }
 }
 
 void node_indexing_interrupt(void)

@@ -15,6 +15,13 @@ void node_job_report(const struct node_job_run *run,
     workflow_condition_set(run->ledger, kind, detail, node_clock_wall_s());
 }
 
+void node_job_wake_at(struct node_job_run *run, uint64_t due_ms)
+{
+    const uint64_t left_ms = node_clock_until_ms(due_ms);
+
+    run->rest_ms = left_ms < run->rest_ms ? left_ms : run->rest_ms;
+}
+
 bool node_job_is_stopping(const struct node_job_run *run)
 {
     struct pollfd stop = {store_watch_stop_fd(run->watch), POLLIN, 0};

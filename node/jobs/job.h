@@ -7,6 +7,7 @@
 
 #include "../config/config.h"
 #include "../process/clock_watch.h"
+#include "news.h"
 #include "store/desk/files.h"
 #include "store/watch.h"
 #include "system/process.h"
@@ -42,6 +43,9 @@ struct node_job_run {
     const struct store_watch *watch; /* Every long wait must end with it. */
     void *state; /* The job's own. It begins as zeros and lasts to the end. */
     uint64_t pause_ms; /* The job's interval; a run may set another pause. */
+    /* Without news, the next run comes only so long after this one's end. A run
+     * that has left work shortens that. */
+    uint64_t rest_ms;
 };
 
 enum node_job_thread {
@@ -60,6 +64,7 @@ struct node_job {
     const char *name;      /* An own thread has it, too; at most 15 bytes. */
     uint64_t interval_ms;  /* From the end of a run to the next. */
     unsigned pause_factor; /* Adds so many times the length of the run. */
+    unsigned waits_for;    /* enum node_news. With 0, the job never rests. */
     enum node_job_thread thread;
     enum node_job_start start;
     size_t state_size;
@@ -81,6 +86,9 @@ struct node_job {
 /* Sets a condition of the node, or with NULL clears it. */
 void node_job_report(const struct node_job_run *run,
                      enum workflow_condition_kind kind, const char *detail);
+
+/* Ends the rest after this run at a time of node_clock_ms, at the latest. */
+void node_job_wake_at(struct node_job_run *run, uint64_t due_ms);
 
 bool node_job_is_stopping(const struct node_job_run *run);
 

@@ -236,6 +236,16 @@ static void collect_all(const struct node_job_run *run)
     }
 }
 
+static bool is_sending(const struct node_notices *notices)
+{
+    bool is = false;
+
+    for (size_t i = 0; i < NODE_SENDERS_MAX; i++) {
+        is |= notices->mails[i].is_busy || notices->webhooks[i].is_busy;
+    }
+    return is;
+}
+
 /* NULL if none is free, or if one works for this team. */
 static struct node_sender *find_free(struct node_sender *senders,
                                      const struct assay_id *team)
@@ -324,6 +334,11 @@ void node_notices_run(struct node_job_run *run)
         start_next(run, &query);
     }
     assay_buffer_clear(&desks);
+    if (is_sending(notices)) {
+        run->rest_ms = 0;
+    } else if (!query.looks_for_news) {
+        run->rest_ms = 1000 * (notices->looked_s + LOOK_S - query.now_s);
+    }
 }
 
 void node_notices_finish(struct node_job_run *run)

@@ -11,6 +11,11 @@
 #include <sys/eventfd.h>
 #include <sys/prctl.h>
 
+constexpr uint64_t LOOK_MS = 500;
+
+/* Hours and patience are counted in minutes. */
+constexpr uint64_t REST_MS = 60000;
+
 /* A job's own thread. */
 struct worker {
     pthread_t thread;
@@ -26,6 +31,9 @@ struct slot {
     struct node_job_run run;
     bool is_started;
     bool is_running; /* The run belongs to another thread. */
+    bool is_resting;
+    bool has_news; /* Since its last run began. */
+    uint64_t rest_end_ms;
     uv_timer_t timer;
     uv_work_t work;
     struct worker worker;
@@ -36,6 +44,8 @@ struct node_runner {
     struct node_job_shared *shared;
     struct store_watch watch;
     atomic_bool is_stopping;
+    uv_timer_t look; /* Only with a job that waits for news. */
+    struct node_news_seen seen;
     size_t count;
     struct slot slots[];
 };
@@ -102,6 +112,8 @@ static void begin_run(struct slot *slot)
 
     slot->run.log = *shared->log;
     slot->run.pause_ms = slot->job->interval_ms;
+    slot->run.rest_ms = slot->job->waits_for != 0 ? REST_MS : 0;
+    slot->has_news = false;
     if (slot->job->prepare != NULL) {
         slot->job->prepare(slot->run.state, shared);
     }
@@ -118,7 +130,28 @@ static void end_run(struct slot *slot)
     if (slot->job->publish != NULL) {
         slot->job->publish(slot->run.state, slot->runner->shared);
     }
+    slot->rest_end_ms = uv_now(slot->runner->loop) + slot->run.rest_ms;
     begin_pause(slot, slot->run.pause_ms);
+}
+
+static void tell_news(struct node_runner *runner, unsigned news)
+{
+    for (size_t i = 0; !runner->is_stopping && i < runner->count; i++) {
+        struct slot *slot = &runner->slots[i];
+
+        slot->has_news |= (slot->job->waits_for & news) != 0;
+        if (slot->has_news && slot->is_resting) {
+            slot->is_resting = false;
+            begin_pause(slot, 0);
+        }
+    }
+}
+
+static void on_look(uv_timer_t *timer)
+{
+    struct node_runner *runner = timer->data;
+
+    tell_news(runner, node_news_look(runner->shared->ledger, &runner->seen));
 }
 
 static void after_pool(uv_work_t *work, int status)
@@ -138,7 +171,13 @@ static void after_own_thread(uv_async_t *done)
 static void on_timer(uv_timer_t *timer)
 {
     struct slot *slot = timer->data;
+    const uint64_t now_ms = uv_now(timer->loop);
 
+    slot->is_resting = !slot->has_news && now_ms < slot->rest_end_ms;
+    if (slot->is_resting) {
+        begin_pause(slot, slot->rest_end_ms - now_ms);
+        return;
+    }
     begin_run(slot);
     if (slot->job->thread == NODE_JOB_OWN_THREAD) {
         slot->worker.is_busy = true;
@@ -161,8 +200,18 @@ static enum assay_err start_worker(struct slot *slot)
                                &worker->thread_count);
 }
 
+static void start_looking(struct node_runner *runner)
+{
+    ASSAY_CHECK(uv_timer_init(runner->loop, &runner->look) == 0);
+    runner->look.data = runner;
+    ASSAY_CHECK(uv_timer_start(&runner->look, on_look, 0, LOOK_MS) == 0);
+}
+
 static enum assay_err start_job(struct slot *slot)
 {
+    if (slot->job->waits_for != 0 && slot->runner->look.data == nullptr) {
+        start_looking(slot->runner);
+    }
     ASSAY_CHECK(uv_timer_init(slot->runner->loop, &slot->timer) == 0);
     slot->timer.data = slot;
     slot->work.data = slot;
@@ -238,6 +287,11 @@ enum assay_err node_runner_open(uv_loop_t *loop, const struct node_job *jobs,
     return err;
 }
 
+void node_runner_wake(struct node_runner *runner)
+{
+    tell_news(runner, NODE_NEWS_ANY);
+}
+
 void node_runner_stop(struct node_runner *runner)
 {
     if (runner == NULL || runner->is_stopping) {
@@ -245,6 +299,9 @@ void node_runner_stop(struct node_runner *runner)
     }
     runner->is_stopping = true;
     (void)eventfd_write(runner->watch.stop_fd, 1);
+    if (runner->look.data != nullptr) {
+        uv_close((uv_handle_t *)&runner->look, nullptr);
+    }
     for (size_t i = 0; i < runner->count; i++) {
         if (runner->slots[i].is_started) {
             stop_job(&runner->slots[i]);

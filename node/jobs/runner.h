@@ -7,6 +7,9 @@
  *                       (loop)   (pool or   (loop)
  *                               own thread)
  *
+ * A job that waits for news (news.h) rests after its pause, until there is some
+ * or a minute has passed. One timer looks for news on behalf of all jobs.
+ *
  * Every timer is on the loop, also for a job with its own thread: that thread
  * sleeps until the loop wakes it for one run. The next pause begins only when
  * the run is back. So a job never overlaps with itself, its state belongs to
@@ -35,6 +38,9 @@ ASSAY_MUST_CHECK
 enum assay_err node_runner_open(uv_loop_t *loop, const struct node_job *jobs,
                                 size_t count, struct node_job_shared *shared,
                                 struct node_runner **runner_out);
+
+/* On the loop: ends the rest of all jobs, as after a reload. */
+void node_runner_wake(struct node_runner *runner);
 
 /* On the loop. Accepts NULL, and may be called more than once. */
 void node_runner_stop(struct node_runner *runner);

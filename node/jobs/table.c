@@ -53,6 +53,7 @@ static bool has_backups(const struct node_job_shared *shared)
 const struct node_job node_jobs[] = {
     {.name = "bucket",
      .interval_ms = 1000,
+     .waits_for = NODE_NEWS_LEDGER,
      .thread = NODE_JOB_OWN_THREAD,
      .state_size = sizeof(struct node_uploader),
      .is_enabled = is_server,
@@ -70,6 +71,7 @@ const struct node_job node_jobs[] = {
 
     {.name = "contacts",
      .interval_ms = 1000,
+     .waits_for = NODE_NEWS_ANY,
      .thread = NODE_JOB_OWN_THREAD,
      .start = NODE_JOB_AFTER_INTERVAL,
      .state_size = sizeof(struct node_contacts),
@@ -80,6 +82,7 @@ const struct node_job node_jobs[] = {
 
     {.name = "former-partners",
      .interval_ms = 2000,
+     .waits_for = NODE_NEWS_ANY,
      .thread = NODE_JOB_OWN_THREAD,
      .start = NODE_JOB_BEFORE_LOOP,
      .state_size = sizeof(struct node_former_partners),
@@ -90,6 +93,7 @@ const struct node_job node_jobs[] = {
 
     {.name = "websites",
      .interval_ms = 1000,
+     .waits_for = NODE_NEWS_LEDGER,
      .thread = NODE_JOB_POOL,
      .start = NODE_JOB_AFTER_INTERVAL,
      .state_size = sizeof(struct web_rounds),
@@ -101,6 +105,7 @@ const struct node_job node_jobs[] = {
     /* The factor keeps the inboxes from slowing down an import or a sync. */
     {.name = "notices",
      .interval_ms = 500,
+     .waits_for = NODE_NEWS_ANY,
      .pause_factor = 20,
      .thread = NODE_JOB_POOL,
      .start = NODE_JOB_AFTER_INTERVAL,
@@ -114,6 +119,7 @@ const struct node_job node_jobs[] = {
      * the whole file, and any followed team can erase: hence the factor. */
     {.name = "erasures",
      .interval_ms = 1000,
+     .waits_for = NODE_NEWS_LEDGER,
      .pause_factor = 20,
      .thread = NODE_JOB_POOL,
      .start = NODE_JOB_BEFORE_LOOP,
@@ -124,6 +130,7 @@ const struct node_job node_jobs[] = {
     /* A search indexes the last few records itself, so this need not hurry. */
     {.name = "search-index",
      .interval_ms = 500,
+     .waits_for = NODE_NEWS_LEDGER,
      .thread = NODE_JOB_POOL,
      .state_size = sizeof(struct node_indexing),
      .is_enabled = is_server,
@@ -134,6 +141,7 @@ const struct node_job node_jobs[] = {
 
     {.name = "missing-files",
      .interval_ms = 2000,
+     .waits_for = NODE_NEWS_LEDGER,
      .thread = NODE_JOB_POOL,
      .state_size = sizeof(struct store_files_missing),
      .is_enabled = is_server,
@@ -142,12 +150,14 @@ const struct node_job node_jobs[] = {
 
     {.name = "old-uploads",
      .interval_ms = 2000,
+     .waits_for = NODE_NEWS_LEDGER,
      .thread = NODE_JOB_POOL,
      .is_enabled = is_server,
      .run = node_old_uploads_run},
 
     {.name = "quota",
      .interval_ms = 2000,
+     .waits_for = NODE_NEWS_LEDGER,
      .thread = NODE_JOB_POOL,
      .state_size = sizeof(struct web_desk_limits),
      .is_enabled = is_server,
@@ -157,6 +167,7 @@ const struct node_job node_jobs[] = {
     /* The factor gives it at most a fiftieth of one core. */
     {.name = "monitor",
      .interval_ms = 2000,
+     .waits_for = NODE_NEWS_ANY,
      .pause_factor = 50,
      .thread = NODE_JOB_POOL,
      .state_size = sizeof(struct node_monitor),
@@ -166,9 +177,10 @@ const struct node_job node_jobs[] = {
      .finish = node_monitor_save,
      .publish = node_monitor_publish},
 
-    /* These three go by the wall clock, and mostly find that nothing is due. */
+    /* These three go by the wall clock. */
     {.name = "backups",
      .interval_ms = 2000,
+     .waits_for = NODE_NEWS_LEDGER,
      .thread = NODE_JOB_OWN_THREAD,
      .start = NODE_JOB_AFTER_INTERVAL,
      .state_size = sizeof(struct node_backups),
@@ -178,6 +190,7 @@ const struct node_job node_jobs[] = {
 
     {.name = "certificates",
      .interval_ms = 2000,
+     .waits_for = NODE_NEWS_LEDGER,
      .thread = NODE_JOB_OWN_THREAD,
      .start = NODE_JOB_AFTER_INTERVAL,
      .state_size = sizeof(struct node_certificates),
@@ -187,6 +200,7 @@ const struct node_job node_jobs[] = {
 
     {.name = "heartbeat",
      .interval_ms = 2000,
+     .waits_for = NODE_NEWS_ANY,
      .thread = NODE_JOB_OWN_THREAD,
      .start = NODE_JOB_AFTER_INTERVAL,
      .state_size = sizeof(struct node_heartbeat),

@@ -33,4 +33,5 @@ void node_tidy_run(struct node_job_run *run)
     }
     node_job_report(run, WORKFLOW_ERASURE, err == ASSAY_OK ? NULL : why);
     tidy->logged = err;
+    run->rest_ms = err != ASSAY_OK ? 0 : run->rest_ms;
 }

@@ -87,6 +87,8 @@ static bool move_files(struct node_job_run *run)
         err != ASSAY_OK && err != ASSAY_E_NOT_FOUND && err != ASSAY_E_STOPPED;
     const char *why = has_failed ? bucket_session_why(session, err) : NULL;
 
+    /* A bucket can fail for any reader, and at any time. */
+    run->rest_ms = err == ASSAY_E_NOT_FOUND ? run->rest_ms : 0;
     uploader->has_fetch_failed &= err != ASSAY_E_NOT_FOUND;
     if (bucket_fetcher_take_failure(run->ledger, fetch_why) && !has_failed) {
         uploader->has_fetch_failed = true;

@@ -34,6 +34,7 @@ void node_visits_run(struct node_job_run *run)
         node_job_report(run, WORKFLOW_VISITS, NULL);
     }
     rounds->has_failed = false;
+    run->rest_ms = rounds->child != 0 ? 0 : run->rest_ms;
 }
 
 void node_visits_finish(struct node_job_run *run)

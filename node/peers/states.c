@@ -37,6 +37,7 @@ struct node_states {
     bool has_changed;
     uint64_t write_ms; /* Not before. */
     uint64_t look_ms;
+    uint64_t written_s;
     uint64_t displaced_s; /* When it last happened; 0: long ago. */
     unsigned displaced[STORE_PEER_STATES_MAX]; /* For each entry of the list. */
     struct store_peer_state list[STORE_PEER_STATES_MAX];
@@ -93,15 +94,14 @@ static void note_open(struct node_states *states, const struct node_link *link)
     if (link->purpose == NODE_FROM_OUTSIDE) {
         states->displaced[entry - states->list] = 0;
     }
-    if (entry->reason != STORE_PEER_CONNECTED ||
-        entry->takes_nothing != takes_nothing ||
-        heard_s >= entry->heard_s + HEARD_S) {
-        *entry = (struct store_peer_state){.node = *link->node,
-                                           .reason = STORE_PEER_CONNECTED,
-                                           .heard_s = heard_s,
-                                           .takes_nothing = takes_nothing};
-        states->has_changed = true;
-    }
+    states->has_changed |= entry->reason != STORE_PEER_CONNECTED ||
+                           entry->takes_nothing != takes_nothing ||
+                           heard_s >= states->written_s + HEARD_S;
+    *entry = (struct store_peer_state){.node = *link->node,
+                                       .reason = STORE_PEER_CONNECTED,
+                                       .heard_s = heard_s,
+                                       .is_dialled = entry->is_dialled,
+                                       .takes_nothing = takes_nothing};
     note_dialled(states, entry);
 }
 
@@ -227,6 +227,7 @@ static void write_file(struct node_states *states)
 {
     const uint64_t now_ms = node_clock_ms();
 
+    states->written_s = node_clock_wall_s();
     states->has_changed =
         !states->given->is_alone &&
         store_peer_states_write(states->given->ledger, &states->all,

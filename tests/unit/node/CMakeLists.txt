@@ -40,4 +40,4 @@ assay_test(NAME node_resolver SOURCES test_resolver.c LIBS assay_node
   LABELS tsan)
 assay_test(NAME node_runner SOURCES test_runner.c LIBS assay_node LABELS tsan)
 target_link_options(test_node_runner PRIVATE
-  "LINKER:--wrap=node_clock_ms,--wrap=store_workers_start")
+  "LINKER:--wrap=node_clock_ms,--wrap=node_news_look,--wrap=store_workers_start")

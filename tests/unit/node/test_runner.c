@@ -37,12 +37,22 @@ static struct {
 /* NOLINTBEGIN(bugprone-reserved-*,cert-dcl*,readability-identifier-*): the
  * linker's names. */
 uint64_t __wrap_node_clock_ms(void);
+__typeof__(node_news_look) __wrap_node_news_look;
 __typeof__(store_workers_start) __wrap_store_workers_start;
 __typeof__(store_workers_start) __real_store_workers_start;
 
 uint64_t __wrap_node_clock_ms(void)
 {
     return world.now_ms;
+}
+
+/* Only ever of peers. */
+unsigned __wrap_node_news_look(struct store_ledger *ledger,
+                               struct node_news_seen *seen)
+{
+    (void)ledger;
+    (void)seen;
+    return NODE_NEWS_PEERS;
 }
 
 enum assay_err __wrap_store_workers_start(pthread_t *threads, size_t count,
@@ -210,6 +220,24 @@ static void a_run_sets_only_the_next_pause(void **state)
     assert_int_equal(world.finished.runs, 3);
 }
 
+static void a_job_rests_until_it_has_its_news(void **state)
+{
+    struct node_job job = job_of(state);
+
+    job.waits_for = NODE_NEWS_LEDGER;
+    start(&job, 1);
+    for (uint64_t runs = 1; runs <= 3; runs++) {
+        await_runs(runs);
+        for (int i = 0; i < 10; i++) {
+            (void)uv_run(&world.loop, UV_RUN_NOWAIT);
+        }
+        assert_int_equal(world.published.runs, runs);
+        node_runner_wake(world.runner);
+    }
+    end();
+    assert_int_equal(world.finished.prepared, 3);
+}
+
 static void a_long_run_lengthens_the_pause(void **state)
 {
     struct node_job job = job_of(state);
@@ -327,6 +355,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_job_repeats_off_the_loop_without_overlap),
         cmocka_unit_test(a_run_sets_only_the_next_pause),
+        cmocka_unit_test(a_job_rests_until_it_has_its_news),
         cmocka_unit_test(a_long_run_lengthens_the_pause),
         cmocka_unit_test(the_first_run_may_be_early_or_late),
         cmocka_unit_test(a_disabled_job_only_finishes),
