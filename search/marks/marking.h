@@ -27,6 +27,12 @@ struct search_sought_quote {
     bool is_alike;
 };
 
+/* How often the last few hundred sentences had each term, by its hash. */
+struct search_recent_terms {
+    uint8_t counts[32768];
+    size_t total;
+};
+
 struct search_marking {
     struct search_marks *marks;
     struct search_filter filter;
@@ -34,6 +40,7 @@ struct search_marking {
 
     struct search_marked_claim judged[SEARCH_CLAIM_TABLE_SIZE];
     struct search_sought_quote sought[SEARCH_CLAIM_TABLE_SIZE];
+    struct search_recent_terms recent;
 
     /* The present post. */
     size_t post_index;

@@ -134,6 +134,7 @@ static void mark_posts(struct search_index *index, void *context)
     marks->count = 0;
     memset(work->marking.sought, 0, sizeof(work->marking.sought));
     memset(work->marking.judged, 0, sizeof(work->marking.judged));
+    memset(&work->marking.recent, 0, sizeof(work->marking.recent));
     search_filter_begin(&work->marking.filter, index);
     if (!marks->is_file_only) {
         marks->is_behind = search_index_read(index, marks->view,

@@ -6,6 +6,7 @@
 #include "protocol/text.h"
 #include "verbatim.h"
 
+#include <math.h>
 #include <stdlib.h>
 #include <unictype.h>
 
@@ -17,12 +18,22 @@
 #define RELATED_MAX 3
 
 /* A score is the weight of the shared words times the lead over the rival. A
- * word that only one claim has weighs 1. The values are from trials with
- * tests/bench/bench_thread.py, on the training part of its posts. */
-#define NAME_BONUS 0.5F
+ * word that only one claim has weighs 1. The score rises with the share of the
+ * claim, and falls with the sentence's length, since each word is another
+ * chance for a match. The values are from trials with the training posts of
+ * tests/bench/bench_thread.py, and with speeches of the 1990s. */
 #define LEAD_MAX 3.0F
-#define SCORE_RELATED 4.4F
-#define SCORE_WEAK 2.5F
+#define LENGTH_MIN 8.0F
+#define SCORE_RELATED 2.15F
+#define SCORE_WEAK 1.35F
+
+/* Some claim of a large ledger has any two words, however rare they are. */
+#define SHARED_MIN 3
+
+/* A word that the text keeps using is its subject, and says less about one
+ * sentence. After so many uses, it has half its weight. */
+#define USES_MAX 4
+#define RECENT_TERMS_MAX 4096
 
 /* In a small ledger all words look rare, and there are no rivals. So a word
  * weighs 1 only from so many bits on, and the rival has at least this weight.
@@ -40,7 +51,7 @@
 struct proposal {
     uint64_t lsn;
     float rank;   /* By BM25. */
-    float weight; /* Of the shared words; names count more. */
+    float weight; /* Of the shared words; names count twice. */
     size_t shared_count;
     float share;
     float score;
@@ -61,6 +72,29 @@ struct overlap {
     float weight;
 };
 
+static uint8_t *uses_of(struct asking *asking, size_t term)
+{
+    struct search_recent_terms *recent = &asking->marking->recent;
+
+    return &recent->counts[(asking->question.list[term].hash >> 16) %
+                           sizeof(recent->counts)];
+}
+
+static void note_uses(struct asking *asking)
+{
+    struct search_recent_terms *recent = &asking->marking->recent;
+
+    if (recent->total > RECENT_TERMS_MAX) {
+        memset(recent, 0, sizeof(*recent));
+    }
+    recent->total += asking->question.count;
+    for (size_t i = 0; i < asking->question.count; i++) {
+        if (*uses_of(asking, i) < USES_MAX) {
+            ++*uses_of(asking, i);
+        }
+    }
+}
+
 /* Reads a text's terms, and finds those that the question has, too. */
 static struct overlap overlap_with(struct asking *asking,
                                    struct assay_bytes text)
@@ -73,7 +107,8 @@ static struct overlap overlap_with(struct asking *asking,
         if (search_terms_count(&asking->terms, asking->question.list[i].hash) >
             0) {
             overlap.count++;
-            overlap.weight += asking->ranking.weights[i];
+            overlap.weight += asking->ranking.weights[i] * USES_MAX /
+                              (float)(USES_MAX + *uses_of(asking, i));
         }
     }
     return overlap;
@@ -122,7 +157,7 @@ static struct proposal weigh(struct asking *asking,
         if (own_count > 0) {
             proposal.share = (float)own_count / (float)asking->terms.count;
         }
-        proposal.weight = all.weight + NAME_BONUS * weigh_names(asking, text);
+        proposal.weight = all.weight + weigh_names(asking, text);
     }
     return proposal;
 }
@@ -177,33 +212,26 @@ static int compare_scores(const void *left, const void *right)
     return (a->lsn > b->lsn) - (a->lsn < b->lsn);
 }
 
-static float at_least(float value, float min)
+static void score_all(struct asking *asking, size_t word_count)
 {
-    return value > min ? value : min;
-}
-
-static float at_most(float value, float max)
-{
-    return value < max ? value : max;
-}
-
-static void score_all(struct asking *asking)
-{
+    const float chances = sqrtf(fmaxf((float)word_count, LENGTH_MIN));
     const float rarest = search_ranking_weight(&asking->ranking, 1);
-    const float unit = at_most(at_least(rarest, UNIT_MIN), UNIT_MAX);
+    const float unit = fminf(fmaxf(rarest, UNIT_MIN), UNIT_MAX);
     const float rival =
-        at_least(asking->list[SCORED_MAX - 1].rank, RIVAL_MIN * unit);
+        fmaxf(asking->list[SCORED_MAX - 1].rank, RIVAL_MIN * unit);
 
     for (size_t i = 0; i < asking->count; i++) {
         struct proposal *proposal = &asking->list[i];
         const float lead = proposal->rank / rival;
 
-        proposal->score = proposal->weight / unit * at_most(lead, LEAD_MAX);
+        proposal->score = proposal->weight / unit * fminf(lead, LEAD_MAX) *
+                          (1 + proposal->share) / chances;
         if (proposal->share >= SHARE_RELATED) {
             proposal->score += SCORE_RELATED;
-        } else if (proposal->share >= SHARE_WEAK &&
-                   proposal->shared_count > 2) {
-            proposal->score = at_least(proposal->score, SCORE_WEAK);
+        } else if (proposal->shared_count < SHARED_MIN) {
+            proposal->score = fminf(proposal->score, SCORE_WEAK);
+        } else if (proposal->share >= SHARE_WEAK) {
+            proposal->score = fmaxf(proposal->score, SCORE_WEAK);
         }
     }
     qsort(asking->list, asking->count, sizeof(*asking->list), compare_scores);
@@ -249,8 +277,9 @@ void search_proposals_mark(struct search_marking *marking, size_t sentence)
     if (word_count > 0) {
         search_ranking_init(&asking.ranking, index, &asking.question);
         read_claims(&asking, sentence, word_count);
-        score_all(&asking);
+        score_all(&asking, word_count);
         mark_related(&asking, marking->sentences.list[sentence].range);
+        note_uses(&asking);
         search_ranking_clear(&asking.ranking);
     }
     assay_buffer_clear_for(&asking.wording.text, &asking.question.buffer);
