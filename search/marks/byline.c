@@ -20,6 +20,10 @@
 
 static const char before_names[] = " posted written by von par por ";
 static const char in_names[] = " van von de del der den da di la le al el bin ";
+/* Words of a heading that may look like a name, and deny what follows. */
+static const char not_in_names[] =
+    " claim claimed claims denied denies except falsely lie lies misconception"
+    " misleading nonsense retracted rumor rumour satire unlike wrong wrongly ";
 static const char in_times[] =
     " am pm a p m uhr vor today yesterday heute gestern ";
 static const char spans[] =
@@ -36,6 +40,8 @@ struct date {
 
 struct byline {
     size_t name_count; /* Words with a capital, or of a script without any. */
+    bool
+        has_odd_name; /* One is a common word, or all in capitals or without. */
     bool has_account;
     bool is_in_account; /* The last word is a part of "@ann_lee". */
     bool is_in_date;
@@ -115,11 +121,19 @@ static bool take_name_word(struct byline *byline,
     }
     /* Not "On Monday" or "After Easter". */
     if (uc_is_lower(first) || uc_is_digit(first) ||
+        search_word_is_in(word, not_in_names) ||
         (is_first && search_terms_skip(word) &&
          strcmp(word->folded, "the") != 0)) {
         return false;
     }
+    const bool is_initial = pos == word->written.len;
+    const bool is_odd =
+        !uc_is_upper(first) ||
+        (!is_initial && (search_terms_skip(word) ||
+                         uc_is_upper(assay_text_next(word->written, &pos))));
+
     *byline = (struct byline){.name_count = byline->name_count + 1,
+                              .has_odd_name = byline->has_odd_name || is_odd,
                               .has_account = byline->has_account,
                               .has_lead_in = byline->has_lead_in};
     return byline->name_count <= NAME_WORDS_MAX;
@@ -156,22 +170,27 @@ static bool take_word(struct byline *byline, struct assay_bytes gap,
     return byline->is_in_date || take_name_word(byline, word);
 }
 
-/* One word before a date may be a heading, and words that run on into a date
- * may begin a sentence. */
-static bool is_complete(const struct byline *byline)
+/* One word may be a heading. Words that run on into a date or into a small word
+ * may begin a sentence. next is the first letter of the following line. */
+static bool is_complete(const struct byline *byline, uint32_t next)
 {
     const struct date *date = &byline->date;
+
+    if (date->number_count == 0) {
+        return !uc_is_lower(next) &&
+               (byline->has_account ||
+                (byline->name_count + date->has_month > 1 &&
+                 !byline->has_odd_name));
+    }
     const bool is_in_numbers = date->number_count >= DATE_NUMBERS;
     const bool has_date =
-        is_in_numbers ||
-        (date->number_count > 0 &&
-         (date->has_month || date->has_clock || date->has_span));
+        is_in_numbers || date->has_month || date->has_clock || date->has_span;
 
     return has_date && (byline->has_account || byline->name_count > 1) &&
            (byline->has_separator || byline->has_lead_in || is_in_numbers);
 }
 
-static bool is_byline(struct assay_bytes lines)
+static bool is_byline(struct assay_bytes lines, uint32_t next)
 {
     struct byline byline = {.name_count = 0};
     struct search_word word = {.end = 0};
@@ -186,7 +205,9 @@ static bool is_byline(struct assay_bytes lines)
     }
     const struct assay_bytes rest = assay_ascii_slice(lines, end, lines.len);
 
-    return is_complete(&byline) && !has_any(rest, ",:;?!\"-") &&
+    return is_complete(&byline, next) &&
+           !has_any(rest,
+                    byline.date.number_count > 0 ? ",:;?!\"-" : ".,:;?!\"-") &&
            !has_symbol(rest);
 }
 
@@ -200,8 +221,10 @@ size_t search_byline_len(struct assay_bytes text)
          i++) {
         const struct assay_bytes lines =
             assay_ascii_trim(assay_ascii_slice(head, 0, end));
+        size_t pos = assay_ascii_skip_space(text, end);
+        const uint32_t next = pos < text.len ? assay_text_next(text, &pos) : 0;
 
-        len = is_byline(lines) ? lines.len : len;
+        len = is_byline(lines, next) ? lines.len : len;
         end = assay_ascii_until(head, end + 1, "\n\f");
     }
     return len;

@@ -5,7 +5,8 @@
  *
  * A byline ends with its line, though it has no full stop. The first half of a
  * wrapped sentence must not pass for one, since it may deny the second. So a
- * byline has nothing but a name or an account, and a date set apart from it.
+ * byline has nothing but a name or an account, and perhaps a date set apart
+ * from it.
  */
 #ifndef ASSAY_SEARCH_MARKS_BYLINE_H
 #define ASSAY_SEARCH_MARKS_BYLINE_H

@@ -3,16 +3,16 @@
  * A sure boundary is a sentence's punctuation, or the edge of a post, turn,
  * paragraph or list item. A line break is not enough, since the next line may
  * deny the words. So a heading in a plain text needs an empty line below it,
- * unless it has only a post's author and date. Captions without punctuation get
+ * unless it has only a post's author or date. Captions without punctuation get
  * only "perhaps related".
  *
  * No rating from elsewhere goes on a question, a part of a longer sentence or
- * number, a sentence with an emoji, or one that is quoted within a paragraph or
- * follows a colon or an ellipsis, or has struck-out words. A sentence with "I"
- * gets one only if its author is known to be the claim's speaker. These are not
- * noticed: irony, an emoji after the full stop, a denial in the next sentence,
- * and the middle of a long quotation. A rare abbreviation can pass for the end
- * of a sentence.
+ * number, a sentence with a denying emoji, or one that is quoted within a
+ * paragraph or follows a colon or an ellipsis, or has struck-out words. A
+ * sentence with "I" gets one only if its author is known to be the claim's
+ * speaker. These are not noticed: irony, an emoji after the full stop, a denial
+ * in the next sentence, and the middle of a long quotation. A rare abbreviation
+ * can pass for the end of a sentence.
  */
 #include "elsewhere.h"
 

@@ -7,6 +7,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "system/array.h"
+#include "tail.h"
 
 #include <unictype.h>
 
@@ -222,6 +223,24 @@ static bool is_edge(struct assay_bytes text, size_t pos, bool is_in_list)
                next;
 }
 
+/* Whether a sentence ends at the white space at pos with an emoji, or with a
+ * hashtag and its line. */
+static bool ends_with_tail(struct assay_bytes text, size_t pos)
+{
+    const size_t next = assay_ascii_skip_space(text, pos);
+    const uint32_t first = char_at(text, next);
+    const struct assay_bytes gap = assay_ascii_slice(text, pos, next);
+
+    if (!(uc_is_upper(first) || uc_is_digit(first)) ||
+        (text.data[pos - 1] < 0x80 &&
+         assay_ascii_until(gap, 0, "\n") == gap.len)) {
+        return false;
+    }
+    const size_t tail = search_tail_begin(assay_ascii_slice(text, 0, pos));
+
+    return tail > 0 && tail < pos;
+}
+
 struct end {
     size_t pos;
     enum search_ending ending;
@@ -283,6 +302,9 @@ static struct end find_end(struct assay_bytes text, bool is_in_list)
             if (is_edge(text, at, is_in_list)) {
                 return end_without_stop(text,
                                         (struct end){at, SEARCH_ENDING_LIKELY});
+            }
+            if (ends_with_tail(text, at)) {
+                return (struct end){at, SEARCH_ENDING_OPEN};
             }
             if (at > SENTENCE_MAX) {
                 return end_without_stop(text,
@@ -390,8 +412,10 @@ static struct assay_bytes without_frame(struct assay_bytes text)
     return assay_ascii_slice(text, begin, text.len);
 }
 
-static uint64_t key_of(struct assay_bytes folded)
+static uint64_t key_of(struct fmt_folded *room, struct assay_bytes words)
 {
+    fmt_fold(room, without_frame(words));
+    const struct assay_bytes folded = assay_buffer_bytes(&room->text);
     struct fmt_range kept = {0, 0};
     uint8_t hash[ASSAY_HASH_SIZE];
     uint64_t key = 0;
@@ -464,16 +488,20 @@ enum assay_err search_sentences_split(struct search_sentences *sentences,
     sentences->count = 0;
     while (err == ASSAY_OK && next_sentence(&splitter)) {
         const struct fmt_range range = splitter.range;
+        const struct assay_bytes words =
+            assay_ascii_slice(text, range.begin, range.end);
+        const struct assay_bytes bare = {words.data, search_tail_begin(words)};
         struct search_sentence sentence = {
             .range = range,
+            .key = key_of(&sentences->folded, words),
             .ending = splitter.ending,
             .is_introduced = is_introduced(sentences, text, range.begin),
             .has_quote_mark = has_quote_mark(text, range),
             .ends_paragraph = is_paragraph_end(text, range.end)};
 
-        fmt_fold(&sentences->folded, without_frame(assay_ascii_slice(
-                                         text, range.begin, range.end)));
-        sentence.key = key_of(assay_buffer_bytes(&sentences->folded.text));
+        sentence.bare_key = bare.len > 0 && bare.len < words.len
+                                ? key_of(&sentences->folded, bare)
+                                : sentence.key;
         err = assay_buffer_err(&sentences->folded.text);
         if (err == ASSAY_OK) {
             err =

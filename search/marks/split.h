@@ -2,10 +2,11 @@
 /*
  * split.h - the sentences of a text.
  *
- * A sentence ends at its punctuation, or with its paragraph or list item. A
- * mere line break is a space, so wrapping a text doesn't change its sentences.
- * A form feed or an empty line ends a paragraph (fmt_post's layout). A byline
- * (byline.h) is a sentence of its own. A no-break space is an ordinary one.
+ * A sentence ends at its punctuation, its emoji, or with its paragraph or list
+ * item. A mere line break is a space, so wrapping a text doesn't change its
+ * sentences. A form feed or an empty line ends a paragraph (fmt_post's layout).
+ * A byline (byline.h) is a sentence of its own. A no-break space is an ordinary
+ * one.
  *
  * Unicode's rules (UAX 29) don't fit: they end a sentence at each line end, and
  * none before a small letter. Wrapped text and chats need the opposite.
@@ -29,6 +30,7 @@ struct search_sentence {
      * and what only frames it, such as a bullet or a link, don't count. A
      * question mark or an ellipsis does. */
     uint64_t key;
+    uint64_t bare_key; /* The same without its tail (tail.h). */
     enum search_ending ending;
     bool is_introduced;  /* It follows a colon, or is in a list that does. */
     bool has_quote_mark; /* At its beginning or end. */

@@ -158,7 +158,10 @@ static bool has_phrase_from(const struct search_marking *marking, size_t first)
     bool has = first + phrase->count <= marking->sentences.count;
 
     for (size_t i = 0; has && i < phrase->count; i++) {
-        has = phrase->list[i].key == marking->sentences.list[first + i].key;
+        const struct search_sentence *own = &marking->sentences.list[first + i];
+
+        has = phrase->list[i].key == own->key ||
+              phrase->list[i].key == own->bare_key;
     }
     return has;
 }

@@ -93,6 +93,19 @@ def only_the_same_words_get_a_rating(folder, _):
     same(degrees(desk, "The weather in Eastport is fine."), "")
 
 
+def two_rare_words_relate_nothing_in_a_larger_ledger(folder, _):
+    desk = new_desk(folder)
+    chance = random.Random(1)
+    texts = ["Norland has moved its grain trade from Peru to Brazil."] + [
+        " ".join("".join(chance.choices("bdklmaeio", k=7)) for _ in range(8)) for _ in range(700)]
+    desk.run("load", desk.write("m.json", json.dumps(
+        {"format": "assay-manifest/1", "claims": [{"text": text} for text in texts]})))
+    for text, count in (("My aunt has moved from the coast to Norland.", 0),
+                        ("Norland now buys its grain in Brazil, not in Peru.", 1)):
+        shown = desk.run("thread", desk.write("text.txt", text), "--brief")
+        same((text, shown.count("Perhaps related")), (text, count))
+
+
 def any_space_is_an_ordinary_one(folder, _):
     desk = new_desk(folder)
     claim = rate(desk, FERRY)
@@ -109,15 +122,32 @@ def a_byline_is_no_part_of_the_next_sentence(folder, _):
                  "Ann Lee\n@ann\n·\n2h", "Ann Lee\nYesterday at 9:20 PM ·", "@ann · 3 days ago",
                  "Posted by Ann van Dam on March 3rd, 2026", "Theresa May – 3. März 2026\r",
                  "Ann Lee 2026-03-03", "Hello.\nThe Harbor Post | 3 March",
-                 "Harbour Watch (Facebook), 12 October 2025", "ليلى حسن · 3 مارس 2026"):
+                 "Harbour Watch (Facebook), 12 October 2025", "ليلى حسن · 3 مارس 2026",
+                 "Ann Lee @harbour", "Ann Lee (@ann)", "Ann Lee\n@ann", "@ann", "Ann J. Lee",
+                 "Theresa May", "ليلى حسن @layla"):
         same((line, marks(desk, f"{line}\n{FERRY}")), (line, [("same", FERRY, claim)]))
     for line in ("Until March 3 2026", "Ann Lee denied on 3 March 2026", "On Monday, 3 March",
                  "Ann Lee, 3 March 2026:", "Ann Lee, 3 March 2026,", "Not True · 3 March 2026",
-                 "Ann Lee", "Unlike @ann", "Fewer Than 40", "Myth: 3 March 2026",
+                 "Ann Lee:", "Fake News", "Total Nonsense", "ONLY FOOLS SAY", "Fools Say That",
+                 "Unlike @ann", "Fewer Than 40", "Myth: 3 March 2026",
                  "Trump Falsely Claimed March 3", "Mayor Denies @bob", "Retracted Statement (3 March 2026)",
                  "Except Sundays 9:00", "Starting Monday, March 3", "Satire · 2h", "Вранье · 3 марта 2026",
                  "Ann Lee · 3 March 2026 ❌", "Ann Lee 🤥 3 March 2026"):
         same((line, degrees(desk, f"{line}\n{FERRY}")), (line, "related"))
+
+
+def an_emoji_or_hashtag_stands_for_the_full_stop(folder, _):
+    desk = new_desk(folder)
+    rate(desk, FERRY)
+    rate(desk, "The mayor has sold the old pier to #Eastport")
+    words = FERRY[:-1]
+    for tail in (" 😱", "😱😡", " ⛴️ 👨‍👩‍👧", " #ferry", " #ferry #Eastport https://a.example/ 😱",
+                 " 😱 Share it!", " #ferry\n12 likes"):
+        same((tail, degrees(desk, words + tail)), (tail, "same"))
+    for text in (f"{words} 🤥", f"{words} ❌ 😱", f"{words} #FakeNews #ferry", f"{words} ❓",
+                 f"{words}? 😱", f"{words} 😱 said nobody", f"{words} #2", f"A lie 👉 {FERRY}",
+                 "The mayor has sold the old pier to #Westport"):
+        same((text, degrees(desk, text)), (text, "related"))
 
 
 def a_pages_paragraphs_are_boundaries_and_its_line_breaks_are_not(folder, _):
@@ -304,7 +334,7 @@ def a_readers_text_stays_text_and_is_not_kept(folder, start):
     same(posted(node, text), [("same", FERRY, ferry)])
     for _ in range(12):
         answer = node.request("/de/thread/", form={"text": text})
-        same((answer.status, answer.headers["Cache-Control"]), (200, "no-store"))
+        same((answer.status, answer.headers["Cache-Control"]), (200, "private, max-age=0"))
     check(b"&lt;script&gt;alert" in answer.data and ferry.encode() in answer.data, answer.data)
     answer = node.request("/api/v1/thread", "POST", text + "&" * 50,
                           content_type="application/x-www-form-urlencoded")
@@ -338,8 +368,10 @@ main([
     a_quote_from_a_chat_is_rated_in_that_chat,
     a_part_of_a_number_is_not_the_same_words,
     a_long_text_has_similar_claims,
+    two_rare_words_relate_nothing_in_a_larger_ledger,
     any_space_is_an_ordinary_one,
     a_byline_is_no_part_of_the_next_sentence,
+    an_emoji_or_hashtag_stands_for_the_full_stop,
     a_mark_has_the_date_of_its_check,
     marks_follow_what_the_desk_takes_back,
     a_stale_verdict_is_shown_as_stale,
