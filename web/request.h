@@ -63,9 +63,10 @@ struct web_response {
     unsigned status;
     const char *media_type; /* Static. */
     enum web_exposure exposure;
-    bool is_partial;  /* The index is behind, or a file is away: not to be
-                         cached. */
-    unsigned retry_s; /* With 429 or 503: how long to wait; 0: unknown. */
+    bool is_partial;    /* The index is behind, or a file is away: not to be
+                           cached. */
+    bool is_in_history; /* Private, but the browser may keep it for Back. */
+    unsigned retry_s;   /* With 429 or 503: how long to wait; 0: unknown. */
     char location[WEB_LOCATION_SIZE]; /* Of a redirect. */
     char link[WEB_LINK_SIZE];         /* A Link header (RFC 8288). */
     /* Other origins from which the page's scripts may fetch, each behind a

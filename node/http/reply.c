@@ -143,8 +143,9 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
         {"Link", from->link},
         {"ETag", reply->tag},
         {"Cache-Control",
-         web_exposure_caching(is_cached ? reply->response.exposure
-                                        : WEB_PRIVATE)},
+         from->is_in_history
+             ? "private, max-age=0"
+             : web_exposure_caching(is_cached ? from->exposure : WEB_PRIVATE)},
         {"Vary", only_if(is_cached, "Accept-Encoding")},
         {"Accept-Ranges", only_if(is_cached, "bytes")},
         {"Allow", only_if(from->status == 405, "GET, HEAD, OPTIONS")},

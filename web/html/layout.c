@@ -188,7 +188,9 @@ static void write_footer(struct web_page *page)
     if (!page->room->is_static) {
         WEB_HTML(&page->html, " <a href='{~}thread/'>{paste.title}</a>");
     }
-    for (size_t i = 0; web_languages_at(page->room->languages, i, &language);
+    /* A link can't repeat a form, so it would drop the answer. */
+    for (size_t i = 0; page->request->form.count == 0 &&
+                       web_languages_at(page->room->languages, i, &language);
          i++) {
         if (strcmp(language.tag, page->html.language.tag) != 0) {
             write_language_link(page, &language);

@@ -80,6 +80,7 @@ void web_paste_page(struct web_page *page)
         assay_bytes_of(web_pairs_get(page->request->form, "text")));
 
     page->response->exposure = WEB_PRIVATE;
+    page->response->is_in_history = text.len > 0;
     web_page_begin(page,
                    &(struct web_head){.title = web_word("paste.title", NULL),
                                       .is_unlisted = true});
