@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../archives/import_commands.h"
+#include "../finish/finish.h"
 #include "../query/waiting_verdict.h"
 #include "../report.h"
 #include "../write/confirm.h"
@@ -9,6 +10,7 @@ static const struct cli_option options[] = {
     {"note", "TEXT", "a note for readers", false, false},
     {"at", "TIME", "with the last sign-off: publish at this time", false,
      false},
+    CLI_FINISH_OPTIONS,
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
@@ -88,7 +90,12 @@ static enum cli_exit run_one(struct cli_context *context,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    return cli_whole_run(context, args, CLI_IMPORT_ENDORSE, run_one);
+    if (!cli_finish_is_named(args, "a verdict")) {
+        return CLI_USAGE;
+    }
+    return cli_args_has(args, "thread")
+               ? cli_finish_thread(context, args, true)
+               : cli_whole_run(context, args, CLI_IMPORT_ENDORSE, run_one);
 }
 
 const struct cli_command cli_cmd_endorse = {
@@ -96,8 +103,8 @@ const struct cli_command cli_cmd_endorse = {
     .sub = NULL,
     .team = CLI_TEAM_HEEDED,
     .summary = "Approve a colleague's verdict.",
-    .arguments = "VERDICT",
-    .positional_min = 1,
+    .arguments = "[VERDICT]",
+    .positional_min = 0,
     .positional_max = 1,
     .options = options,
     .details = "An editor's approval is a sign-off. The verdict is published "
@@ -109,6 +116,6 @@ const struct cli_command cli_cmd_endorse = {
                "id.\n\nWith the id of an "
                "import, the command approves all its verdicts. With a claim "
                "that was split, it approves the verdicts of all parts, and "
-               "publishes the claim with them.",
+               "publishes the claim with them.\n\n" CLI_FINISH_HELP,
     .example = "assay endorse verdict1qqqqqqqq --as editor",
     .run = run};

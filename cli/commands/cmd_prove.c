@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../context.h"
+#include "../finish/finish.h"
 #include "../output_file.h"
 #include "../query/resolve.h"
 #include "../report.h"
 #include "../static_room.h"
 #include "../verify/folder.h"
+#include "../verify/proofs.h"
 #include "../write/covers.h"
 #include "../write/visibility.h"
 #include "formats/text/display.h"
 #include "formats/text/shell.h"
-#include "store/transfer/prove.h"
+#include "store/chain/wordings.h"
+#include "system/array.h"
 #include "web/pages/file.h"
 
 /* Says what to do where a proof cannot be made. */
@@ -106,7 +109,12 @@ static enum cli_exit check_options(const struct cli_args *args)
 {
     const char *tag = cli_args_value(args, "lang");
 
-    if (cli_args_has(args, "folder") &&
+    if (cli_args_has(args, "thread") && wants_page(args)) {
+        cli_report("--thread writes a folder of plain proofs. For --html or "
+                   "--folder, name one claim.");
+        return CLI_USAGE;
+    }
+    if ((cli_args_has(args, "folder") || cli_args_has(args, "thread")) &&
         strcmp(cli_args_value(args, "output"), "-") == 0) {
         cli_report("a folder can't be printed. Name a new one: -o FOLDER");
         return CLI_USAGE;
@@ -119,37 +127,42 @@ static enum cli_exit check_options(const struct cli_args *args)
     return CLI_DONE;
 }
 
-static enum cli_exit run(struct cli_context *context,
-                         const struct cli_args *args)
+static enum cli_exit prove(struct store_view *view, const char *text,
+                           const struct assay_id *id,
+                           struct store_proof *proof_out)
+{
+    const enum cli_exit code = cli_visibility_check_public(view, text, id);
+    const struct store_cover cover = store_cover_of(view, NULL, id);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    if (cover.is_taken_down) {
+        cli_report("%s is taken down, so no file was written. See: assay %s",
+                   text, cover.takedown.is_awaited ? "inbox" : "room list");
+        return CLI_REFUSED;
+    }
+    const enum assay_err err = store_prove(view, id, proof_out);
+
+    return err == ASSAY_OK ? CLI_DONE : report(text, err);
+}
+
+static enum cli_exit prove_claim(struct cli_context *context,
+                                 const struct cli_args *args)
 {
     const char *text = cli_args_positional(args, 0);
     const bool is_html = wants_page(args);
     struct store_view *view = NULL;
     struct store_proof proof = {0};
     struct assay_id id;
-    enum cli_exit code = check_options(args);
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
-    if (code == CLI_DONE) {
-        code = cli_context_view(context, STORE_NOW, &view);
-    }
     if (code == CLI_DONE) {
         code = cli_resolve_claim(context, view, text, &id);
     }
     if (code == CLI_DONE) {
-        code = cli_visibility_check_public(view, text, &id);
-    }
-    if (code == CLI_DONE && !is_html &&
-        store_cover_of(view, NULL, &id).is_taken_down) {
-        cli_report(
-            "%s is taken down, so no file was written. See: assay %s", text,
-            store_cover_of(view, NULL, &id).takedown.is_awaited ? "inbox"
-                                                                : "room list");
-        code = CLI_REFUSED;
-    }
-    if (code == CLI_DONE && !is_html) {
-        enum assay_err err = store_prove(view, &id, &proof);
-
-        code = err == ASSAY_OK ? CLI_DONE : report(text, err);
+        code = is_html ? cli_visibility_check_public(view, text, &id)
+                       : prove(view, text, &id, &proof);
     }
     store_view_end(view);
     if (code == CLI_DONE) {
@@ -161,9 +174,79 @@ static enum cli_exit run(struct cli_context *context,
     return code;
 }
 
+/* A check that gets no proof is named, and doesn't stop the others. */
+static enum cli_exit add_proof(struct store_view *view,
+                               const struct assay_id *claim,
+                               struct assay_buffer *proofs)
+{
+    struct cli_named_proof named = {};
+    struct assay_id id;
+
+    if (store_wordings_public(view, claim, &id) != ASSAY_OK) {
+        id = *claim;
+    }
+    fmt_id_short(ASSAY_ID_CLAIM, id.hash, 0, named.name);
+    const enum cli_exit code = prove(view, named.name, &id, &named.proof);
+
+    if (code == CLI_DONE) {
+        SYSTEM_ARRAY_ADD(proofs, named);
+    }
+    if (proofs->has_failed) {
+        store_proof_clear(&named.proof);
+        return cli_report_err("memory", ASSAY_E_NOMEM, nullptr);
+    }
+    return code == CLI_REFUSED ? CLI_DONE : code;
+}
+
+static enum cli_exit prove_thread(struct cli_context *context,
+                                  const struct cli_args *args)
+{
+    struct present_thread_work work = {};
+    struct assay_buffer list = {};
+    struct store_view *view = nullptr;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = cli_thread_find(context, view, cli_args_value(args, "thread"),
+                               nullptr, &work);
+    }
+    for (size_t i = 0; code == CLI_DONE && i < work.count; i++) {
+        code = add_proof(view, &work.claims[i].claim, &list);
+    }
+    store_view_end(view);
+    struct cli_named_proof *proofs = system_array_items(&list);
+    const size_t count = list.len / sizeof(*proofs);
+
+    if (code == CLI_DONE && count == 0) {
+        cli_report("readers get no check of this thread, so no folder was "
+                   "made. See: assay help publish");
+        code = CLI_NO;
+    } else if (code == CLI_DONE) {
+        code = cli_proofs_write(cli_args_value(args, "output"), proofs, count);
+    }
+    for (size_t i = 0; i < count; i++) {
+        store_proof_clear(&proofs[i].proof);
+    }
+    assay_buffer_clear(&list);
+    present_thread_work_clear(&work);
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    if (!cli_finish_is_named(args, "a claim") ||
+        check_options(args) != CLI_DONE) {
+        return CLI_USAGE;
+    }
+    return cli_args_has(args, "thread") ? prove_thread(context, args)
+                                        : prove_claim(context, args);
+}
+
 static const struct cli_option options[] = {
     {"output", "FILE", "the file to write; -o is short for --output", true,
      false},
+    CLI_THREAD_OPTION("write a folder with the proofs of this thread's checks"),
     {"html", NULL, "write a web page that checks itself", false, false},
     {"folder", NULL, "write a folder for a court, with the saved files", false,
      false},
@@ -181,8 +264,8 @@ const struct cli_command cli_cmd_prove = {
     .name = "prove",
     .team = CLI_TEAM_NEEDLESS,
     .summary = "Write a claim and its signed verdicts to a small file.",
-    .arguments = "CLAIM",
-    .positional_min = 1,
+    .arguments = "[CLAIM]",
+    .positional_min = 0,
     .positional_max = 1,
     .options = options,
     .details =
@@ -195,7 +278,9 @@ const struct cli_command cli_cmd_prove = {
         "a disk, without a network.\n\nWith --folder, -o names a new folder. "
         "It gets that page, the proof, all saved files, the time-stamps, and a "
         "page that says how to check them. In a ledger with several desks, "
-        "--team chooses whose partners are the witnesses.\n\nA proof "
+        "--team chooses whose partners are the witnesses.\n\nWith --thread, -o "
+        "names a new folder, which gets a proof of each published claim of the "
+        "thread.\n\nA proof "
         "cannot be imported. To write a file for import, use: assay export",
     .example = "assay prove claim1qxy... -o claim.proof",
     .run = run,

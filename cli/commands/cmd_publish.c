@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../archives/import_commands.h"
+#include "../finish/finish.h"
 #include "../report.h"
 #include "../write/statement.h"
 #include "store/acts/publish.h"
@@ -37,6 +38,7 @@ static const struct cli_option options[] = {
      false},
     {"late", NULL, "let out the check's edits that a removal had not seen",
      false, false},
+    CLI_FINISH_OPTIONS,
     CLI_EFFECT_OPTIONS,
     {0},
 };
@@ -44,15 +46,25 @@ static const struct cli_option options[] = {
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    return cli_whole_run(context, args, CLI_IMPORT_PUBLISH, run_one);
+    if (!cli_finish_is_named(args, "a record")) {
+        return CLI_USAGE;
+    }
+    if (!cli_args_has(args, "thread")) {
+        return cli_whole_run(context, args, CLI_IMPORT_PUBLISH, run_one);
+    }
+    if (cli_args_has(args, "late")) {
+        cli_report("--late is for one check. Name it in place of --thread.");
+        return CLI_USAGE;
+    }
+    return cli_finish_thread(context, args, false);
 }
 
 const struct cli_command cli_cmd_publish = {
     .name = "publish",
     .team = CLI_TEAM_HEEDED,
     .summary = "Publish a draft.",
-    .arguments = "RECORD",
-    .positional_min = 1,
+    .arguments = "[RECORD]",
+    .positional_min = 0,
     .positional_max = 1,
     .options = options,
     .details =
@@ -73,7 +85,7 @@ const struct cli_command cli_cmd_publish = {
         "without knowing of \"assay retract --all\" or \"assay blackout\" is "
         "late, and readers don't get it. \"assay room list\" lists such "
         "records, and --late lets out all those of a check.\n\nWith the id of "
-        "an import, the command publishes all its checks.",
+        "an import, the command publishes all its checks.\n\n" CLI_FINISH_HELP,
     .example = "assay publish claim1qqqqqqqq",
     .run = run,
 };

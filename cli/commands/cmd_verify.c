@@ -116,6 +116,8 @@ static enum cli_exit run(struct cli_context *context,
 
 static const struct cli_option options[] = {
     {"all", NULL, "verify every record in this ledger", false, false},
+    {"full", NULL, "show each proof of a thread's folder in full", false,
+     false},
     {"ask", NULL, "ask the rooms that a proof names for a second opinion",
      false, false},
     {"room", "URL", "ask this room instead", false, true},
@@ -141,7 +143,8 @@ const struct cli_command cli_cmd_verify = {
         "export\" or \"assay prove\", checks everything in it and shows the "
         "verdicts. You need no ledger for that. Of a proof, it also shows who "
         "else had each verdict and saved page, and by when. Of a folder from "
-        "\"assay prove --folder\", it checks the saved files, too.\n\n"
+        "\"assay prove --folder\", it checks the saved files, too. Of one from "
+        "\"assay prove --thread\", it checks every proof.\n\n"
         "For the address of a claim's page, it fetches the proof from that "
         "room, and also checks the passages around the quotes. FILE can be - "
         "for standard input.\n\n"

@@ -47,9 +47,7 @@ static void put_said(struct cli_term *term, const char *mark,
                 room > TEXT_WIDTH_MIN ? room : TEXT_WIDTH_MIN);
 }
 
-/* A verdict's rating or a source's stance; NULL for what has neither, and
- * where it is not held. */
-static const char *word_of(const struct assay_record *record)
+const char *cli_record_word(const struct assay_record *record)
 {
     struct assay_verdict verdict;
     struct assay_source source;
@@ -117,7 +115,7 @@ static void put_target(struct cli_term *term, struct store_view *view,
         cli_put(term, CLI_WARN, " (missing here)");
         return;
     }
-    const char *word = word_of(&row.record);
+    const char *word = cli_record_word(&row.record);
     cli_put_id(term, CLI_PLAIN, assay_id_type_of_kind(row.record.payload.kind),
                id->hash, 0);
     if (word != NULL) {
@@ -149,7 +147,7 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
                         const struct store_item *item)
 {
     const struct assay_record *record = &item->row->record;
-    const char *word = word_of(record);
+    const char *word = cli_record_word(record);
     struct assay_grant grant;
     const struct assay_id *target = target_of(record, &grant);
     char id[ASSAY_ID_TEXT_MAX];

@@ -218,33 +218,58 @@ void cli_record_current(struct cli_term *term, struct store_view *view,
 /* A list shows about so much of a record's gist. */
 #define GIST_SHOWN 40
 
-static void keep_texts(struct present_fields *fields, struct assay_bytes gist)
+/* A place has its quote both as it was typed, and as the page's text has it. */
+static bool repeats(const struct present_fields *kept, size_t count,
+                    const struct present_field *field)
+{
+    for (size_t i = 0; field->name != NULL && i < count; i++) {
+        const struct present_field *other = &kept->items[i];
+
+        if (other->name != NULL && other->index == field->index &&
+            strncmp(field->name, "text_", strlen("text_")) == 0 &&
+            strcmp(field->name + strlen("text_"), other->name) == 0) {
+            return assay_bytes_equal(field->text, other->text);
+        }
+    }
+    return false;
+}
+
+static void keep_texts(struct present_fields *fields, struct assay_bytes told)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < fields->count; i++) {
         const struct present_field *field = &fields->items[i];
-        const bool is_shown_whole =
-            gist.len <= GIST_SHOWN && field->text.data == gist.data;
 
         if (field->type == PRESENT_FIELD_TEXT && !field->is_absent &&
-            field->text.len > 0 && !is_shown_whole) {
+            field->text.len > 0 && field->text.data != told.data &&
+            !repeats(fields, count, field)) {
             fields->items[count++] = *field;
         }
     }
     fields->count = count;
 }
 
-void cli_record_texts(struct cli_term *term, const struct assay_record *record)
+void cli_record_other_texts(struct cli_term *term,
+                            const struct assay_record *record,
+                            struct assay_bytes told)
 {
     struct present_fields *fields =
         record->body.data != NULL ? malloc(sizeof(*fields)) : NULL;
 
     if (fields != NULL && present_fields_of_body(record, fields) == ASSAY_OK) {
-        keep_texts(fields, present_fields_gist(record));
+        keep_texts(fields, told);
         write_fields(term, fields);
     }
     free(fields);
+}
+
+void cli_record_texts(struct cli_term *term, const struct assay_record *record)
+{
+    const struct assay_bytes gist = present_fields_gist(record);
+
+    cli_record_other_texts(term, record,
+                           gist.len <= GIST_SHOWN ? gist : ASSAY_BYTES_NONE);
 }
 
 /* The body of a schedule is its plan, which names the drafts. */

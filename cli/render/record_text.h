@@ -17,6 +17,15 @@ enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
  * cuts, each with its name. */
 void cli_record_texts(struct cli_term *term, const struct assay_record *record);
 
+/* The same for all its texts but one that was told, which borrows from it. */
+void cli_record_other_texts(struct cli_term *term,
+                            const struct assay_record *record,
+                            struct assay_bytes told);
+
+/* A verdict's rating or a source's stance; NULL for what has neither, and
+ * where it is not held. */
+const char *cli_record_word(const struct assay_record *record);
+
 /* Writes where an earlier version or wording leads, if it is one. */
 void cli_record_current(struct cli_term *term, struct store_view *view,
                         const struct store_item *item);

@@ -31,6 +31,8 @@ struct stamp {
 
 struct writing {
     struct store_ledger *ledger;
+    struct assay_bytes proof;
+    struct assay_bytes page;
     int top;
     struct web_folder folder;
     size_t file_count;
@@ -153,10 +155,12 @@ static enum assay_err put_evidence(struct writing *writing)
 
 /* The proof comes last, so that a folder cut off by a crash can't be verified.
  */
-static enum assay_err put_all(struct writing *writing, struct assay_bytes proof,
-                              struct assay_bytes page)
+static enum assay_err put_all(void *context, int top)
 {
+    struct writing *writing = context;
     struct assay_buffer guide = {0};
+
+    writing->top = top;
     enum assay_err err = put_evidence(writing);
 
     web_folder_write_guide(&writing->folder, &guide);
@@ -164,10 +168,10 @@ static enum assay_err put_all(struct writing *writing, struct assay_bytes proof,
         err = put(writing, WEB_FOLDER_GUIDE, assay_buffer_bytes(&guide));
     }
     if (err == ASSAY_OK) {
-        err = put(writing, WEB_FOLDER_PAGE, page);
+        err = put(writing, WEB_FOLDER_PAGE, writing->page);
     }
     if (err == ASSAY_OK) {
-        err = put(writing, WEB_FOLDER_PROOF, proof);
+        err = put(writing, WEB_FOLDER_PROOF, writing->proof);
     }
     if (err == ASSAY_OK &&
         (err = assay_buffer_err(&writing->sums)) == ASSAY_OK) {
@@ -177,24 +181,11 @@ static enum assay_err put_all(struct writing *writing, struct assay_bytes proof,
     return err;
 }
 
-static enum cli_exit report(const struct writing *writing, const char *path,
-                            enum assay_err err)
+static void tell(const struct writing *writing, const char *path)
 {
     const size_t missing =
         writing->folder.missing.len / sizeof(struct assay_id);
 
-    if (err == ASSAY_E_EXISTS) {
-        cli_report("%s already exists. Name a new folder.", path);
-        return CLI_REFUSED;
-    }
-    if (err == ASSAY_E_NOT_FOUND) {
-        cli_report("%s can't be made: the folder above it does not exist.",
-                   path);
-        return CLI_ENVIRONMENT;
-    }
-    if (err != ASSAY_OK) {
-        return cli_report_err(path, err, NULL);
-    }
     cli_note("The folder is %s. Saved files: %zu. Time-stamps: %zu. Its "
              "page " WEB_FOLDER_GUIDE " says how to check them.",
              path, writing->file_count, writing->folder.stamp_count);
@@ -203,7 +194,34 @@ static enum cli_exit report(const struct writing *writing, const char *path,
                  "lists them.",
                  missing);
     }
-    return CLI_DONE;
+}
+
+enum cli_exit cli_folder_make(const char *path, cli_folder_fill_fn fill,
+                              void *context)
+{
+    int top = -1;
+
+    cli_interrupt_catch();
+    if (mkdir(path, 0777) != 0) {
+        if (errno == EEXIST) {
+            cli_report("%s already exists. Name a new folder.", path);
+            return CLI_REFUSED;
+        }
+        if (errno == ENOENT) {
+            cli_report("%s can't be made: the folder above it does not exist.",
+                       path);
+            return CLI_ENVIRONMENT;
+        }
+        return cli_report_err(path, system_files_err(errno), NULL);
+    }
+    enum assay_err err = system_tree_open(path, false, &top);
+
+    err = err == ASSAY_OK ? fill(context, top) : err;
+    if (err != ASSAY_OK && system_tree_remove(AT_FDCWD, path) != ASSAY_OK) {
+        cli_note("%s is incomplete. Delete it.", path);
+    }
+    system_files_close(top);
+    return err == ASSAY_OK ? CLI_DONE : cli_report_err(path, err, NULL);
 }
 
 enum cli_exit cli_folder_write(struct store_ledger *ledger, const char *path,
@@ -211,24 +229,18 @@ enum cli_exit cli_folder_write(struct store_ledger *ledger, const char *path,
                                struct assay_bytes page, uint64_t now_s)
 {
     struct writing writing = {
-        .ledger = ledger, .top = -1, .folder.now_s = now_s};
+        .ledger = ledger, .proof = proof, .page = page, .folder.now_s = now_s};
     struct assay_proof *opened = NULL;
-    enum assay_err err = assay_proof_open(proof, &opened, NULL);
+    const enum assay_err err = assay_proof_open(proof, &opened, NULL);
 
-    cli_interrupt_catch();
     writing.folder.proof = opened;
-    if (err == ASSAY_OK && mkdir(path, 0777) != 0) {
-        err = errno == EEXIST ? ASSAY_E_EXISTS : system_files_err(errno);
-    } else if (err == ASSAY_OK) {
-        err = system_tree_open(path, false, &writing.top);
-        err = err == ASSAY_OK ? put_all(&writing, proof, page) : err;
-        if (err != ASSAY_OK && system_tree_remove(AT_FDCWD, path) != ASSAY_OK) {
-            cli_note("%s is incomplete. Delete it.", path);
-        }
-    }
-    const enum cli_exit code = report(&writing, path, err);
+    const enum cli_exit code = err == ASSAY_OK
+                                   ? cli_folder_make(path, put_all, &writing)
+                                   : cli_report_err(path, err, NULL);
 
-    system_files_close(writing.top);
+    if (code == CLI_DONE) {
+        tell(&writing, path);
+    }
     assay_buffer_clear(&writing.folder.missing);
     assay_buffer_clear(&writing.sums);
     assay_proof_free(opened);

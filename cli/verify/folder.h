@@ -12,8 +12,13 @@
 #include "store/ledger.h"
 #include "web/pages/folder.h"
 
-/* Writes a new folder, whole or not at all, and says what is in it or what is
- * wrong. */
+typedef enum assay_err (*cli_folder_fill_fn)(void *context, int folder);
+
+/* Makes and fills a new folder, whole or not at all, and says what is wrong. */
+enum cli_exit cli_folder_make(const char *path, cli_folder_fill_fn fill,
+                              void *context);
+
+/* Does so for a claim, and says what is in the folder. */
 enum cli_exit cli_folder_write(struct store_ledger *ledger, const char *path,
                                struct assay_bytes proof,
                                struct assay_bytes page, uint64_t now_s);

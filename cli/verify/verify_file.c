@@ -539,7 +539,7 @@ static enum cli_exit verify_open(int fd, const struct cli_args *args,
         return cli_verify_folder(fd, args, is_json);
     }
     if (cli_is_proof(fd)) {
-        return cli_verify_proof(fd, args, is_json);
+        return cli_verify_proof(fd, args, is_json, false);
     }
     if (cli_verify_asks(args)) {
         cli_report("%s is not a proof, so no room can be asked about it. See: "

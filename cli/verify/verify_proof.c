@@ -19,6 +19,7 @@
 #include "present/json/check.h"
 #include "present/json/fields.h"
 #include "proof_text.h"
+#include "proofs.h"
 #include "store/transfer/transfer.h"
 #include "system/files.h"
 #include "verify.h"
@@ -197,11 +198,15 @@ static void write_full(struct cli_term *term, struct checking *checking,
     }
 }
 
-static void write_brief(struct cli_term *term, const struct store_check *check)
+static void write_brief(struct cli_term *term, const struct checking *checking,
+                        const struct store_check *check)
 {
     cli_chain_write(
         term, check,
         &(struct cli_chain_form){.is_brief = true, .is_of_proof = true});
+    if (!checking->is_fetched) {
+        return;
+    }
     cli_put(term, CLI_WARN, "\u25cb ");
     cli_put(
         term, CLI_PLAIN,
@@ -244,7 +249,7 @@ static enum cli_exit tell_people(struct checking *checking)
     if (err == ASSAY_OK) {
         cli_term_open(&term, stdout, NULL);
         if (checking->is_brief && fits_brief(checking, &reader)) {
-            write_brief(&term, check);
+            write_brief(&term, checking, check);
         } else {
             write_full(&term, checking, &bodiless, &reader, check);
         }
@@ -540,9 +545,12 @@ static enum cli_exit verify(int fd, struct checking *checking, bool is_json)
 }
 
 enum cli_exit cli_verify_proof(int fd, const struct cli_args *args,
-                               bool is_json)
+                               bool is_json, bool is_brief)
 {
-    return verify(fd, &(struct checking){.args = args, .folder = -1}, is_json);
+    return verify(
+        fd,
+        &(struct checking){.args = args, .folder = -1, .is_brief = is_brief},
+        is_json);
 }
 
 enum cli_exit cli_verify_folder(int folder, const struct cli_args *args,
@@ -552,10 +560,7 @@ enum cli_exit cli_verify_folder(int folder, const struct cli_args *args,
     int fd = -1;
 
     if (system_files_open(folder, WEB_FOLDER_PROOF, &fd, &status) != ASSAY_OK) {
-        cli_report("%s is a folder without " WEB_FOLDER_PROOF
-                   ". Give a file, or a folder from: assay prove --folder",
-                   cli_args_positional(args, 0));
-        return CLI_ENVIRONMENT;
+        return cli_proofs_verify(folder, args, is_json);
     }
     const enum cli_exit code =
         verify(fd, &(struct checking){.args = args, .folder = folder}, is_json);

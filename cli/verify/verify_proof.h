@@ -14,16 +14,17 @@
 bool cli_is_proof(int fd);
 
 /* Verifies the proof in a file that is read from its begin. CLI_DONE where all
- * of it is right; a fault is told as part of the answer, with CLI_NO. */
+ * of it is right; a fault is told as part of the answer, with CLI_NO. With
+ * is_brief, people get the short chain, unless the proof has a fault. */
 enum cli_exit cli_verify_proof(int fd, const struct cli_args *args,
-                               bool is_json);
+                               bool is_json, bool is_brief);
 
-/* The same for a folder of assay prove, with its saved files. */
+/* The same for a folder of assay prove, with its saved files or a thread's
+ * proofs. */
 enum cli_exit cli_verify_folder(int folder, const struct cli_args *args,
                                 bool is_json);
 
-/* The same for the proof behind a claim's page at a room. With is_brief, people
- * get the short chain, unless the proof has a fault. */
+/* The same for the proof behind a claim's page at a room. */
 enum cli_exit cli_verify_page(const struct fmt_claim_page *page,
                               const struct cli_args *args, bool is_json,
                               bool is_brief);

@@ -20,10 +20,12 @@ static bool has_option(const struct cli_command *command, const char *name)
     return false;
 }
 
-static bool may_have_effect(const struct cli_command *command)
+/* A thread has a preview of its own (../finish/finish.h). */
+static bool may_have_effect(const struct cli_command *command,
+                            const struct cli_args *args)
 {
     return has_option(command, "yes") && has_option(command, "dry-run") &&
-           !command->shows_own_plan;
+           !command->shows_own_plan && !cli_args_has(args, "thread");
 }
 
 /* "assay cited" writes only with one of these. */
@@ -39,7 +41,7 @@ static bool only_reads(const struct cli_command *command,
 static bool has_effect(const struct cli_command *command,
                        const struct cli_args *args)
 {
-    return may_have_effect(command) && !only_reads(command, args) &&
+    return may_have_effect(command, args) && !only_reads(command, args) &&
            (!has_option(command, "publish") || cli_args_has(args, "publish") ||
             cli_args_has(args, "at") || cli_args_has(args, "dry-run"));
 }
@@ -184,7 +186,7 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
 
     context->effect.is_wanted = has_effect(command, args);
     if (!context->effect.is_wanted) {
-        context->effect.names_drafts = may_have_effect(command);
+        context->effect.names_drafts = may_have_effect(command, args);
         code = command->run(context, args);
         if (code == CLI_DONE && context->effect.found != NULL &&
             !context->effect.is_wanted) {

@@ -8,15 +8,16 @@
 #include "../view_rules.h"
 #include "../write/batch_end.h"
 #include "../write/trial.h"
+#include "finish.h"
 #include "publish.h"
 #include "successors.h"
 #include "system/array.h"
 
 #include <string.h>
 
-/* Adds each record before the scheduled ones: two lengths, envelope and body.
- */
-static void copy_drafts(struct store_act *act, struct assay_buffer *copies)
+/* Adds the batch's records before an LSN: two lengths, envelope and body. */
+static void copy_records(struct store_act *act, uint64_t end_lsn,
+                         struct assay_buffer *copies)
 {
     struct store_view *before = NULL;
     struct store_view *view = store_act_view(act);
@@ -29,7 +30,7 @@ static void copy_drafts(struct store_act *act, struct assay_buffer *copies)
     uint64_t lsn = store_view_last_lsn(before);
 
     store_view_end(before);
-    while (++lsn < act->schedule_lsn &&
+    while (++lsn < end_lsn &&
            store_act_ok(act, store_view_by_lsn(view, lsn, &row))) {
         const size_t lengths[] = {row.record.envelope.len, row.record.body.len};
 
@@ -40,7 +41,8 @@ static void copy_drafts(struct store_act *act, struct assay_buffer *copies)
     (void)store_act_ok(act, assay_buffer_err(copies));
 }
 
-static void put_drafts(struct store_act *act, const struct assay_buffer *copies)
+static void put_records(struct store_act *act,
+                        const struct assay_buffer *copies)
 {
     struct assay_record record;
     size_t lengths[2];
@@ -63,14 +65,32 @@ static void put_drafts(struct store_act *act, const struct assay_buffer *copies)
     }
 }
 
-/* A batch can't give records back. So a new one gets the drafts, and a schedule
- * with the other records. */
-static void schedule(struct store_act *act)
+/* A batch can't give records back. So a new one gets those that stay. */
+static void drop_from(struct store_act *act, uint64_t lsn)
 {
     struct store_ledger *ledger = store_view_ledger(store_act_view(act));
+    const bool is_trial = store_trial_is_marked(act->batch);
+    struct assay_buffer copies = {};
+
+    copy_records(act, lsn, &copies);
+    store_batch_abort(act->batch);
+    act->batch = nullptr;
+    act->view = nullptr;
+    if (act->err == ASSAY_OK) {
+        act->err = store_batch_begin(ledger, act->now_s, &act->batch);
+    }
+    if (act->err == ASSAY_OK && is_trial) {
+        store_trial_mark(act->batch);
+    }
+    put_records(act, &copies);
+    assay_buffer_clear(&copies);
+}
+
+/* Moves the records that wait for the hour into a schedule. */
+static void schedule(struct store_act *act)
+{
     struct store_draft draft =
         store_draft_on(ASSAY_KIND_SCHEDULE, &act->outcome.subject);
-    struct assay_buffer drafts = {0};
     struct store_body body;
     enum assay_err err =
         store_release_write_schedule(store_act_view(act), act->schedule_lsn - 1,
@@ -82,17 +102,11 @@ static void schedule(struct store_act *act)
     (void)store_act_need(act, err != ASSAY_E_LIMIT, STORE_REFUSAL_NOT_FOR_LATER,
                          NULL);
     (void)store_act_ok(act, err);
-    copy_drafts(act, &drafts);
     store_act_name(act, &draft, ASSAY_REL_HELD_FOR, &act->by.team);
-    store_batch_abort(act->batch);
-    act->batch = NULL;
-    act->view = NULL;
     if (act->err == ASSAY_OK) {
-        act->err = store_batch_begin(ledger, act->now_s, &act->batch);
+        drop_from(act, act->schedule_lsn);
     }
-    put_drafts(act, &drafts);
     act->outcome.schedule = store_act_write(act, &draft);
-    assay_buffer_clear(&drafts);
 }
 
 static void find_author(struct store_act *act, const struct assay_id *grant)
@@ -165,18 +179,31 @@ enum assay_err store_act_begin_as(struct store_act *act,
     return ASSAY_OK;
 }
 
+void store_act_complete(struct store_act *act)
+{
+    store_act_settle_schedules(act);
+    if (act->err == ASSAY_OK && act->schedule_lsn != 0) {
+        schedule(act);
+    }
+    if (act->err == ASSAY_OK) {
+        act->err = store_schedule_give_back(act->batch, act->begin_lsn);
+    }
+}
+
+void store_act_take_back(struct store_act *act)
+{
+    act->err = ASSAY_OK;
+    if (store_view_last_lsn(store_act_view(act)) > act->begin_lsn) {
+        drop_from(act, act->begin_lsn + 1);
+    }
+}
+
 enum assay_err store_act_end(struct store_act *act)
 {
     if (act->secret == NULL) {
         store_batch_abort(act->batch);
     } else {
-        store_act_settle_schedules(act);
-        if (act->err == ASSAY_OK && act->schedule_lsn != 0) {
-            schedule(act);
-        }
-        if (act->err == ASSAY_OK) {
-            act->err = store_schedule_give_back(act->batch, act->begin_lsn);
-        }
+        store_act_complete(act);
         act->err = store_batch_end(act->batch, act->err);
     }
     act->batch = NULL;

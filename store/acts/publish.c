@@ -10,9 +10,9 @@
 #include "../publish/release.h"
 #include "../refs.h"
 #include "cancel.h"
+#include "finish.h"
 #include "old_words.h"
 #include "protocol/rules/holding.h"
-#include "protocol/rules/trace.h"
 #include "servers.h"
 #include "sources.h"
 #include "system/array.h"
@@ -107,11 +107,8 @@ static struct assay_id release_with(struct store_act *act,
     return release_keeping(act, id, is_asked, nullptr);
 }
 
-/* Adds the team's verdict that waits on a claim. Of several, a person has to
- * choose one. If all are stale, it adds one of those, so that the refusal can
- * name it. */
-static void add_waiting(struct store_act *act, const struct assay_id *claim,
-                        struct assay_buffer *ids)
+void store_act_add_waiting(struct store_act *act, const struct assay_id *claim,
+                           struct assay_buffer *ids)
 {
     struct store_view *view = store_act_view(act);
     struct store_stage stage;
@@ -215,76 +212,6 @@ static void approve(struct store_act *act, const struct store_item *verdict,
         act->outcome.id = release_with(act, &id, true);
     }
     assay_buffer_clear(&remark);
-}
-
-/* Returns whether the verdict is published now. */
-static bool settle(struct store_act *act, const struct assay_id *id,
-                   struct assay_bytes note)
-{
-    struct store_approvals approvals;
-    struct store_target verdict;
-
-    if (!store_act_find(act, id, ASSAY_KIND_VERDICT, &verdict) ||
-        !store_act_ok(act, store_stage_approvals(
-                               store_act_view(act), id,
-                               verdict.item.validity.authority, &approvals))) {
-        return false;
-    }
-    if (approvals.lacking == 0) {
-        act->outcome.id = release_with(act, id, true);
-        return true;
-    }
-    if (store_act_is_own_work(act, &verdict.item) ||
-        store_approvals_have(&approvals, &act->by)) {
-        return false;
-    }
-    approve(act, &verdict.item, note);
-    return approvals.lacking == 1 && act->by.role == ASSAY_ROLE_EDITOR;
-}
-
-/* Adds the verdicts that wait on the parts of a claim, and then on itself. */
-static void add_waiting_parts(struct store_act *act,
-                              const struct assay_id *whole,
-                              struct assay_buffer *ids)
-{
-    struct store_target link;
-    uint64_t cursor = 0;
-
-    while (store_act_next_own(act, whole, ASSAY_KIND_LINK, &cursor, &link)) {
-        const struct assay_id *part = assay_trace_part(&link.row.record, whole);
-
-        if (part != NULL) {
-            add_waiting(act, part, ids);
-        }
-    }
-    add_waiting(act, whole, ids);
-}
-
-/* The whole goes out last, and takes the links to its published parts along. */
-static void approve_whole(struct store_act *act, const struct assay_id *whole,
-                          struct assay_bytes note)
-{
-    const uint64_t lsn = store_view_last_lsn(store_act_view(act));
-    struct assay_buffer list = {0};
-    struct store_target claim;
-    bool is_settled = true;
-
-    (void)store_act_need(act, act->at_s == 0, STORE_REFUSAL_NOT_FOR_LATER,
-                         NULL);
-    add_waiting_parts(act, whole, &list);
-    const struct assay_id *ids = system_array_items(&list);
-
-    for (size_t i = 0; i < list.len / sizeof(*ids); i++) {
-        is_settled &= settle(act, &ids[i], note);
-    }
-    if (list.len > 0 && is_settled && store_act_find(act, whole, 0, &claim) &&
-        claim.item.is_waiting) {
-        (void)release_with(act, whole, true);
-    }
-    (void)store_act_need(act, store_view_last_lsn(store_act_view(act)) > lsn,
-                         STORE_REFUSAL_NOTHING_WAITS, whole);
-    act->outcome.subject = *whole;
-    assay_buffer_clear(&list);
 }
 
 struct assay_id store_act_release(struct store_act *act,
@@ -407,7 +334,7 @@ void store_act_approve(struct store_act *act, const struct assay_id *id,
     const uint64_t kind = target.row.record.payload.kind;
 
     if (kind == ASSAY_KIND_CLAIM) {
-        approve_whole(act, id, note);
+        store_act_approve_whole(act, id, note);
     } else if (kind == ASSAY_KIND_PAGE_NOTICE) {
         act->outcome.id = release_with(act, id, true);
     } else if (store_act_need(act, kind == ASSAY_KIND_VERDICT,
@@ -432,10 +359,10 @@ static struct assay_id wording_to_publish(struct store_act *act,
         !store_is_draft(store_act_view(act), &wordings.current)) {
         return id;
     }
-    add_waiting(act, &id, &verdicts);
+    store_act_add_waiting(act, &id, &verdicts);
     const bool has_own = verdicts.len > 0;
 
-    add_waiting(act, &wordings.current, &verdicts);
+    store_act_add_waiting(act, &wordings.current, &verdicts);
     const bool is_meant =
         !has_own &&
         find_schedule(act,
@@ -497,7 +424,7 @@ void store_act_publish(struct store_act *act, const struct assay_id *id)
     const struct assay_id named = wording_to_publish(act, &target);
 
     put_planned_verdict(act, &named);
-    add_waiting(act, &named, &verdicts);
+    store_act_add_waiting(act, &named, &verdicts);
     const struct assay_id *draft =
         verdicts.len > 0 ? system_array_items(&verdicts) : &named;
 

@@ -13,6 +13,12 @@
 struct assay_id store_act_release(struct store_act *act,
                                   struct store_release *plan);
 
+/* Adds the id of the team's verdict that waits on a claim. Of several, a person
+ * has to choose one. If all are stale, it adds one of those, so that the
+ * refusal can name it. */
+void store_act_add_waiting(struct store_act *act, const struct assay_id *claim,
+                           struct assay_buffer *ids);
+
 /* Publishes a record that was just written, if the act asks for that and the
  * record is a draft. */
 void store_act_publish_new(struct store_act *act, const struct assay_id *id);

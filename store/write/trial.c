@@ -21,6 +21,11 @@ void store_trial_mark(struct store_batch *batch)
     batch->is_trial = true;
 }
 
+bool store_trial_is_marked(const struct store_batch *batch)
+{
+    return batch->is_trial;
+}
+
 enum assay_err store_trial_begin(struct store_batch *batch,
                                  struct store_trial *trial_out)
 {

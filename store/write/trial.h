@@ -10,6 +10,7 @@
 /* Makes a batch one that can only be aborted. It touches no file, and
  * store_author_write needs only the public half of a secret in it. */
 void store_trial_mark(struct store_batch *batch);
+bool store_trial_is_marked(const struct store_batch *batch);
 
 /* The ledger without the batch, and as its commit would leave it. */
 struct store_trial {

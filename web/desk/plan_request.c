@@ -4,6 +4,7 @@
 #include "search/similar/changed_sense.h"
 #include "store/acts/admit.h"
 #include "store/acts/edit_again.h"
+#include "store/acts/finish.h"
 #include "store/acts/page_notice.h"
 #include "store/acts/sign_again.h"
 #include "store/teams/grants.h"
@@ -330,6 +331,14 @@ static void page_notice(const struct reader *reader)
     }
 }
 
+static void finish(const struct reader *reader)
+{
+    const struct store_finishing how = {.approves = reader->act->by.role ==
+                                                    ASSAY_ROLE_EDITOR};
+
+    store_act_finish(reader->act, &reader->id, &how);
+}
+
 static void let_out(const struct reader *reader)
 {
     store_act_let_out(reader->act, read_ids(reader, "ids"));
@@ -469,6 +478,7 @@ static const struct planner {
     {"edit", .read = edit},
     {"edit-again", .read = edit_again},
     {"edit-source", .read = edit_source},
+    {"finish", .read = finish},
     {"let-out", .read = let_out},
     {"link", .read = link_records},
     {"note", .read = note},

@@ -2,7 +2,7 @@
 # The desk's client against real nodes, in Node without a browser.
 foreach(name work copies threads effects guards hostile laptop moving
     own_nodes desk_file importing saving takedowns inbox notices people quota
-    edit_again invitations whole_checks leaving waiting team_parity)
+    edit_again invitations whole_checks leaving waiting team_parity finishing)
   assay_script_test(NAME desk_${name} LABELS tsan TIMEOUT 600
     COMMAND sh ../../browser/run.sh ${name}.js)
 endforeach()

@@ -4,7 +4,7 @@ foreach(name working entering)
   assay_script_test(NAME thread_${name} COMMAND "${ASSAY_PYTHON3}" ${name}.py)
 endforeach()
 foreach(name reading fetching quoting turns private_files leaks origins
-    signed_in frozen)
+    signed_in frozen finishing)
   assay_script_test(NAME posts_${name} COMMAND "${ASSAY_PYTHON3}" ${name}.py)
 endforeach()
 set_property(TEST posts_leaks APPEND PROPERTY ENVIRONMENT

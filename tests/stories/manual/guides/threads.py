@@ -32,12 +32,27 @@ def the_examples_work(folder, _):
 
     def the_chat_stays():
         guide.type('assay verdict add "pier closes" --rating false --rationale "It stays open."')
+        guide.type("assay publish verdict1...")
         with open(guide.ledger().export("export", "--all", "--captures"), "rb") as file:
             public = file.read()
         check(b"The pier closes on Friday" in public, "the quote is missing")
         check(b"door code" not in public and b"Ida Roth" not in public, "the chat has left")
 
-    guide.follow(after={"Quoting a post": the_post_gives_the_speaker, "Chats": the_chat_stays})
+    def two_checks_wait():
+        said = ["The quay is new.", "The pier is rotten."]
+        (guide.folder / "thread.txt").write_text("\n\n".join(said), encoding="utf-8")
+        guide.type("assay team profile --hold yes")
+        for text in said:
+            guide.type(f'assay claim add --text "{text}" --capture thread.txt --quote "{text}"')
+            guide.type('assay verdict add claim1... --rating false --rationale "It is not."')
+
+    def one_has_a_proof():
+        check(len(list((guide.folder / "proofs").iterdir())) == 1, "not one proof")
+
+    publishing = "Publish a thread's checks at once"
+    guide.follow(before={publishing: two_checks_wait},
+                 after={publishing: one_has_a_proof, "Quoting a post": the_post_gives_the_speaker,
+                        "Chats": the_chat_stays})
 
 
 if __name__ == "__main__":

@@ -10,6 +10,7 @@ import * as drafts from "./drafts.js";
 import { editAgain } from "./edit-again.js";
 import { carryOn, edit, editSource, reword, split } from "./editing.js";
 import { need } from "./error.js";
+import { finish, planFinish } from "./finish.js";
 import * as input from "./input.js";
 import { importing } from "./importing.js";
 import { inboxCalls } from "./inbox.js";
@@ -134,6 +135,8 @@ const writing = (member) => ({
   link: acts.link.bind(null, member),
   trace: acts.trace.bind(null, member),
   split: split.bind(null, member),
+  planFinish: planFinish.bind(null, member),
+  finish: finish.bind(null, member),
   note: acts.note.bind(null, member),
   carryOn: carryOn.bind(null, member),
   challenge: acts.challenge.bind(null, member),

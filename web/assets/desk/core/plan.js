@@ -123,9 +123,10 @@ const outcomeOf = (plan, id) =>
  * @param {Batch} batch
  * @param {Json} request Of the call "plan".
  * @param {Wish} wish
+ * @param {(records: SignedRecord[]) => void} [look] Gets the plan first.
  * @returns {Promise<Outcome>}
  */
-export async function signPlan(batch, request, wish) {
+export async function signPlan(batch, request, wish, look) {
   const { call, rehearsal, agreed } = batch.member;
   const answers = [...batch.member.answers ?? [], ...request.answers ?? []];
   const isTried = Boolean(rehearsal ?? agreed);
@@ -140,6 +141,7 @@ export async function signPlan(batch, request, wish) {
   /** @type {Ids} */
   const ids = new Map();
 
+  look?.(records);
   batch.choices.push(...checkChoices(plan));
   if (records.length === 0) return outcomeOf(plan, plan.id);
   await checkPlan(

@@ -219,20 +219,23 @@ export const publishedFiles = ({ records }) =>
   records.filter((/** @type {Json} */ { kind, change }) =>
     kind === "capture" && change === "published");
 
+/** @param {Json} about */
+const isOriginal = ({ relation }) => relation === "edited-from";
+
+/** @type {(desk: Desk, entry: Json) => unknown} A file that goes out. */
+export const fileRow = (desk, entry) => [
+  said(wordsOf(entry) || t("saved.file")),
+  byline(sizeOf(entry.body.size)),
+  entry.about.some(isOriginal) && h("p", "small", t("publish.files.copy")),
+  savedButton(desk, { capture: entry.id }),
+];
+
 /**
  * The page as readers will have it, and every file that partners will get.
  * @type {(desk: Desk, trial: Trial) => unknown[]}
  */
 export function publicationView(desk, { effect, page }) {
-  /** @param {Json} about */
-  const isOriginal = ({ relation }) => relation === "edited-from";
-  const files = publishedFiles(effect)
-    .map((entry) => [
-      said(wordsOf(entry) || t("saved.file")),
-      byline(sizeOf(entry.body.size)),
-      entry.about.some(isOriginal) && h("p", "small", t("publish.files.copy")),
-      savedButton(desk, { capture: entry.id }),
-    ]);
+  const files = publishedFiles(effect).map((entry) => fileRow(desk, entry));
   return [
     effect.warnings.length > 0 &&
       h("div", "effect", effect.warnings.map(warningView)),

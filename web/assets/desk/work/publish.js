@@ -30,6 +30,9 @@ import {
 
 const HOUR_S = 3600;
 
+/** For the trial of a schedule whose hour is not chosen yet. */
+export const someLaterHour = () => Math.ceil(Date.now() / 1000) + HOUR_S;
+
 /**
  * An effect doesn't list what the act itself signs, so a form gives its check.
  * Gives false if the member has to decide something, and cancels.
@@ -107,7 +110,7 @@ function hourField() {
   ];
 }
 
-function timeFields() {
+export function timeFields() {
   const times = worded("publish.time", ["now", "later"]);
   const time = choice("time", "publish.time", times, "in-line");
   time.querySelector("input")?.setAttribute("data-start", "");
@@ -126,7 +129,7 @@ function localHour(at) {
  * The field has no seconds, so an hour that stays is kept as it was.
  * @type {(hour: string, earlier?: number) => number}
  */
-const timeOf = (hour, earlier) => (earlier && hour === localHour(earlier)
+export const timeOf = (hour, earlier) => (earlier && hour === localHour(earlier)
   ? earlier
   : new Date(hour).getTime() / 1000);
 
@@ -147,7 +150,7 @@ export function earlierHour(entry) {
  */
 export async function askToMove(session, act, earlier) {
   const { desk } = session;
-  const tried = earlier ?? Math.ceil(Date.now() / 1000) + HOUR_S;
+  const tried = earlier ?? someLaterHour();
   /** @type {Act} */
   const first = (acts, at = tried) => act(acts, at);
   const trial = await tryOut(session, first);

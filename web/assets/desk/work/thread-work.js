@@ -4,6 +4,7 @@
 import { h, outsideLink } from "../page/dom.js";
 import { section, t } from "../page/words.js";
 import { publicAddress } from "../show/share.js";
+import { finishButton } from "./finish.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Session } from "../session.js" */
@@ -34,6 +35,7 @@ export function threadWork(session, thread) {
     "progress.title",
     h("ul", "", counts),
     nextStep(work.claims),
+    finishButton(session, work.claims),
     page && h("p", "", work.is_page_public
       ? outsideLink(page, t("progress.page")) : t("progress.no-page")),
   );
