@@ -150,21 +150,6 @@ static bool is_original(const struct assay_record *record)
     return capture_file_is(record, &capture) && capture_file_is_local(&capture);
 }
 
-/* The original of an edited copy waits for nothing: it stays in the desk. */
-static bool has_edited_copy(struct store_view *view, const struct assay_id *id)
-{
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    while (store_refs_next(view, id, ASSAY_KIND_CAPTURE, &lsn, &row) ==
-           ASSAY_OK) {
-        if (assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static bool is_replaced_draft(struct store_view *view,
                               const struct assay_id *id)
 {
@@ -227,7 +212,7 @@ bool present_waiting_is_alive(struct store_view *view,
 
     if (row->record.payload.kind == ASSAY_KIND_CAPTURE) {
         return !is_original(&row->record) &&
-               !has_edited_copy(view, &row->record.id) &&
+               !store_has_edited_copy(view, &row->record.id) &&
                !is_discarded_file(view, &row->record);
     }
     if (row->record.payload.kind == ASSAY_KIND_SCHEDULE) {

@@ -23,6 +23,19 @@ static bool is_part(const struct store_row *row)
     return assay_record_about(&row->record, ASSAY_REL_BELONGS_TO) != NULL;
 }
 
+/* An excerpt or a post has the address of the file that it is from, and is no
+ * other copy of that page. */
+static const struct assay_id *file_of(const struct store_row *row)
+{
+    const struct assay_id *file =
+        assay_record_about(&row->record, ASSAY_REL_EDITED_FROM);
+
+    if (file == nullptr) {
+        file = assay_record_about(&row->record, ASSAY_REL_POST_OF);
+    }
+    return file != nullptr ? file : &row->record.id;
+}
+
 static bool may_share_address(struct store_view *view,
                               const struct store_row *capture)
 {
@@ -45,7 +58,9 @@ static bool may_share_address(struct store_view *view,
                                            .text = about.url};
     do {
         err = store_list_next(view, &query, &lsn, &row);
-    } while (err == ASSAY_OK && (lsn == capture->lsn || is_part(&row)));
+    } while (
+        err == ASSAY_OK &&
+        (assay_id_equal(file_of(&row), file_of(capture)) || is_part(&row)));
     return err != ASSAY_E_NOT_FOUND;
 }
 
@@ -128,7 +143,7 @@ static const struct sort {
         is_cause_fn is_cause; /* NULL: all are. */
     } kinds[KINDS_MAX];
 } sorts[] = {
-    [STORE_CAUSES_OF_DOUBTS] = {"stale-causes",
+    [STORE_CAUSES_OF_DOUBTS] = {"doubt-causes",
                                 ASSAY_KIND_SOURCE,
                                 {{ASSAY_KIND_CAPTURE, may_share_address},
                                  {ASSAY_KIND_RETRACT, may_retract_evidence},

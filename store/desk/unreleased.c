@@ -34,7 +34,8 @@ static enum assay_err take(struct listing *listing, const struct store_row *row)
         err = assay_holding_waits(store_view_logs(listing->view), validity,
                                   &row->record, &waits);
     }
-    if (waits) {
+    if (waits && (row->record.payload.kind != ASSAY_KIND_CAPTURE ||
+                  !store_has_edited_copy(listing->view, &row->record.id))) {
         SYSTEM_ARRAY_ADD(listing->lsns, row->lsn);
     } else {
         listing->spared++;
@@ -146,6 +147,20 @@ static enum assay_err take_unmarked(struct listing *listing, uint64_t after_lsn)
         }
     }
     return err;
+}
+
+bool store_has_edited_copy(struct store_view *view, const struct assay_id *id)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(view, id, ASSAY_KIND_CAPTURE, &lsn, &row) ==
+           ASSAY_OK) {
+        if (assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, id)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 enum assay_err store_unreleased_list(struct store_view *view,

@@ -10,8 +10,12 @@
 #include "../view.h"
 #include "protocol/buffer.h"
 
-/* Fills an empty array with their LSNs, in order. It may have some that were
- * released. The caller clears it. Errors are the view's and ASSAY_E_NOMEM. */
+/* The original of an edited copy waits for nothing: it stays in the desk. */
+bool store_has_edited_copy(struct store_view *view, const struct assay_id *id);
+
+/* Fills an empty array with their LSNs, in order, without such originals. It
+ * may have some that were released. The caller clears it. Errors are the view's
+ * and ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_unreleased_list(struct store_view *view,
                                      struct assay_buffer *lsns);

@@ -199,7 +199,7 @@ def a_memo_keeps_old_causes_and_takes_new_ones(folder, _):
         it.desk.add_claim(f"It has {number} lamps.")
     for _ in range(2):
         same(stale(it.desk), {it.verdict: "quote-gone"})
-    memo, = pathlib.Path(folder).rglob("stale-causes")
+    memo, = pathlib.Path(folder).rglob("doubt-causes")
     retract(it.desk, it.blog)
     same(stale(it.desk), {it.verdict: "withdrawn"})
     memo.write_bytes(memo.read_bytes()[:-8])

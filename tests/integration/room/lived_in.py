@@ -185,6 +185,25 @@ def an_inbox_reads_what_was_judged_before(folder, start):
     check(len(entries) > MORE, f"the node has kept {len(entries)} results")
 
 
+def private_originals_are_neither_drafts_nor_newer_copies(folder, _):
+    def add(desk, count):
+        numbers = range(64 + count)  # A short search is not remembered.
+        for n in numbers:
+            desk.write(f"{n}.txt", f"Entry {n} says no.")
+        desk.keep_files().load(
+            captures=[{"key": f"p{n}", "file": f"{n}.txt", "url": f"{STUDY}/{n}"} for n in numbers],
+            claims=[{"text": f"Pier {n} is shut.",
+                     "sources": [{"key": f"s{n}", "stance": "refutes", "capture": f"p{n}", "quote": "says no"}],
+                     "verdicts": [{"rating": "false", "rationale": "No.", "cites": [f"s{n}"]}]}
+                    for n in numbers])
+
+    desks = list(histories(folder, add))
+    for name in "stale", "waiting":
+        for desk in desks:
+            desk.run("list", name, code=(0, 1))
+        check_alike(name, [rows_of(desk, "list", name, code=(0, 1)) for desk in desks])
+
+
 def a_preview_changes_nothing_on_the_disk(folder, _):
     desk = new_desk(folder)
     page = desk.write("page.html", "<p>Orla Wick has sold the pier.</p>")
@@ -203,4 +222,4 @@ if __name__ == "__main__":
           lists_by_standing_pass_over_settled_checks,
           a_joined_check_is_open_for_those_who_count_neither_desk,
           an_export_since_a_day_reads_only_those_checks, an_inbox_reads_what_was_judged_before,
-          a_preview_changes_nothing_on_the_disk])
+          private_originals_are_neither_drafts_nor_newer_copies, a_preview_changes_nothing_on_the_disk])
