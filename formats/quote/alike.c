@@ -74,7 +74,8 @@ static uint32_t plain_form(uint32_t code)
 
 static bool is_digit(uint32_t code)
 {
-    return uc_is_general_category(code, UC_DECIMAL_DIGIT_NUMBER);
+    return code < 0x80 ? code >= '0' && code <= '9'
+                       : uc_is_general_category(code, UC_DECIMAL_DIGIT_NUMBER);
 }
 
 static bool is_skipped(uint32_t code)
@@ -390,7 +391,8 @@ static size_t end_of_form(struct letters text, struct name name, size_t at)
     for (size_t i = 0; name.letters.count > 0 && i <= (name.surname > 0); i++) {
         struct match match = {.end = at, .has_words = name.surname > 0};
 
-        if (take_name(text, name.letters, firsts[i], &match) &&
+        if (text.list[at].code == name.letters.list[firsts[i]].code &&
+            take_name(text, name.letters, firsts[i], &match) &&
             fits(text, name.letters, at, match)) {
             return match.end;
         }
