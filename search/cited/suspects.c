@@ -18,6 +18,7 @@ struct search {
     const struct search_asker *asker;
     const char *word;
     bool is_behind;
+    uint64_t last_lsn;
     struct store_lsn_set reached;
     struct assay_buffer *positions;
 };
@@ -40,7 +41,7 @@ static void ask_index(struct search_index *index, void *context)
     while (search_texts_next(&rows)) {
         const uint64_t lsn = SEARCH_TEXT_LSN(rows.id);
 
-        if (lsn <= store_view_last_lsn(search->view)) {
+        if (lsn <= search->last_lsn) {
             (void)search_sql_ok(&index->sql,
                                 store_lsn_set_add(&search->reached, lsn));
         }
@@ -142,8 +143,12 @@ static enum assay_err spread(struct search *search, uint64_t lsn)
 static enum assay_err reach(struct search *search)
 {
     struct store_view *view = search->view;
-    enum assay_err err =
-        store_lsn_set_init(&search->reached, store_view_last_lsn(view));
+    /* Only new records with the address change the result. */
+    struct store_inputs *inputs = store_inputs_into(nullptr);
+
+    search->last_lsn = store_view_last_lsn(view);
+    (void)store_inputs_into(inputs);
+    enum assay_err err = store_lsn_set_init(&search->reached, search->last_lsn);
 
     /* The index learns an address only once the source's body has come. */
     store_inputs_note(STORE_INPUT_BODILESS);

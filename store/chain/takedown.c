@@ -2,6 +2,7 @@
 #include "takedown.h"
 
 #include "../entry.h"
+#include "../internal.h"
 #include "../lists.h"
 #include "../refs.h"
 #include "../teams/awaited.h"
@@ -359,9 +360,8 @@ enum assay_err store_takedown_find_first(struct store_view *view,
     const enum assay_err err = store_index_seek(view, &entry);
 
     *lsn_out = store_entry_lsn(&entry);
-    return err == ASSAY_OK && *lsn_out > store_view_last_lsn(view)
-               ? ASSAY_E_NOT_FOUND
-               : err;
+    return err == ASSAY_OK && *lsn_out > view->last_lsn ? ASSAY_E_NOT_FOUND
+                                                        : err;
 }
 
 enum assay_err store_takedown_may_exist(struct store_view *view)

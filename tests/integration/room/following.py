@@ -97,6 +97,12 @@ def own_work(room):
     room.run("hide", third.verdict, "--undo")
     captures = pathlib.Path(room.path, "captures")
     yield "showing again"
+    for record in second, third.source, third.verdict:
+        room.by("cyd", "takedown", record)
+        yield "a takedown"
+    for record in second, third.source, third.verdict:
+        room.by("cyd", "takedown", record, "--undo")
+    yield "the end of the takedowns"
     shutil.move(captures, room.site.parent / "away")
     room.asked.clear()  # The node notices files within two seconds.
     yield "the loss of saved files"

@@ -60,6 +60,12 @@ def things_to_take_down(desk):
     for claim in cited:
         desk.add_verdict(claim, "false", "It does not.", "--cite-all")
     yield "a cited source", sources[0]
+    notice = desk.run("cited", STUDY, "--retracted", "--reason", "Made up.").split()[0]
+    yield "a notice on a page", notice
+    third, _ = add_check(desk, "A third study says so.")
+    source = desk.run("source", "add", third, "--stance", "refutes", "--url", STUDY)
+    yield "nothing, but a new citation", ("edit", third, "--cite", source, "--update", "A source.")
+    yield "a check that cites a page", cited[1]
     thread = desk.run("capture", desk.write("thread.txt", THREAD))
     posts = [add_check(desk, f"Leak {n}.", "--capture", thread, "--quote", f"has {n} leaks")[0]
              for n in range(2)]
@@ -92,19 +98,6 @@ def a_site_after_a_takedown_equals_a_new_one(folder, _):
         shutil.rmtree(anew)
 
 
-def a_takedown_leaves_other_checks_files_alone(folder, _):
-    desk = new_desk(folder)
-    claims = list(add_ordinary_checks(desk, 30).values())
-    words = "site", desk.folder / "site", "--lang", "en"
-    desk.run("takedown", claims[0])
-    desk.run(*words)
-    add_check(desk, "The ferry is free.")
-    after_check = rows_of(desk, *words)
-    desk.run("takedown", claims[1])
-    after_takedown = rows_of(desk, *words)
-    check(after_takedown < 1.5 * after_check, f"{after_takedown} rows, against {after_check}")
-
-
 def histories(folder, add):
     """Two desks that differ in how much is old. Each has one check of today."""
     for count in 2, 2 + MORE:
@@ -118,6 +111,23 @@ def histories(folder, add):
 def check_alike(what, rows):
     short, long = rows
     check(0 < long < short + MORE, f"{what} reads {long} rows with a history, and {short} without")
+
+
+def a_takedown_leaves_other_checks_files_alone(folder, _):
+    desk = new_desk(folder)
+    desk.load(claims=[
+        {"text": f"Rumour {n}.", "sources": [{"key": f"s{n}", "stance": "refutes", "url": f"{STUDY}/{n}"}],
+         "verdicts": [{"rating": "false", "rationale": "No.", "cites": [f"s{n}"]}]} for n in range(20)])
+    desk.run("takedown", desk.add_claim("The first."))
+    words = "site", desk.folder / "site", "--lang", "en"
+    whole = rows_of(desk, *words)
+    unchanged = rows_of(desk, *words)
+    claim, _ = add_check(desk, "The ferry is free.")
+    after_check = rows_of(desk, *words)
+    desk.run("takedown", claim)
+    after_takedown = rows_of(desk, *words)
+    check(unchanged < whole / 3 and after_takedown < min(0.7 * whole, 1.2 * after_check),
+          f"rows: {whole=}, {unchanged=}, {after_check=}, {after_takedown=}")
 
 
 def add_joined_checks(desk, count):
