@@ -12,6 +12,7 @@
 #include "checks.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/wordings.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -48,25 +49,22 @@ static enum cli_exit leave_out(struct cli_finish *finish,
     return code == CLI_DONE ? CLI_USAGE : code;
 }
 
-static enum cli_exit list_checks(struct cli_finish *finish,
-                                 const struct present_thread_work *work)
+static enum assay_err list_checks(struct cli_finish *finish,
+                                  const struct present_thread_work *work)
 {
-    finish->checks = calloc(work->count + 1, sizeof(*finish->checks));
-    if (finish->checks == nullptr) {
-        return cli_report_err("memory", ASSAY_E_NOMEM, nullptr);
-    }
-    finish->count = work->count;
-    for (size_t i = 0; i < work->count; i++) {
-        const struct present_progress *progress = &work->claims[i];
+    enum assay_err err = ASSAY_OK;
 
-        finish->checks[i].progress = *progress;
-        if (progress->step == PRESENT_STEP_WRITING &&
-            !assay_id_equal(&progress->verdict, &(struct assay_id){})) {
-            finish->checks[i].obstacle =
+    for (size_t i = 0; err == ASSAY_OK && i < work->count; i++) {
+        struct cli_finish_check check = {.progress = work->claims[i]};
+
+        if (check.progress.step == PRESENT_STEP_WRITING &&
+            !assay_id_equal(&check.progress.verdict, &(struct assay_id){})) {
+            check.obstacle =
                 "Its verdict was sent back, or is on an earlier wording.";
         }
+        err = SYSTEM_ARRAY_PUSH(finish->checks, finish->count, &check);
     }
-    return CLI_DONE;
+    return err;
 }
 
 static enum cli_exit read_thread(struct cli_finish *finish,
@@ -82,7 +80,7 @@ static enum cli_exit read_thread(struct cli_finish *finish,
                                &finish->signer.team, &work);
     }
     if (code == CLI_DONE) {
-        code = list_checks(finish, &work);
+        code = cli_context_err(finish->context, list_checks(finish, &work));
     }
     for (size_t i = 0;
          code == CLI_DONE && i < cli_args_count(args, "leave-out"); i++) {

@@ -87,21 +87,27 @@ static void write_draft(struct writer *writer, struct store_row *row,
                         struct assay_bytes told)
 {
     struct cli_term *term = &writer->term;
+    const uint64_t kind = row->record.payload.kind;
     const char *word = cli_record_word(&row->record);
     struct store_item item;
+    const bool has_item =
+        store_item_fill(writer->view, row, true, &item) == ASSAY_OK;
 
-    if (row->record.payload.kind == ASSAY_KIND_CAPTURE) {
+    if (kind == ASSAY_KIND_CAPTURE) {
         cli_put_id(term, CLI_DIM, ASSAY_ID_CAPTURE, row->record.id.hash, 0);
         told = put_file(writer, &row->record);
+    } else if (has_item &&
+               (kind == ASSAY_KIND_LINK || kind == ASSAY_KIND_CARRY)) {
+        cli_record_subject(term, writer->view, &item);
     } else {
-        cli_put(term, CLI_PLAIN, assay_kind_name(row->record.payload.kind));
+        cli_put(term, CLI_PLAIN, assay_kind_name(kind));
     }
     if (word != nullptr) {
         cli_dot(term);
         cli_put(term, CLI_BOLD, word);
     }
-    if (row->record.payload.kind == ASSAY_KIND_VERDICT &&
-        store_item_fill(writer->view, row, true, &item) == ASSAY_OK) {
+    if (has_item &&
+        (kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_ENDORSE)) {
         cli_rating_word(term, item.rating, item.word);
         cli_dot(term);
         cli_put_text(term, CLI_PLAIN, item.member_name, CLI_LINE);

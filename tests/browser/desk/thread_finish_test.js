@@ -49,12 +49,13 @@ await step("the editor reads all, and leaves one out", async () => {
   await ann.sees("finish.stays");
   const shown = await dialog.innerText();
   for (const words of SAID.slice(0, 3)) assert.ok(shown.includes(`<b>${words}</b>`), shown);
-  assert.ok(!shown.includes("Olga"), shown);
+  assert.doesNotMatch(shown, /Olga|[0-9a-f]{64}/);
   await axe(ann.page);
   await screenshot(ann.page, "thread-finish");
   await dialog.getByLabel(SAID[1]).uncheck();
   await ann.press("publish.time.later");
   await ann.fill({ "publish.hour": "2035-10-09T06:00" });
+  assert.ok(!await dialog.getByLabel(SAID[1]).isChecked());
   await ann.confirm("finish");
   await ann.sees("finish.signed");
   const { records } = harbor.ledger.json("list", "waiting");

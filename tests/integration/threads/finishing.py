@@ -127,7 +127,8 @@ def a_split_claim_goes_with_its_parts(folder, _):
     part = desk.add_claim("Cats bark.", by="ben")
     desk.by("ben", "link", part, "part-of", whole)
     desk.add_verdict(part, "false", "They mew.", by="ben")
-    check("They mew." in thread.run("publish", "--dry-run"), "the part is not shown")
+    shown = thread.run("publish", "--dry-run")
+    check("They mew." in shown and "part-of" in shown, shown)
     thread.run("publish", "--at", int(time.time()) + HOUR)
     thread.said("only be published at once")
     thread.run("publish")
@@ -182,6 +183,21 @@ def each_check_has_its_own_schedule(folder, start):
     desk.run("verify", "--all")
 
 
+def a_log_has_room_for_all_schedules(folder, start):
+    desk = staffed_desk(folder)
+    url = "https://forum.example/t/7"
+    for i in range(65):
+        claim = desk.by("ben", "claim", "add", "--text", f"Owl {i} votes.", "--url", url)
+        desk.add_verdict(claim, "false", "No.", by="ben")
+    printed = desk.by("cyd", "endorse", "--thread", url, "--at", int(time.time()) + HOUR)
+    same(printed.count("scheduled for"), 56)
+    clock = Clock(folder)
+    clock.set(HOUR + 60)
+    start_node(desk, start, env=clock.env)
+    until(lambda: not any(each["schedule"] for each in waiting_in(desk).values()), "all are out")
+    same(desk.by("cyd", "endorse", "--thread", url).count("published"), 65 - 56)
+
+
 def a_folder_has_the_proofs(folder, _):
     thread = Thread(folder, 4)
     desk = thread.desk
@@ -208,4 +224,5 @@ if __name__ == "__main__":
     main([checks_go_out_and_the_file_stays, checks_that_cannot_go_are_named,
           wrong_words_save_nothing, an_approval_need_not_be_the_last,
           a_split_claim_goes_with_its_parts, a_terminal_signs_what_it_has_shown,
-          each_check_has_its_own_schedule, a_folder_has_the_proofs])
+          each_check_has_its_own_schedule, a_log_has_room_for_all_schedules,
+          a_folder_has_the_proofs])

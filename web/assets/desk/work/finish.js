@@ -6,7 +6,7 @@ import { button } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { byline, fill, h, list, prose, tame } from "../page/dom.js";
 import { valuesOf } from "../page/form.js";
-import { go, showTrouble } from "../page/stage.js";
+import { go } from "../page/stage.js";
 import { explain, has, language, problem, t } from "../page/words.js";
 import { recoveryStep } from "../people/recovery.js";
 import { fileRow, kindWord, warningView } from "../show/effect.js";
@@ -24,8 +24,9 @@ import { someLaterHour, timeFields, timeOf } from "./publish.js";
 const ORDER = ["claim", "verdict", "source"];
 // Nobody has written these, or a quote shows them.
 const UNSHOWN = new RegExp(
-  "^(capture|sha256|text_root|media_type|tool|derived|captured_at|lang|show|" +
-  "rating|stance|rationale_format|change_cause|(text_)?(quote|prefix|suffix))$",
+  "^(capture(_hex)?|sha256|text_root|media_type|tool|derived|captured_at|" +
+  "lang|show|rating|stance|rationale_format|change_cause|" +
+  "(text_)?(quote|prefix|suffix))$",
 );
 
 /** @param {Json} place It has its quote as typed, and as the page has it. */
@@ -74,7 +75,7 @@ const placeOf = ({ kind }) => [...ORDER, kind].indexOf(kind);
 async function blockOf(session, check, step) {
   const { claim, text, entries, effect, released } = check;
   const pictures = await readPictures(session, placesInEffect(effect));
-  const box = h("input", { type: "checkbox", name: claim, checked: true });
+  const box = h("input", { type: "checkbox", name: claim });
   const sorted = entries.toSorted((a, b) => placeOf(a) - placeOf(b));
 
   return h(
@@ -129,33 +130,44 @@ async function tryOut(session, claims, isLater) {
 /** @type {(session: Session, claims: Listed[]) => Promise<boolean>} */
 async function askToFinish(session, claims) {
   const recovery = await recoveryStep(session);
-  const trials = new Map([["now", await tryOut(session, claims, false)]]);
+  const trials = new Map([["now", tryOut(session, claims, false)]]);
   const blocks = h("div");
-  const when = h("div", { input: () => redraw().catch(showTrouble) },
-    timeFields());
-  let shown = "";
+  const when = h("div", { input }, timeFields());
+  /** @type {Json} A check that was left out stays so at another time. */
+  const ticks = {};
+  /** @type {{time: string, going: Going[]}} */
+  let shown = { time: "", going: [] };
 
-  /** @param {string} time A check that was left out stays so. */
-  function show(time) {
-    const ticks = valuesOf(blocks);
+  /** @param {string} time */
+  async function show(time) {
+    const mine = (shown = { time, going: [] });
+    const trial = trials.get(time) ?? tryOut(session, claims, true);
 
-    fill(blocks, trials.get(shown = time)?.view);
+    trials.set(time, trial);
+    Object.assign(ticks, valuesOf(blocks));
+    fill(blocks, h("p", { class: "busy", role: "status" }, t("form.busy")));
+    const { going, view } = await trial;
+
+    if (shown !== mine) return;
+    shown = { time, going };
+    fill(blocks, view);
     for (const box of blocks.querySelectorAll("input")) {
-      box.checked = ticks[box.name] ?? box.checked;
+      box.checked = ticks[box.name] ?? true;
     }
   }
-  async function redraw() {
+  function input() {
     const { time } = valuesOf(when);
 
-    if (time === shown) return;
-    trials.set(time, trials.get(time) ?? await tryOut(session, claims, true));
-    if (time === valuesOf(when).time && time !== shown) show(time);
+    if (time === shown.time) return;
+    show(time).catch((error) => {
+      trials.delete(time);
+      if (time === shown.time) fill(blocks, h("p", "notice", explain(error)));
+    });
   }
   /** @param {Json} values */
   async function send(values) {
     const { time, hour } = values;
-    const going = time === shown ? trials.get(time)?.going ?? [] : [];
-    const chosen = going.filter(({ claim }) => values[claim]);
+    const chosen = shown.going.filter(({ claim }) => values[claim]);
 
     if (time === "later" && !hour) throw problem("date", "hour");
     if (chosen.length === 0) throw problem("no-checks");
@@ -163,7 +175,7 @@ async function askToFinish(session, claims) {
     await session.desk
       .finish(chosen, { at: time === "later" ? timeOf(hour) : undefined });
   }
-  show("now");
+  await show("now");
   return ask(
     session.overview.me.role === "editor" ? "finish" : "finish.ready",
     { send, values: { time: "now" } },
