@@ -30,7 +30,8 @@ export function threadWork(session, thread) {
   if (!work?.claims.length) return undefined;
   const counts = Object.entries(work.counts).filter(([, count]) => count > 0)
     .map(([step, count]) => h("li", "", `${t(`progress.${step}`)}: ${count}`));
-  const page = work.page && publicAddress(session.overview, "thread", work.page);
+  const page =
+    work.page && publicAddress(session.overview, "thread", work.page);
   return section(
     "progress.title",
     h("ul", "", counts),
