@@ -48,7 +48,7 @@ def a_bad_index_is_made_again(folder, _):
             lambda: sql(corpus, "PRAGMA user_version = 99")):
         spoil()
         corpus.finds("b a", "otters")
-    same(sql(corpus, "PRAGMA user_version"), [(14,)])
+    same(sql(corpus, "PRAGMA user_version"), [(16,)])
     same(corpus.index.stat().st_mode & 0o777, 0o600)
     sql(corpus, "UPDATE texts0 SET head = 'swim'")
     corpus.finds("b", "swim")
