@@ -40,6 +40,7 @@ speed_without_data()
 {
     measure bench_protocol
     measure bench_ledger "$ASSAY_BIN" 10000 100000
+    measure bench_lived_in.py
     measure bench_proof
     measure bench_viral.py
     measure bench_corrections.py
@@ -64,11 +65,9 @@ speed()
     speed_without_data
     measure bench_thread.py "$ASSAY_BIN" "$claims" "$posts" "$answers" \
         "$data"/speeches/*.txt --pad 250000
-    measure bench_night.py "$build" "$build" "$claims" "$posts" --desks 1 \
-        --checks 2500 --new-checks 25000 --steps index site
     measure bench_night.py "$build" "$build" "$claims" "$posts" \
         --checks 250000 --new-checks 1000000 --keep "$data/ledgers" \
-        --steps index lists desk commands room erase comeback
+        --steps index room erase comeback
     measure bench_queries.py "$build" "$build" "$claims" "$posts" \
         --checks 250000
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// For bench_night.py: reads names of the desk's screens, one in a line, and
-// prints the milliseconds that each waits for.
+// Signs in to a desk, and makes the calls of its client that it reads. Each is a
+// line of JSON, such as ["work", {"state": "waiting"}], and is answered by "done".
 //
-//   bench_desk.js ADDRESS KEY_FILE CLAIM
+//   bench_desk.js ADDRESS KEY_FILE
 import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
@@ -11,7 +11,7 @@ import { createInterface } from "node:readline";
 import { connect } from "../../web/assets/desk/core/index.js";
 
 const PKCS8 = Buffer.from("302e020100300506032b657004220420", "hex");
-const [address, file, claim] = process.argv.slice(2);
+const [address, file] = process.argv.slice(2);
 
 // A key file without a passphrase ends with the seed.
 const key = createPrivateKey({
@@ -29,18 +29,8 @@ const node = connect(`http://${address}/desk/api/`, { memory });
 const [{ grant }] = await node.grantsOf(signer.publicKey);
 const desk = await node.login(signer, grant);
 
-const screens = {
-  Today: () => desk.overview({ wholeImports: true }),
-  inbox: () => desk.inbox(),
-  "All work": () => desk.work({}),
-  "All work, waiting": () => desk.work({ state: "waiting" }),
-  "All work, archive": () => desk.work({ until: 1.6e9 }),
-  "page of a check": () => desk.chain(claim),
-  "news of other desks": () => desk.news(),
-  matches: () => desk.matches(),
-};
-for await (const name of createInterface({ input: process.stdin })) {
-  const began = performance.now();
-  const isKnown = await screens[name]().then(() => true, () => false);
-  console.log(isKnown ? performance.now() - began : 0);
+for await (const line of createInterface({ input: process.stdin })) {
+  const [name, ...given] = JSON.parse(line);
+  await desk[name](...given);
+  console.log("done");
 }

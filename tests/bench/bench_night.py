@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""An election night: ten desks' archives on one node, and what people do with it
+"""An election night: ten desks' archives on one node, under the load of readers
 while the desks write. Two builds take turns on copies of one ledger.
 
 Sentences are halves of the claims of CheckThat! 2022, task 2A, and readers
-search for its tweets. Needs wrk and Node."""
+search for its tweets. Needs wrk."""
 
 import argparse
 import contextlib
@@ -19,7 +19,6 @@ import re
 import shutil
 import socket
 import sqlite3
-import statistics
 import subprocess
 import sys
 import tempfile
@@ -27,18 +26,8 @@ import threading
 import time
 import urllib.parse
 
-URL = "https://room.example/"
-# So many checks of each desk cite this page, whatever the ledger's size.
-STUDY, STUDY_CHECKS = "https://study.example/10.1234/ferry", 5
 MAP_LOCKED = 0x2000
 WRITE_PAUSE_S = 0.2
-# The builds take turns after each figure of these steps, and the median counts.
-ALTERNATING_STEPS = "desk", "commands", "cited"
-ROUNDS = 15
-# No screen of the desk looks further back.
-DAY_CLAIMS = 200
-SCREENS = ("Today", "inbox", "All work", "All work, waiting", "All work, archive",
-           "page of a check", "news of other desks", "matches")
 LOAD = """
 local paths, count = {}, 0
 for line in io.lines("%s") do paths[#paths + 1] = line end
@@ -110,12 +99,9 @@ class Night:
         first, second = self.chance.choices(self.claims, k=2)
         return " ".join(first[:len(first) // 2] + second[len(second) // 2:])[:900]
 
-    def add_claim(self, text=None):
-        return self.run("--as", "d0", "claim", "add", f"--text={text or self.sentence()}",
+    def add_claim(self):
+        return self.run("--as", "d0", "claim", "add", f"--text={self.sentence()}",
                         "--url", f"https://post.example/{time.time()}")
-
-    def add_verdict(self, claim):
-        self.run("--as", "d0", "verdict", "add", claim, "--rating", "false", "--rationale", "No.")
 
     def import_archive(self, desk, count):
         chance, sheet = self.chance, self.folder / "sheet.csv"
@@ -129,8 +115,7 @@ class Night:
                  time.strftime("%F", time.gmtime(chance.uniform(1.42e9, 1.76e9))),
                  f"Speaker {int(chance.paretovariate(0.5)) % 5000}",
                  " ".join(self.sentence() for _ in range(6)),
-                 f"https://a.example/{desk}/{row}\n" +
-                 (STUDY if row < STUDY_CHECKS else f"https://b.example/{desk}/{row}"),
+                 f"https://a.example/{desk}/{row}\nhttps://b.example/{desk}/{row}",
                  f"topic{chance.randrange(12)}", "en"] for row in range(count))
         self.run("key", "new", "--name", desk, "--no-passphrase")
         self.run("--as", desk, "team", "found", "--hold=no", "--name", desk, "--no-passphrase")
@@ -171,81 +156,12 @@ class Night:
         yield "first search, s", self.complete_index()
         yield "until the index is whole, s", time.perf_counter() - began
 
-    def lists(self):
-        """Before the writes, whose claims are open and easy to find."""
-        with self.node() as (address, _):
-            for path in "/", "/open/", "/feed.atom":
-                yield f"{path} not cached, ms", 1e3 * statistics.median(
-                    seconds_of(get, address, f"{path}?{n}") for n in range(9))
-
-    def posts(self, count):
-        """The same for both builds, whatever the steps before have written."""
-        return [post[:300] for post in random.Random(3).sample(texts_in(self.options.posts), count)]
-
-    def desk(self):
-        """The newest claims are real posts. Few have a match, which is that screen's
-        bad case. Each round follows a write. A screen that the build lacks counts as 0."""
-        posts = self.posts(DAY_CLAIMS + ROUNDS)
-        for post in posts[:DAY_CLAIMS]:
-            claim = self.add_claim(post)
-            self.add_verdict(claim)
-        team = re.search(r"team1\w+", self.run("--json", "show", claim))[0]
-        with self.node() as (address, _):
-            self.run("desk", "--team", team, "--no-browser")
-            with subprocess.Popen(
-                    ["node", pathlib.Path(__file__).with_name("bench_desk.js"), address,
-                     self.ledger / "keys/d0.key", claim],
-                    stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as app:
-
-                def load(screen):
-                    print(screen, file=app.stdin, flush=True)
-                    return float(app.stdout.readline())
-
-                yield "the desk's first matches, ms", load("matches")
-                for post in posts[DAY_CLAIMS:]:
-                    self.add_verdict(self.add_claim(post))
-                    for screen in SCREENS:
-                        yield f"the desk's {screen}, ms", load(screen)
-
-    def commands(self):
-        with self.node():
-            for post in self.posts(ROUNDS):
-                began = time.perf_counter()
-                claim = self.add_claim(post)
-                yield "add a claim, ms", 1e3 * (time.perf_counter() - began)
-                yield "add a verdict, ms", 1e3 * seconds_of(self.add_verdict, claim)
-                for name, *words in (("chain", "chain", claim), ("status", "status"),
-                                     ("list waiting", "--as", "d0", "list", "waiting"),
-                                     ("a search", "search", "photograph shows"),
-                                     ("similar", "similar", "--", post)):
-                    yield f"{name}, ms", 1e3 * seconds_of(self.run, *words)
-
-    def cited(self):
-        found = json.loads(self.run("--json", "cited", STUDY, "--limit", "1000"))["verdicts"]
-        if len(found) != STUDY_CHECKS * self.options.desks:
-            raise SystemExit(f"{len(found)} verdicts rest on the study.")
-        for _ in range(ROUNDS):
-            for name, asked in ("page", STUDY), ("site", "study.example"), ("DOI", "10.1234/ferry"):
-                yield f"a {name}'s verdicts, ms", 1e3 * seconds_of(self.run, "cited", asked)
-
     def erase(self):
         claim = json.loads(self.run("--json", "search", "video"))["hits"][0]["id"]
         with self.writing() as times:
             erasing = seconds_of(self.run, "erase", claim, "--all", "--reason", "Asked")
         yield "erase an old check, s", erasing
         yield "the slowest write meanwhile, s", max(times, default=0)
-
-    def site(self):
-        """Neither build waits for the disk to write or delete the other's files."""
-        words = "site", self.folder / "site", "--url", URL
-        os.sync()
-        yield "a full site, s", seconds_of(self.run, *words)
-        yield "its files", sum(file.is_file() for file in words[1].rglob("*"))
-        claim = self.add_claim()
-        os.sync()
-        yield "site after one claim, s", seconds_of(self.run, *words)
-        self.add_verdict(claim)
-        yield "site after its verdict, s", seconds_of(self.run, *words)
 
     @contextlib.contextmanager
     def node(self, *words):
@@ -392,18 +308,6 @@ def figures_of(*loads):
     return [float(each) for each in lines[0]]
 
 
-def medians_of(step, nights):
-    """Each night's figures by their names."""
-    runs = [night.measure(step) for night in nights]
-    if step in ALTERNATING_STEPS:
-        runs = zip(*zip(*runs, strict=True))
-    for run in runs:
-        figures = {}
-        for name, figure in run:
-            figures.setdefault(name, []).append(figure)
-        yield {name: statistics.median(each) for name, each in figures.items()}
-
-
 def parser_of(description):
     parser = argparse.ArgumentParser(description=description)
     parser.add_argument("old", type=pathlib.Path, help="the folder of an optimised build")
@@ -434,8 +338,7 @@ def both_nights(options, new_checks=None):
 
 
 def main():
-    steps = ["index", "lists", "desk", "commands", "cited", "erase", "site", "room",
-             "pages", "sync", "comeback", "archive"]
+    steps = ["index", "erase", "room", "pages", "sync", "comeback", "archive"]
     parser = parser_of(__doc__)
     parser.add_argument("--new-checks", type=int, help="to compare two sizes of ledger")
     parser.add_argument("--steps", nargs="+", choices=steps, default=steps)
@@ -443,12 +346,10 @@ def main():
     with both_nights(options, options.new_checks) as (old, new):
         print(f"{f'{options.checks:,} checks':40} {'old':>10} {'new':>10} {'new/old':>8}")
         for step in options.steps:
-            before, after = medians_of(step, (old, new))
+            before, after = (dict(night.measure(step)) for night in (old, new))
             for name, figure in before.items():
                 print(f"{name:40} {figure:10.2f} {after[name]:10.2f} "
                       f"{after[name] / figure if figure else 0:8.3f}", flush=True)
-            for night in (old, new):
-                shutil.rmtree(night.folder / "site", ignore_errors=True)
 
 
 if __name__ == "__main__":
