@@ -130,7 +130,7 @@ static void end_run(struct slot *slot)
     if (slot->job->publish != NULL) {
         slot->job->publish(slot->run.state, slot->runner->shared);
     }
-    slot->rest_end_ms = uv_now(slot->runner->loop) + slot->run.rest_ms;
+    slot->rest_end_ms = node_clock_ms() + slot->run.rest_ms;
     begin_pause(slot, slot->run.pause_ms);
 }
 
@@ -171,7 +171,7 @@ static void after_own_thread(uv_async_t *done)
 static void on_timer(uv_timer_t *timer)
 {
     struct slot *slot = timer->data;
-    const uint64_t now_ms = uv_now(timer->loop);
+    const uint64_t now_ms = node_clock_ms();
 
     slot->is_resting = !slot->has_news && now_ms < slot->rest_end_ms;
     if (slot->is_resting) {
