@@ -31,7 +31,7 @@
 #define FILE_WAIT_MS 20000
 
 /* Reads of the ledger; docs/engineers/performance.md has what pages need. */
-#define SMALL_BUDGET 40000
+#define SMALL_BUDGET 30000
 #define FULL_BUDGET 20000000
 
 static const struct lane {
