@@ -93,6 +93,23 @@ static bool is_of_thread(const struct present_desk *desk,
            present_lists_wording(desk, check);
 }
 
+/* Returns the LSN of the oldest. */
+static uint64_t add_wordings(struct finding *finding,
+                             const struct store_check *check)
+{
+    uint64_t first_lsn = UINT64_MAX;
+
+    for (size_t i = 0; i < check->statement_count; i++) {
+        const struct store_item *item = check->statements[i].item;
+
+        if (check->statements[i].is_wording && item->is_held) {
+            SYSTEM_ARRAY_ADD(finding->members, item->id);
+            first_lsn = item->row->lsn < first_lsn ? item->row->lsn : first_lsn;
+        }
+    }
+    return first_lsn;
+}
+
 /* *listed_out is the check's entry, or NULL if it gets none. */
 static enum assay_err add_check(struct finding *finding,
                                 const struct store_check *check,
@@ -109,15 +126,12 @@ static enum assay_err add_check(struct finding *finding,
     if (!is_of_thread(finding->desk, check)) {
         return ASSAY_OK;
     }
-    for (size_t i = 0; i < check->statement_count; i++) {
-        if (check->statements[i].is_wording) {
-            SYSTEM_ARRAY_ADD(finding->members, check->statements[i].item->id);
-        }
-    }
+    const uint64_t first_lsn = add_wordings(finding, check);
+
     if (!store_item_is_live(check->item)) {
         return ASSAY_OK;
     }
-    struct listed listed = {.first_lsn = check->first->item->row->lsn,
+    struct listed listed = {.first_lsn = first_lsn,
                             .is_public = !check->first->item->is_waiting &&
                                          !check->is_taken_down};
     enum assay_err err =

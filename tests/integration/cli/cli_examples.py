@@ -349,6 +349,8 @@ NOT_SEEN |= {"page notice", "body of page-notice", "assay-chain-changes/1", "cha
 NOT_SEEN |= {"assay-revisit/1", "changed page"}
 # tests/integration/joining/picture_text.py has these.
 NOT_SEEN |= {"read picture", "read word"}
+# tests/integration/threads/working.py has these.
+NOT_SEEN |= {"thread work", "progress"}
 # tests/integration/threads/origins.py has this.
 NOT_SEEN |= {"post origin"}
 # tests/integration/publishing/origins.py has these.

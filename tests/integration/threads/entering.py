@@ -4,7 +4,7 @@
 import os
 import signal
 
-from driver import check, main, new_desk, same, web
+from driver import check, main, new_desk, new_ledger, same, web
 from driver.terminal import Session
 from integration.threads.chats import QUOTE, SECRET, WHATSAPP
 from integration.threads.working import TEXT, WORDS, forum, steps_of
@@ -91,6 +91,20 @@ def a_fetched_thread_is_saved_once_and_a_chat_names_nobody(folder, _):
     check(SECRET.encode() not in public_bytes(desk), "the chat has left")
 
 
+def the_passphrase_is_asked_once(folder, _):
+    desk = new_ledger(folder, "desk").keep_files()
+    desk.env = os.environ | {"ASSAY_PASSPHRASE_FILE": str(desk.write("phrase", "green heron\n"))}
+    desk.new_team("Harbor")
+    file = desk.write("thread.txt", TEXT)
+    session = Session(["setsid", "--ctty", "--wait", *desk.command("thread", file, "--enter")])
+    session.expect("Passphrase for the key")
+    session.type("green heron")
+    session.expect("Some words")
+    os.write(session.fd, lines("bark", "", "", "", "false", "They purr.", ""))
+    same(session.end().count("Passphrase"), 1)
+    same(steps_of(desk, file), ["ready"])
+
+
 def it_needs_a_terminal_and_a_file(folder, _):
     desk = new_desk(folder).keep_files()
     file = desk.write("thread.txt", TEXT)
@@ -104,4 +118,5 @@ def it_needs_a_terminal_and_a_file(folder, _):
 
 if __name__ == "__main__":
     main([only_drafts_are_entered_also_in_an_open_desk, work_is_kept_at_ctrl_c_and_goes_on_later,
-          a_fetched_thread_is_saved_once_and_a_chat_names_nobody, it_needs_a_terminal_and_a_file])
+          a_fetched_thread_is_saved_once_and_a_chat_names_nobody, the_passphrase_is_asked_once,
+          it_needs_a_terminal_and_a_file])

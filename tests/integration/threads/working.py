@@ -4,6 +4,7 @@
 import csv
 import io
 import json
+import pathlib
 
 from driver import check, main, new_desk, new_ledger, same, web
 from integration.threads.samples import discourse
@@ -56,11 +57,12 @@ def each_claim_says_how_far_it_is(folder, start):
     same(steps_of(desk, page), steps)
     same(len(desk.json("log")["records"]), count)
 
-    desk.by("eve", "edit", claims[5], "--rationale", "They see little.", "--minor")
-    check("published, with a change waiting to be published" in desk.run("thread", file), "no change")
+    desk.add_verdict(claims[5], "mixed", "They see a little.", "--update=A new study.", by="ben")
+    seen = " ".join(desk.run("thread", file).split())
+    check("published, with a change waiting for approval" in seen, seen)
     desk.by("ben", "claim", "correct", claims[0], "--text", "Owls have a vote.")
     desk.by("eve", "retract", claims[1], "--reason", "It was a joke.")
-    same(steps_of(desk, file), ["not-begun", "approval", "ready", "scheduled", "ready"])
+    same(steps_of(desk, file), ["not-begun", "approval", "ready", "scheduled", "approval"])
 
     node = start(desk, "--http", "127.0.0.1:0")
     shown = node.get(f"/thread/{page}/")[1].decode()
@@ -79,7 +81,7 @@ def a_file_keeps_its_capture_unless_it_is_kept_apart(folder, _):
     check("--apart" in desk.said, desk.said)
     same(original_of(desk, second), first)
     check("a.example" not in json.dumps(desk.json("chain", second)), "the other post's address")
-    apart = original_of(desk, quote(desk, file, WORDS[3], "--apart"))
+    apart = original_of(desk, quote(desk, file, WORDS[3], "--apart", "--publish"))
     whole = original_of(desk, quote(desk, file, WORDS[4], "--whole"))
     same(original_of(desk, quote(desk, file, WORDS[4], "--whole")), whole)
     same(original_of(desk, quote(desk, file, WORDS[5])), first)
@@ -95,6 +97,7 @@ def a_file_keeps_its_capture_unless_it_is_kept_apart(folder, _):
     check(first not in json.dumps(desk.json("show", copy)), "a source is tied to the claims' file")
     desk.refuses("--apart needs a file", "claim", "add", "--text=No.", "--capture", first, "--apart",
                  code=2)
+    check(b'"apart"' not in pathlib.Path(desk.export()).read_bytes(), "the note has left")
     desk.refuses("No drafts are waiting", "list", "waiting", code=1)
 
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // How far the desk is with a thread: the counts, the next step and the link.
-import { h, outsideLink } from "../page/dom.js";
-import { section, t } from "../page/words.js";
+import { acts, byline, h, outsideLink } from "../page/dom.js";
+import { say, section, t } from "../page/words.js";
 import { publicAddress } from "../show/share.js";
 import { finishButton } from "./finish.js";
 
@@ -17,7 +17,7 @@ const OPEN_STEPS = ["ready", "approval", "writing", "not-begun"];
 function nextStep(claims) {
   const next = OPEN_STEPS
     .map((step) => claims.find((listed) => listed.step === step)).find(Boolean);
-  return next && h("p", "",
+  return next && acts(
     h("a", { href: `#claim=${next.claim}` }, t(`progress.next.${next.step}`)));
 }
 
@@ -29,15 +29,15 @@ export function threadWork(session, thread) {
   const { work } = thread?.answer ?? {};
   if (!work?.claims.length) return undefined;
   const counts = Object.entries(work.counts).filter(([, count]) => count > 0)
-    .map(([step, count]) => h("li", "", `${t(`progress.${step}`)}: ${count}`));
+    .map(([step, count]) => `${t(`progress.${step}`)}: ${count}`);
   const page =
     work.page && publicAddress(session.overview, "thread", work.page);
   return section(
     "progress.title",
-    h("ul", "", counts),
+    byline(...counts),
     nextStep(work.claims),
     finishButton(session, work.claims),
-    page && h("p", "", work.is_page_public
-      ? outsideLink(page, t("progress.page")) : t("progress.no-page")),
+    page && (work.is_page_public
+      ? acts(outsideLink(page, t("progress.page"))) : say("progress.no-page")),
   );
 }
