@@ -217,6 +217,7 @@ void node_requests_asked(void *context, uint64_t client,
 {
     struct node *node = context;
 
+    node_runner_wake(node->jobs);
     switch (request->type) {
     case ASSAY_CONTROL_ASK_STATUS:
         answer_status(node, client);

@@ -51,8 +51,10 @@ unsigned node_news_look(struct store_ledger *ledger,
                         struct node_news_seen *seen)
 {
     const int folder = store_ledger_dir_fd(ledger);
-    const int64_t lead_s = node_clock_lead_s();
-    /* The lead is a difference of whole seconds, so it wavers by one. */
+    /* Timers stand still while the machine sleeps. As a difference of whole
+     * seconds, the lead wavers by one. */
+    const int64_t lead_s =
+        (int64_t)node_clock_wall_s() - (int64_t)(node_clock_ms() / 1000);
     bool has_news = llabs(lead_s - seen->lead_s) > 1;
 
     seen->lead_s = lead_s;

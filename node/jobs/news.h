@@ -13,7 +13,7 @@
 #include "store/ledger.h"
 
 enum node_news {
-    /* A commit, a saved file or setting, a reload, or a jump of the clock. */
+    /* A commit, a saved file or setting, a sleep, or a jump of the clock. */
     NODE_NEWS_LEDGER = 1,
     /* A peer has come, gone or been compared, or a command has left a memo. */
     NODE_NEWS_PEERS = 2,

@@ -39,7 +39,8 @@ enum assay_err node_runner_open(uv_loop_t *loop, const struct node_job *jobs,
                                 size_t count, struct node_job_shared *shared,
                                 struct node_runner **runner_out);
 
-/* On the loop: ends the rest of all jobs, as after a reload. */
+/* On the loop: ends the rest of all jobs, after a reload or a command's
+ * request. */
 void node_runner_wake(struct node_runner *runner);
 
 /* On the loop. Accepts NULL, and may be called more than once. */
