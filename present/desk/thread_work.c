@@ -88,8 +88,8 @@ static bool is_of_thread(const struct present_desk *desk,
     static const struct assay_id nobody = {};
     const struct store_item *claim = check->item;
 
-    return (!claim->is_waiting || store_item_is_by(claim, &desk->team) ||
-            assay_id_equal(&desk->team, &nobody)) &&
+    return (assay_id_equal(&desk->team, &nobody) || !claim->is_waiting ||
+            store_item_is_by(claim, &desk->team)) &&
            present_lists_wording(desk, check);
 }
 
