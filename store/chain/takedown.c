@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "takedown.h"
 
-#include "../entry.h"
-#include "../internal.h"
+#include "../changes/takedowns.h"
 #include "../lists.h"
 #include "../refs.h"
 #include "../teams/awaited.h"
@@ -351,23 +350,10 @@ enum assay_err store_takedown_of_own(struct store_view *view,
     return store_takedown_covers(view, record, &author->team);
 }
 
-enum assay_err store_takedown_find_first(struct store_view *view,
-                                         uint64_t *lsn_out)
-{
-    struct store_entry entry;
-
-    store_entry_of_kind(ASSAY_KIND_TAKEDOWN, 0, &entry);
-    const enum assay_err err = store_index_seek(view, &entry);
-
-    *lsn_out = store_entry_lsn(&entry);
-    return err == ASSAY_OK && *lsn_out > view->last_lsn ? ASSAY_E_NOT_FOUND
-                                                        : err;
-}
-
 enum assay_err store_takedown_may_exist(struct store_view *view)
 {
     uint64_t lsn = 0;
-    const enum assay_err err = store_takedown_find_first(view, &lsn);
+    const enum assay_err err = store_takedowns_find_first(view, &lsn);
 
     return err == ASSAY_E_NOT_FOUND ? store_awaited_exist(view) : err;
 }

@@ -79,12 +79,6 @@ ASSAY_MUST_CHECK
 enum assay_err store_takedown_of_own(struct store_view *view,
                                      const struct assay_record *record);
 
-/* The ledger's first takedown, be it in force or not; ASSAY_E_NOT_FOUND. Every
- * page asks, so this notes no input, and that takedown changes them all. */
-ASSAY_MUST_CHECK
-enum assay_err store_takedown_find_first(struct store_view *view,
-                                         uint64_t *lsn_out);
-
 /* ASSAY_E_NOT_FOUND only if the ledger has no takedown and awaits nothing. */
 ASSAY_MUST_CHECK
 enum assay_err store_takedown_may_exist(struct store_view *view);

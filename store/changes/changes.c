@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "changes.h"
 
-#include "../chain/takedown.h"
 #include "../damaged.h"
 #include "../erased.h"
 #include "../index.h"
@@ -203,7 +202,7 @@ static bool is_first_takedown(struct store_view *view,
     uint64_t first = 0;
 
     return row->record.payload.kind == ASSAY_KIND_TAKEDOWN &&
-           (store_takedown_find_first(view, &first) != ASSAY_OK ||
+           (store_takedowns_find_first(view, &first) != ASSAY_OK ||
             first == row->lsn);
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "takedowns.h"
 
+#include "../entry.h"
 #include "../erased.h"
 #include "../internal.h"
 #include "../lists.h"
@@ -59,6 +60,19 @@ enum assay_err store_takedowns_list(struct store_view *view,
         err = store_takedowns_list_signed(view, ids);
     }
     return err == ASSAY_OK ? add_erased(view, ids) : err;
+}
+
+enum assay_err store_takedowns_find_first(struct store_view *view,
+                                          uint64_t *lsn_out)
+{
+    struct store_entry entry;
+
+    store_entry_of_kind(ASSAY_KIND_TAKEDOWN, 0, &entry);
+    const enum assay_err err = store_index_seek(view, &entry);
+
+    *lsn_out = store_entry_lsn(&entry);
+    return err == ASSAY_OK && *lsn_out > view->last_lsn ? ASSAY_E_NOT_FOUND
+                                                        : err;
 }
 
 enum assay_err store_takedowns_version(struct store_view *view,

@@ -21,6 +21,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_takedowns_list_signed(struct store_view *view,
                                            struct assay_buffer *ids);
 
+/* The ledger's first takedown, be it in force or not; ASSAY_E_NOT_FOUND. Every
+ * page asks, so this notes no input, and that takedown changes them all. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedowns_find_first(struct store_view *view,
+                                          uint64_t *lsn_out);
+
 /* A number that changes with each unsigned decision, also of a desk. */
 ASSAY_MUST_CHECK
 enum assay_err store_takedowns_version(struct store_view *view,

@@ -14,6 +14,7 @@
 #include "../chain/stale_copy.h"
 #include "../chain/version.h"
 #include "../chain/wordings.h"
+#include "../changes/takedowns.h"
 #include "../erased.h"
 #include "../fact_check/wordings.h"
 #include "../handle.h"
@@ -534,7 +535,7 @@ bool store_cover_is_possible(struct store_visibility *visibility)
 
         visibility->knows_covers = true;
         visibility->has_takedowns = store_visibility_is_ok(
-            visibility, store_takedown_find_first(view, &lsn));
+            visibility, store_takedowns_find_first(view, &lsn));
         visibility->has_removals = store_late_is_possible(visibility);
         visibility->has_erasures = store_visibility_is_ok(
             visibility, store_erased_next(view, &erased));
