@@ -15,7 +15,7 @@
 #include "store/view.h"
 
 /* How often the timer checks. */
-#define NODE_FOLLOW_LOOK_MS 500
+#define NODE_FOLLOW_LOOK_MS 2000
 
 struct node_follow; /* Opaque. */
 

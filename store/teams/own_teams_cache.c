@@ -12,7 +12,7 @@
 #include <time.h>
 
 /* A key file can change without its folder, by chmod for instance. */
-#define KEYS_KEPT_S 10
+#define KEYS_KEPT_S 60
 
 struct memo {
     struct store_kept kept;
