@@ -43,6 +43,11 @@ def seconds_of(action):
     return time.monotonic() - began
 
 
+def processor_seconds(desks):
+    """Of their nodes, by the clock that clock_getcpuclockid gives on Linux."""
+    return sum(time.clock_gettime(~desk.process.pid << 3 | 2) for desk in desks)
+
+
 def neighbours_of(desk):
     return [peer for peer in desk.ledger.json("peers")["peers"] if peer["state"] == "neighbour"]
 
@@ -90,6 +95,7 @@ class Network:
         self.new = [desk for desk in self.desks if desk.ledger.programs is TODAY]
         alliance.admit(self.desks[1:])
         say("seconds from the admission until all agree", seconds_of(self.settle))
+        say("processor seconds of all nodes until then", processor_seconds(self.desks))
 
     def settle(self, group=None):
         """Waits until they have all that the best of them has, and every check's words."""
@@ -138,14 +144,16 @@ class Network:
     def idle(self):
         """It begins after the first exchange of receipts."""
         time.sleep(self.options.idle)
-        meter = Meter(self.new)
+        meter, before = Meter(self.new), processor_seconds(self.new)
         time.sleep(self.options.idle)
+        used = processor_seconds(self.new) - before
         sent, dials = meter.read()
         counts = [desk.metrics()["neighbours"] for desk in self.new]
         minutes = self.options.idle / 60 * len(self.new)
         say("fewest neighbours", min(counts))
         say("most neighbours", max(counts))
         say("idle: new connections a minute and node", dials / minutes)
+        say("idle: processor milliseconds a minute and node", used * 1000 / minutes)
         say("idle: KB sent a minute and node", sent / 1000 / minutes)
 
     def spread(self):
