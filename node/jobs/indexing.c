@@ -134,6 +134,8 @@ static void step(struct node_job_run *run)
         indexing->err = search_index_wipe(run->ledger);
         indexing->next_wipe_ms =
             began_ms + WIPE_PAUSE_FACTOR * (node_clock_ms() - began_ms);
+    } else {
+        node_job_wake_at(run, indexing->next_wipe_ms);
     }
     indexing->follow = (struct search_update){
         .mode = SEARCH_UPDATE_STEP,
@@ -183,9 +185,6 @@ void node_indexing_run(struct node_job_run *run)
     if (indexing->err != ASSAY_OK || indexing->embedding.err != ASSAY_OK ||
         indexing->model_trouble[0] != '\0' || run->pause_ms == STEP_PAUSE_MS) {
         run->rest_ms = 0;
-    }
-    if (indexing->next_wipe_ms > began_ms + run->pause_ms) {
-        node_job_wake_at(run, indexing->next_wipe_ms);
     }
 }
 

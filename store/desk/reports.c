@@ -44,6 +44,9 @@ static enum assay_err open_box(struct store_ledger *ledger,
     if (err == ASSAY_OK) {
         (void)system_lock_wait(*box_out, SYSTEM_LOCK_EXCLUSIVE);
     }
+    if (err == ASSAY_OK && makes) {
+        (void)futimens(all, nullptr); /* That wakes a node's notices. */
+    }
     system_files_close(all);
     return err;
 }
