@@ -206,6 +206,12 @@ static void add_part(struct store_walk *walk, struct store_visibility *room,
     }
 }
 
+static bool is_hidden(struct store_view *view, const struct assay_id *team,
+                      const struct assay_id *id)
+{
+    return store_cover_of(view, team, id).is_hidden;
+}
+
 /* The parts and page notices stay as long as readers have the whole in a later
  * wording. */
 static void add_parts(struct store_walk *walk, struct store_visibility *room,
@@ -238,14 +244,14 @@ static void add_parts(struct store_walk *walk, struct store_visibility *room,
     if (order->is_undo) {
         store_walk_ok(walk, store_whole_list_parts(walk->view, &choice.query,
                                                    &order->id, &parts));
-        store_walk_ok(walk,
-                      store_parts_list_notices(walk->view, &order->id, &taken));
+        store_walk_ok(walk, store_parts_list_notices(walk->view, &order->id,
+                                                     is_hidden, &taken));
     } else if (system_array_has_id(system_array_items(&targets->ids),
                                    targets->whole_count, &current)) {
         store_walk_ok(walk, store_choose_parts(walk->view, &order->choosing,
                                                &choice, &taken));
-        store_walk_ok(walk,
-                      store_parts_list_notices(walk->view, &order->id, &taken));
+        store_walk_ok(walk, store_parts_list_notices(walk->view, &order->id,
+                                                     is_hidden, &taken));
     }
     for (size_t i = 0; i < parts.count + taken.len / ASSAY_ID_SIZE; i++) {
         const struct assay_id *ids = system_array_items(&taken);
@@ -253,7 +259,8 @@ static void add_parts(struct store_walk *walk, struct store_visibility *room,
             i < parts.count ? parts.items[i].id : ids[i - parts.count];
 
         add_part(walk, room, &id, targets);
-        store_walk_ok(walk, store_parts_list_notices(walk->view, &id, &taken));
+        store_walk_ok(
+            walk, store_parts_list_notices(walk->view, &id, is_hidden, &taken));
     }
     free(parts.items);
     assay_buffer_clear(&taken);

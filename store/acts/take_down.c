@@ -78,8 +78,8 @@ static void put_notices(struct store_act *act, struct assay_id on,
     struct assay_buffer list = {};
     struct store_target notice;
 
-    (void)store_act_ok(
-        act, store_parts_list_notices(store_act_view(act), &on, &list));
+    (void)store_act_ok(act, store_parts_list_notices(store_act_view(act), &on,
+                                                     nullptr, &list));
     const struct assay_id *ids = system_array_items(&list);
 
     for (size_t i = 0; i < list.len / sizeof(*ids); i++) {
@@ -397,7 +397,7 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
                                                       &undoing.on, NULL,
                                                       &undoing.edits));
     (void)store_act_found(act, store_parts_list_notices(store_act_view(act),
-                                                        &undoing.on,
+                                                        &undoing.on, nullptr,
                                                         &undoing.notices));
     while (store_act_found(
         act, store_takedown_next(store_act_view(act), NULL, &takedown))) {

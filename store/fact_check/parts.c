@@ -286,6 +286,8 @@ static bool has_source(struct store_walk *walk, const struct store_item *notice)
 {
     const struct store_list_query all = {.list = STORE_LIST_KIND,
                                          .kind = ASSAY_KIND_SOURCE};
+    const struct gathering *gathering = walk->context;
+    const store_is_hidden_fn is_hidden = gathering->parts->is_hidden;
     struct store_view *view = walk->view;
     struct store_row row;
     uint64_t lsn = 0;
@@ -303,7 +305,9 @@ static bool has_source(struct store_walk *walk, const struct store_item *notice)
                    store_why_withheld(view, &row.record,
                                       STORE_IS_DRAFT | STORE_IS_FALLEN |
                                           STORE_IS_RETRACTED) == 0 &&
-                   store_takedown_of_own(view, &row.record) != ASSAY_OK;
+                   store_takedown_of_own(view, &row.record) != ASSAY_OK &&
+                   (is_hidden == nullptr ||
+                    !is_hidden(view, &gathering->team, &row.record.id));
         }
     }
     return has;
@@ -393,9 +397,10 @@ enum assay_err store_parts_gather(struct store_view *view,
 
 enum assay_err store_parts_list_notices(struct store_view *view,
                                         const struct assay_id *id,
+                                        store_is_hidden_fn is_hidden,
                                         struct assay_buffer *ids)
 {
-    struct store_parts parts = {};
+    struct store_parts parts = {.is_hidden = is_hidden};
     struct store_row row;
     enum assay_err err = store_view_by_id(view, id, &row);
 

@@ -9,12 +9,18 @@
 #include "belonging.h"
 #include "protocol/buffer.h"
 
+/* Whether a desk's room hides one of its records. */
+typedef bool (*store_is_hidden_fn)(struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_id *id);
+
 /* Begin with zeros, and clear it in any case. */
 struct store_parts {
     struct store_lsn_set own; /* The record first, then its team's parts. */
     struct store_lsn_set
         shared; /* Its team's, but used by a record that stays. */
-    struct store_lsn_set others; /* Other teams' replies and material. */
+    struct store_lsn_set others;  /* Other teams' replies and material. */
+    store_is_hidden_fn is_hidden; /* Optional. */
 };
 
 /* The bonds that a black-out follows by itself, from each of its parts. */
@@ -31,10 +37,12 @@ enum assay_err store_parts_gather(struct store_view *view,
                                   struct store_parts *parts);
 
 /* Adds to an array the ids of the published page notices that go with a claim
- * or source, since no other source has their page (RECORDS 6.5). */
+ * or source, since no other source has their page (RECORDS 6.5). With
+ * is_hidden, a hidden source has none. */
 ASSAY_MUST_CHECK
 enum assay_err store_parts_list_notices(struct store_view *view,
                                         const struct assay_id *id,
+                                        store_is_hidden_fn is_hidden,
                                         struct assay_buffer *ids);
 
 void store_parts_clear(struct store_parts *parts);
