@@ -8,19 +8,24 @@
 /* RECORDS 9.8: "Programs follow 64 versions at most." */
 constexpr size_t VERSIONS_MAX = 64;
 
-/* What can't be read is not known to repeat anything. */
+/* A correction of an erased version is not known to have judged again. */
 static bool keeps_judgement(const struct assay_record *version,
                             const struct assay_record *base)
 {
     struct assay_verdict now;
     struct assay_verdict then;
 
-    return base->payload.kind == ASSAY_KIND_VERDICT &&
-           assay_verdict_read(version->body, &now, nullptr) == ASSAY_OK &&
-           assay_verdict_read(base->body, &then, nullptr) == ASSAY_OK &&
-           now.rating == then.rating &&
-           (now.change.cause == ASSAY_CAUSE_ERROR ||
-            assay_bytes_equal(now.rationale, then.rationale));
+    if (base->payload.kind != ASSAY_KIND_VERDICT ||
+        assay_verdict_read(version->body, &now, nullptr) != ASSAY_OK) {
+        return false;
+    }
+    const bool is_correction = now.change.cause == ASSAY_CAUSE_ERROR;
+
+    if (assay_verdict_read(base->body, &then, nullptr) != ASSAY_OK) {
+        return is_correction;
+    }
+    return now.rating == then.rating &&
+           (is_correction || assay_bytes_equal(now.rationale, then.rationale));
 }
 
 enum assay_err assay_judged_find(const struct assay_log_view *view,
@@ -49,7 +54,10 @@ enum assay_err assay_judged_find(const struct assay_log_view *view,
         if (err == ASSAY_OK) {
             err = assay_publication_follow(view, validity, &base);
         }
-        if (err != ASSAY_OK || !keeps_judgement(&version, &base)) {
+        if (err == ASSAY_OK) {
+            err = assay_publication_follow(view, validity, &origin);
+        }
+        if (err != ASSAY_OK || !keeps_judgement(&origin, &base)) {
             break;
         }
         version = base;

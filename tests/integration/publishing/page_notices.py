@@ -253,6 +253,12 @@ def a_notice_goes_with_the_last_source_of_its_page(folder, start):
     for undo in [], ["--undo"]:
         desk.run("hide", two, *undo)
         same(b"Zora" in node.get("/api/v1/changes")[1], bool(undo))
+    desk.run("takedown", "--undo", one, "--yes")
+    for words_of_hide, is_shown in ([one], True), ([two], False), ([two, "--undo"], True):
+        desk.run("hide", *words_of_hide)
+        same(b"Zora" in node.get("/api/v1/changes")[1], is_shown)
+    desk.run("hide", one, "--undo")
+    desk.run("takedown", one, "--yes")
     erase = "--erase", "--reason", "Private."
     same([named("erase", two, "--reason", "So."), named("retract", cited, *erase),
           named("retract", two, "--all", "--reason", "No.")], [True, True, False])
@@ -324,7 +330,7 @@ def a_verdict_on_a_retracted_page_is_warned_of(folder, _):
 
 def only_judging_again_answers_a_retraction(folder, _):
     desk = new_desk(folder, is_open=False)
-    kept, rated = (check_on(desk, text, STUDY)[0] for text in ("One.", "Two."))
+    (kept, *_), (rated, _, first) = (check_on(desk, text, STUDY) for text in ("One.", "Two."))
     notice(desk, "--retracted", "--reason", REASON)
 
     def is_stale_after(claim, *changes):
@@ -335,12 +341,16 @@ def only_judging_again_answers_a_retraction(folder, _):
         return proved
 
     for changes in (["--speaker", "Bob", "--correction", "It was Bob."],
+                    ["--rationale", "Noo.", "--minor"],
                     ["--rationale", "It was 12, not 21.", "--correction", "A number."],
                     ["--text", "One more.", "--update", "It was said again."]):
         check(is_stale_after(kept, *changes), changes)
     check(not is_stale_after(kept, "--rationale", "It holds anyway.", "--update", "We looked."),
           "new reasons")
     check(not is_stale_after(kept, "--speaker", "Ann", "--correction", "Ann."), "it stays answered")
+    check(is_stale_after(rated, "--rationale", "Not so.", "--correction", "A word."), "a word")
+    desk.run("retract", first, "--erase", "--reason", "Rude.", "--yes")
+    same(len(stale(desk)), 1)
     check(not is_stale_after(rated, "--rating", "unproven", "--correction", "No study."), "a rating")
 
 
