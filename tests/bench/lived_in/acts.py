@@ -203,7 +203,7 @@ class Acts:
     def add_thread(self, author: str) -> str:
         """Five of its sentences have a check that waits."""
         said = [self.sentence() for _ in range(40)]
-        thread = self.desk.by(author, "capture", self.desk.write("thread.txt", "\n".join(said)))
+        thread: str = self.desk.by(author, "capture", self.desk.write("thread.txt", "\n".join(said)))
         for each in said[:5]:
             claim = self.desk.by(author, "claim", "add", "--text", each, "--capture", thread, "--quote", each)
             self.desk.add_verdict(claim, "false", self.sentence(80), by=author)

@@ -172,6 +172,14 @@ def an_export_since_a_day_reads_only_those_checks(folder, _):
     same({day: long.run(*words, day) for day in sheets}, sheets)
 
 
+def a_second_inbox_reads_no_old_records_without_a_node(folder, _):
+    desks = list(histories(folder, lambda desk, count: add_ordinary_checks(desk, 90 + count)))
+    words = "inbox", "--since", "2999-01-01"
+    for desk in desks:
+        desk.run(*words, code=1)
+    check_alike("the inbox", [rows_of(desk, *words, code=1) for desk in desks])
+
+
 def an_inbox_reads_what_was_judged_before(folder, start):
     def add(desk, count):
         desk.write("page.html", "".join(f"<p>Entry {n} says no.</p>" for n in range(count)))
@@ -232,4 +240,5 @@ if __name__ == "__main__":
           lists_by_standing_pass_over_settled_checks,
           a_joined_check_is_open_for_those_who_count_neither_desk,
           an_export_since_a_day_reads_only_those_checks, an_inbox_reads_what_was_judged_before,
+          a_second_inbox_reads_no_old_records_without_a_node,
           private_originals_are_neither_drafts_nor_newer_copies, a_preview_changes_nothing_on_the_disk])
