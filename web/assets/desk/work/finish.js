@@ -29,6 +29,15 @@ const UNSHOWN = new RegExp(
   "(text_)?(quote|prefix|suffix))$",
 );
 
+// A bare name or date would not say what it is.
+/** @type {Record<string, string>} */
+const LABELS = {
+  speaker: "import.field.speaker",
+  said: "import.field.said",
+  topics: "import.field.topics",
+  headline: "import.field.title",
+};
+
 /** @param {Json} place It has its quote as typed, and as the page has it. */
 function quotesOf(place) {
   const quotes = ["", "text_"].filter((it) => place[`${it}quote`]).map((it) =>
@@ -47,7 +56,11 @@ function textsOf(value, told) {
   if (typeof value === "string") return value !== told && prose(value);
   return value instanceof Object && [
     Object.entries(value)
-      .map(([name, it]) => !UNSHOWN.test(name) && textsOf(it, told)),
+      .filter(([name, it]) => !UNSHOWN.test(name) && it?.length !== 0)
+      .map(([name, it]) => [
+        it && name in LABELS && byline(t(LABELS[name])),
+        textsOf(it, told),
+      ]),
     quotesOf(value),
   ];
 }
@@ -63,7 +76,10 @@ function entryView({ desk }, entry, text) {
     kind === "verdict" && [finding([entry]), " "],
     isFile
       ? fileRow(desk, entry)
-      : byline(body?.stance && t(`source.${body.stance}`), authorOf(entry)),
+      : byline(
+        body?.stance && t(`source.${body.stance}`),
+        kind === "verdict" && authorOf(entry),
+      ),
     textsOf(body, isFile ? body.title ?? body.url : text),
   ];
 }
