@@ -167,8 +167,8 @@ void cli_thread_link_print(struct store_view *view, const struct assay_id *team,
     }
     if (!cli_thread_link(view, team, work, &link) && work->is_page_public) {
         (void)fflush(stdout);
-        cli_note("Your room's address is not known. To open the page here: "
-                 "assay open --thread %s",
+        cli_note("Your room has no public address: a node's setting [http] url "
+                 "gives it one. To open the page here: assay open --thread %s",
                  fmt_shell_word(name).text);
     }
     cli_term_open(&term, stdout, nullptr);

@@ -41,6 +41,7 @@ struct working {
     bool has_desk;
     struct present_thread_work work;
     const char *name;
+    bool allows_private;
     char address[ASSAY_URL_MAX + 1];
 };
 
@@ -57,6 +58,7 @@ static enum cli_exit find_work(struct cli_context *context,
     enum cli_exit code = cli_thread_desk(context, view, team, &working->desk);
 
     working->name = cli_args_positional(args, 0);
+    working->allows_private = cli_args_has(args, "allow-private");
     working->has_desk = team != NULL || cli_context_desk(context) != NULL;
     if (code == CLI_DONE && working->has_desk) {
         code = cli_thread_work(context, &working->desk, working->name,
@@ -105,9 +107,10 @@ static enum cli_exit write_text(const struct cli_context *context,
     if (marks->count > 0) {
         cli_note("For a claim's reasons and sources, run: assay chain CLAIM");
     }
-    return working->has_desk ? cli_work_print(context, &working->desk,
-                                              &working->work, working->name)
-                             : code;
+    return working->has_desk
+               ? cli_work_print(context, &working->desk, &working->work,
+                                working->name, working->allows_private)
+               : code;
 }
 
 static enum cli_exit write_json(const struct search_marks *marks,
@@ -250,8 +253,8 @@ static enum cli_exit sum_up(struct cli_context *context,
         code = find_work(context, view, args, thread, &working);
     }
     if (code == CLI_DONE) {
-        code =
-            cli_work_print(context, &working.desk, &working.work, working.name);
+        code = cli_work_print(context, &working.desk, &working.work,
+                              working.name, working.allows_private);
     }
     clear_work(&working);
     store_view_end(view);

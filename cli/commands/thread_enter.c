@@ -3,6 +3,7 @@
 
 #include "../interrupt.h"
 #include "../report.h"
+#include "../thread_option.h"
 #include "../values.h"
 #include "../write/confirm.h"
 #include "../write/editor.h"
@@ -15,7 +16,9 @@
 #include "thread_pick.h"
 
 #include <stdlib.h>
+#include <strings.h>
 #include <time.h>
+#include <unistd.h>
 
 struct entering {
     struct cli_context *context;
@@ -158,14 +161,14 @@ static const char *ask_stance()
     struct cli_answer answer;
 
     while (
-        cli_answer_read("Its stance (supports, refutes or context)", &answer) ||
-        !cli_answers_are_over()) {
+        cli_answer_read("Its stance (supports, refutes or context)", &answer)) {
         for (size_t i = 0; i < sizeof(stances) / sizeof(stances[0]); i++) {
-            if (answer.text[0] != '\0' &&
-                strncmp(stances[i], answer.text, strlen(answer.text)) == 0) {
+            if (strncasecmp(stances[i], answer.text, strlen(answer.text)) ==
+                0) {
                 return stances[i];
             }
         }
+        cli_note("Type s, r or c, or press Enter to leave the source out.");
     }
     return nullptr;
 }
@@ -176,13 +179,19 @@ static void enter_source(const struct entering *entering, const char *where)
     struct cli_answer quote;
 
     if (!store_url_begins(assay_bytes_of(where), 0)) {
+        if (!cli_thread_is_id(where) && access(where, R_OK) != 0) {
+            cli_note("There is no such file. An address begins with https://.");
+            return;
+        }
         (void)cli_answer_read("Its title, for readers", &title);
     }
     const char *stance = ask_stance();
     bool goes_on = stance != nullptr;
 
-    (void)cli_answer_read("The words that matter (Enter to quote none)",
-                          &quote);
+    if (goes_on) {
+        (void)cli_answer_read("The words that matter (Enter to quote none)",
+                              &quote);
+    }
     while (goes_on && !cli_answers_are_over()) {
         struct cli_args args = {.positionals = {entering->claim},
                                 .positional_count = 1};
@@ -200,29 +209,42 @@ static void enter_source(const struct entering *entering, const char *where)
     }
 }
 
+/* Takes "Mostly false", too. False if none is given. */
+static bool ask_rating(struct cli_answer *rating_out)
+{
+    while (cli_answer_read("The rating (Enter to leave it for later)",
+                           rating_out)) {
+        for (char *at = rating_out->text; *at != '\0'; at++) {
+            *at = (char)(*at == ' ' ? '-' : assay_ascii_lower(*at));
+        }
+        if (assay_rating_by_name(assay_bytes_of(rating_out->text)) != 0) {
+            return true;
+        }
+        cli_note("The ratings are " ASSAY_RATING_NAMES ".");
+    }
+    return false;
+}
+
 static void enter_verdict(const struct entering *entering)
 {
-    struct cli_args args = {.positionals = {entering->claim},
-                            .positional_count = 1};
     struct cli_answer rating;
     struct cli_answer reasons;
 
     while (
-        cli_answer_read("The rating (Enter to leave it for later)", &rating) &&
-        assay_rating_by_name(assay_bytes_of(rating.text)) == 0) {
-        cli_note("The ratings are " ASSAY_RATING_NAMES ".");
-    }
-    if (rating.text[0] == '\0' ||
-        (!cli_answer_read("The reasons (Enter to open an editor)", &reasons) &&
-         cli_answers_are_over())) {
-        return;
-    }
-    add(&args, "rating", rating.text);
-    add(&args, "rationale", reasons.text);
-    if (run(entering, "verdict", args) == CLI_DONE) {
-        cli_note("The verdict is saved as a draft.");
-    } else {
+        ask_rating(&rating) &&
+        (cli_answer_read("The reasons (Enter to open an editor)", &reasons) ||
+         !cli_answers_are_over())) {
+        struct cli_args args = {.positionals = {entering->claim},
+                                .positional_count = 1};
+
+        add(&args, "rating", rating.text);
+        add(&args, "rationale", reasons.text);
+        if (run(entering, "verdict", args) == CLI_DONE) {
+            cli_note("The verdict is saved as a draft.");
+            return;
+        }
         cli_editor_keep(reasons.text);
+        cli_note("The verdict was not added.");
     }
 }
 
@@ -260,7 +282,8 @@ enum cli_exit cli_thread_enter(struct cli_context *context,
     signer->does_team_hold = true;
     if (code == CLI_DONE) {
         cli_note("Each claim, source and verdict is saved at once, as a draft, "
-                 "and stays if you press Ctrl-C. Of a local file, readers will "
+                 "and stays if you press Ctrl-C. A page that is fetched from "
+                 "an address will go out whole. Of a local file, readers will "
                  "get only the quoted words.");
     }
     while (code == CLI_DONE &&

@@ -52,6 +52,7 @@ static const struct cli_pick *choose(const struct choices *choices)
         if (answer.text[1] == '\0' && index < choices->count) {
             return &choices->list[index];
         }
+        cli_note("Give a number from 1 to %zu.", choices->count);
     }
     return nullptr;
 }

@@ -86,7 +86,7 @@ static void suggest(const struct suggesting *suggesting, const char *purpose,
     assay_buffer_clear(&command);
 }
 
-static void write_next(const struct suggesting *suggesting,
+static void write_next(const struct suggesting *suggesting, bool allows_private,
                        const struct present_thread_work *work)
 {
     const size_t *counts = work->counts;
@@ -94,7 +94,9 @@ static void write_next(const struct suggesting *suggesting,
     if (work->count == 0 ||
         counts[PRESENT_STEP_NOT_BEGUN] + counts[PRESENT_STEP_WRITING] > 0) {
         suggest(suggesting, "To enter checks: ",
-                (const char *const[]){" thread ", " --enter"});
+                (const char *const[]){
+                    " thread ",
+                    allows_private ? " --enter --allow-private" : " --enter"});
     }
     if (counts[PRESENT_STEP_APPROVAL] > 0) {
         suggest(suggesting, "To approve, an editor runs: ",
@@ -109,7 +111,7 @@ static void write_next(const struct suggesting *suggesting,
 enum cli_exit cli_work_print(const struct cli_context *context,
                              const struct present_desk *desk,
                              const struct present_thread_work *work,
-                             const char *name)
+                             const char *name, bool allows_private)
 {
     char id[ASSAY_ID_TEXT_MAX] = "FILE";
     struct cli_term term;
@@ -120,7 +122,8 @@ enum cli_exit cli_work_print(const struct cli_context *context,
     name = strcmp(name, "-") == 0 ? id : name;
     cli_term_open(&term, stdout, nullptr);
     write_counts(&term, work);
-    write_next(&(struct suggesting){&term, context, name}, work);
+    write_next(&(struct suggesting){&term, context, name}, allows_private,
+               work);
     cli_term_close(&term);
     cli_thread_link_print(desk->view, &desk->team, work, name);
     return cli_report_output();

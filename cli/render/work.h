@@ -18,6 +18,6 @@ void cli_work_put(struct cli_term *term,
 enum cli_exit cli_work_print(const struct cli_context *context,
                              const struct present_desk *desk,
                              const struct present_thread_work *work,
-                             const char *name);
+                             const char *name, bool allows_private);
 
 #endif

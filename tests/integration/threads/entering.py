@@ -32,11 +32,12 @@ def only_drafts_are_entered_also_in_an_open_desk(folder, _):
     study = web.Web({"/study": web.answer(STUDY, Content_Type="text/html")}).url("/study")
     seen = enter(desk, file, "--allow-private", typed=lines(
         "no such words", "owls VOTE", "Ann Birch", "Owls have the vote.",
-        study, "maybe", "r", "Every owl has voted", "No owl has ever voted", "",
-        "wrong", "false", "They have no vote.",
+        "no-file.txt", study, "", study, "maybe", "R", "Every owl has voted", "No owl has ever voted", "",
+        "wrong", "Mostly false", "They have no vote.",
         '"made of gold"', "", "The pier is golden.", study, "refutes", "Piers are wooden", "", "",
         ""))
     for words in ["doesn't have these words", "The source was not added", "The ratings are",
+                  "no such file", "Type s, r or c", "will go out whole", "--enter --allow-private",
                   "2 claims from this text: 1 being written, 1 waiting to be published."]:
         check(words in seen, f"no {words!r}: {seen}")
     pier, owls = (desk.json("chain", claim) for claim in desk.ids("claims"))
