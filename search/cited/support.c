@@ -3,48 +3,17 @@
 
 #include "protocol/rules/basis.h"
 #include "store/damaged.h"
+#include "store/presented/find_source.h"
 #include "system/array.h"
 
 /* The most that a chain gives of each list. */
 static constexpr uint32_t LONG_PAGE = 4096;
 
-static bool stands_for(const struct store_source *source,
-                       const struct assay_id *id)
-{
-    const struct store_source *old = source->replaced;
-
-    while (old != nullptr && !assay_id_equal(&old->item.id, id)) {
-        old = old->next_replaced;
-    }
-    return !source->has_successor &&
-           (old != nullptr || assay_id_equal(&source->item.id, id));
-}
-
-/* A source, or its successor; NULL if the check lacks it. */
-static const struct store_source *find_source(const struct store_check *check,
-                                              const struct assay_id *id)
-{
-    for (size_t at = 0; at < check->statement_count; at++) {
-        const struct store_statement *on = &check->statements[at];
-
-        for (size_t i = 0; i < on->source_count; i++) {
-            if (stands_for(&on->sources[i], id)) {
-                return &on->sources[i];
-            }
-        }
-    }
-    for (size_t i = 0; i < check->traced.count; i++) {
-        if (stands_for(check->traced.list[i], id)) {
-            return check->traced.list[i];
-        }
-    }
-    return nullptr;
-}
-
 static enum assay_err add_source(struct search_support *support,
                                  const struct assay_id *id)
 {
-    const struct store_source *source = find_source(support->check, id);
+    const struct store_source *source =
+        store_check_find_source(support->check, id);
     bool is_new = source != nullptr;
 
     support->lacks_some |= source == nullptr;
@@ -208,7 +177,8 @@ bool search_support_is_traced(const struct search_support *support, size_t from,
     const struct store_trace *trace = support->sources[from]->traces;
 
     while (trace != nullptr &&
-           !stands_for(support->sources[to], &trace->basis->item.id)) {
+           !store_source_stands_for(support->sources[to],
+                                    &trace->basis->item.id)) {
         trace = trace->next;
     }
     return trace != nullptr;

@@ -5,6 +5,7 @@
 #include "formats/tables/csv.h"
 #include "formats/tables/list_cells.h"
 #include "store/chain/page_notices.h"
+#include "store/presented/find_source.h"
 #include "store/presented/read.h"
 #include "store/public/export_view.h"
 #include "store/teams/rooms.h"
@@ -173,37 +174,6 @@ static enum assay_err read_check(const struct filling *filling,
                             &(struct store_check_options){}, check_out);
 }
 
-static bool stands_for(const struct store_source *source,
-                       const struct assay_id *id)
-{
-    const struct store_source *old = source->replaced;
-
-    while (old != nullptr && !assay_id_equal(&old->item.id, id)) {
-        old = old->next_replaced;
-    }
-    return !source->has_successor &&
-           (old != nullptr || assay_id_equal(&source->item.id, id));
-}
-
-/* Today's version of a source; or NULL. */
-static const struct store_source *find_source(const struct store_check *check,
-                                              const struct assay_id *id)
-{
-    for (size_t at = 0; at < check->statement_count; at++) {
-        for (size_t i = 0; i < check->statements[at].source_count; i++) {
-            if (stands_for(&check->statements[at].sources[i], id)) {
-                return &check->statements[at].sources[i];
-            }
-        }
-    }
-    for (size_t i = 0; i < check->traced.count; i++) {
-        if (stands_for(check->traced.list[i], id)) {
-            return check->traced.list[i];
-        }
-    }
-    return nullptr;
-}
-
 /* Each source is listed once, which ends circles. */
 static void list_citation(const struct store_check *check,
                           struct assay_buffer *list, struct citation citation)
@@ -211,7 +181,7 @@ static void list_citation(const struct store_check *check,
     const struct citation *all = system_array_items(list);
     bool is_new = true;
 
-    citation.source = find_source(check, &citation.id);
+    citation.source = store_check_find_source(check, &citation.id);
     if (citation.source != nullptr) {
         citation.id = citation.source->item.id;
         is_new = store_item_is_live(&citation.source->item) &&
