@@ -7,15 +7,25 @@
 #include "protocol/reading/ascii.h"
 #include "split.h"
 
+#include <ctype.h>
+
 /* Of the number that names the publisher. */
 static constexpr size_t REGISTRANT_MIN = 4;
 
+static bool follows(struct assay_bytes text, size_t pos, const char *words)
+{
+    return pos >= strlen(words) &&
+           assay_ascii_has(text, pos - strlen(words), words);
+}
+
+/* A search for a DOI, as in "?q=10.1000/x", is not the study. */
 static bool begins_at(struct assay_bytes text, size_t pos)
 {
     size_t end = pos + strlen("10.");
 
     if (!assay_ascii_has(text, pos, "10.") ||
-        (pos > 0 && strchr("/=: ", text.data[pos - 1]) == nullptr)) {
+        (pos > 0 && strchr("/: ", text.data[pos - 1]) == nullptr &&
+         !follows(text, pos, "id=") && !follows(text, pos, "doi="))) {
         return false;
     }
     while (end < text.len && text.data[end] >= '0' && text.data[end] <= '9') {
@@ -41,6 +51,21 @@ static struct assay_bytes without_view(struct assay_bytes doi)
     return doi;
 }
 
+/* bioRxiv and medRxiv put a version behind the DOI, as in "927871v2.full". */
+static struct assay_bytes without_version(struct assay_bytes doi)
+{
+    if (assay_ascii_has(doi, 0, "10.1101/") ||
+        assay_ascii_has(doi, 0, "10.64898/")) {
+        for (size_t pos = 1; pos + 1 < doi.len; pos++) {
+            if (doi.data[pos] == 'v' && isdigit(doi.data[pos - 1]) &&
+                isdigit(doi.data[pos + 1])) {
+                return assay_ascii_slice(doi, 0, pos);
+            }
+        }
+    }
+    return doi;
+}
+
 static struct assay_bytes find_doi(struct assay_bytes text,
                                    uint8_t copy[ASSAY_URL_MAX])
 {
@@ -52,8 +77,8 @@ static struct assay_bytes find_doi(struct assay_bytes text,
     }
     for (size_t pos = 0; pos < plain.len; pos++) {
         if (copy[pos] == '1' && begins_at(plain, pos)) {
-            return without_view(assay_ascii_slice(
-                plain, pos, assay_ascii_until(plain, pos, "?&#")));
+            return without_view(without_version(assay_ascii_slice(
+                plain, pos, assay_ascii_until(plain, pos, "?&#"))));
         }
     }
     return ASSAY_BYTES_NONE;

@@ -24,7 +24,8 @@ const ANCHOR = new RegExp(
     "answer|issuecomment|elcomment|jspost|postmessage|postcount|(?=\\d{3}))" +
     "(\\d+)$", "i");
 // As in store/url/doi.c.
-const DOI = /(?:^|[/=: ])(10\.\d{4,}\/(?!$)[^?&#]*)/;
+const DOI = /(?:^|[/: ]|id=|doi=)(10\.\d{4,}\/(?!$)[^?&#]*)/;
+const VERSION = /(?<=^10\.(?:1101|64898)\/.*\d)v\d.*/s;
 const VIEWS = ["/", ".pdf", "/pdf", "/epdf", "/full", ".full", "/fulltext",
   "/abstract", "/meta", "/html"];
 
@@ -54,7 +55,7 @@ export function doiOf(address) {
   const plain = decoded(address).replace(/[A-Z]/g, (it) => it.toLowerCase());
   return VIEWS.reduce(
     (doi, view) => doi.endsWith(view) ? doi.slice(0, -view.length) : doi,
-    DOI.exec(plain)?.[1] ?? "",
+    DOI.exec(plain)?.[1].replace(VERSION, "") ?? "",
   );
 }
 
