@@ -50,8 +50,9 @@ static bool is_reached(struct present_inbox *inbox,
     return question.is_reached;
 }
 
-/* What has become of the original of a notice that the desk has adopted. */
-static void add_adopted(struct present_inbox *inbox, struct assay_bytes url,
+/* Adds what has become of the original of a notice that the desk has adopted.
+ * Returns whether the notice is in force and needs no such row. */
+static bool add_adopted(struct present_inbox *inbox, struct assay_bytes url,
                         struct present_inbox_item item)
 {
     struct store_view *view = inbox->desk->unmasked;
@@ -67,8 +68,10 @@ static void add_adopted(struct present_inbox *inbox, struct assay_bytes url,
             if (item.cause != nullptr) {
                 present_inbox_add(inbox, &item, assay_bytes_of(item.cause));
             }
+            return item.cause == nullptr;
         }
     }
+    return false;
 }
 
 static void add_notice(struct present_inbox *inbox, struct store_row *row)
@@ -91,13 +94,16 @@ static void add_notice(struct present_inbox *inbox, struct store_row *row)
         .subject = row->record.id,
         .cause = is_own ? "own" : assay_page_event_name(said.event)};
 
+    bool is_due = assay_id_equal(due, &item.subject);
+
     if (is_own) {
-        add_adopted(inbox, said.url, item);
+        /* One that went with a takedown still makes other checks stale. */
+        is_due |= add_adopted(inbox, said.url, item) &&
+                  assay_id_equal(due, &(struct assay_id){});
     } else {
         item.other = store_page_news_own(&news, said.event);
     }
-    if (assay_id_equal(due, &item.subject) &&
-        (!is_own || said.event == ASSAY_PAGE_RETRACTED) &&
+    if (is_due && (!is_own || said.event == ASSAY_PAGE_RETRACTED) &&
         is_reached(inbox, &said, is_own, &item)) {
         present_inbox_add(inbox, &item, ASSAY_BYTES_NONE);
     }

@@ -47,6 +47,33 @@ static enum assay_err next_shown(struct store_page_notices *search,
     return err;
 }
 
+/* A correction keeps the evidence that it doesn't replace. */
+static void keep_evidence(struct store_act *act,
+                          struct assay_page_notice *notice,
+                          struct assay_buffer *archive)
+{
+    struct store_page_notices search = store_page_notices_of(
+        store_act_view(act), notice->url, ASSAY_BYTES_NONE);
+    const struct assay_page_notice *said = &search.found.said;
+
+    search.takes_drafts = true;
+    while (store_act_found(act, next_shown(&search, &act->by.team))) {
+        if (!store_act_is_own(act, &search.found.item) ||
+            said->event != notice->event) {
+            continue;
+        }
+        if (notice->archive.len == 0 && said->archive.len > 0) {
+            assay_buffer_add(archive, said->archive);
+            notice->archive = assay_buffer_bytes(archive);
+        }
+        if (!notice->has_capture) {
+            notice->has_capture = said->has_capture;
+            notice->capture = said->capture;
+        }
+    }
+    (void)store_act_ok(act, assay_buffer_err(archive));
+}
+
 /* Names the desk's published notices on the same matter, and lists its drafts.
  * If one of them says the same, that is the outcome. */
 static void find_earlier(struct store_act *act,
@@ -90,9 +117,9 @@ static void find_earlier(struct store_act *act,
     (void)store_act_ok(act, assay_buffer_err(drafts));
 }
 
-void store_act_page_notice(struct store_act *act,
-                           const struct assay_page_notice *notice,
-                           const struct assay_id *original)
+static void put_notice(struct store_act *act,
+                       const struct assay_page_notice *notice,
+                       const struct assay_id *original)
 {
     struct store_draft next = {.kind = ASSAY_KIND_PAGE_NOTICE};
     struct assay_buffer list = {};
@@ -127,19 +154,34 @@ void store_act_page_notice(struct store_act *act,
     }
 }
 
+void store_act_page_notice(struct store_act *act,
+                           const struct assay_page_notice *notice,
+                           const struct assay_id *original)
+{
+    struct assay_page_notice whole = *notice;
+    struct assay_buffer archive = {};
+
+    if (original == nullptr) {
+        keep_evidence(act, &whole, &archive);
+    }
+    put_notice(act, &whole, original);
+    assay_buffer_clear(&archive);
+}
+
 static bool is_set(const struct assay_id *id)
 {
     return !assay_id_equal(id, &(struct assay_id){});
 }
 
-/* A correction is no news to a desk that has told of a retraction. */
+/* A correction is no news to a desk that has told of a retraction, nor is a
+ * page's loss to one that knows where it has moved. */
 static bool is_said(const struct store_page_news *news,
                     enum assay_page_event event)
 {
+    const enum assay_page_event stronger =
+        is_by_publisher(event) ? ASSAY_PAGE_RETRACTED : ASSAY_PAGE_MOVED;
     const enum assay_page_event said =
-        is_by_publisher(event) && !is_set(&news->own[event])
-            ? ASSAY_PAGE_RETRACTED
-            : event;
+        is_set(&news->own[event]) ? event : stronger;
 
     return is_set(&news->own[said]) && !news->is_outdated[said];
 }

@@ -174,6 +174,37 @@ def a_study_is_retracted_at_all_addresses_and_gone_at_one(folder, _):
     desk.run("check")
 
 
+def a_preprint_is_retracted_in_all_versions_but_not_in_a_search(folder, _):
+    desk = new_desk(folder, is_open=False)
+    doi = "10.1101/2020.01.30.927871"
+    urls = [f"https://preprints.example/content/{doi}{end}" for end in ("v1", "v2.full.pdf+html")]
+    verdicts = [check_on(desk, f"Claim {n}.", url)[2] for n, url in enumerate(
+        [*urls, f"https://journal.example/article?id={doi}", f"https://forum.example/search?q={doi}"])]
+    notice(desk, "--retracted", "--reason", REASON, url=doi)
+    same(set(stale(desk)), set(verdicts[:3]))
+
+
+def a_notice_keeps_its_evidence_and_its_row(folder, _):
+    desk, coast = new_desk(folder, is_open=False), new_desk(folder, "coast")
+    one, cited, _ = check_on(desk, "One.", STUDY)
+    notice(desk, "--gone", "--reason", "Gnoe.", "--archive", "https://archive.example/1")
+    notice(desk, "--gone", "--reason", "Gone.")
+    check("https://archive.example/1" in desk.run("chain", one), "the archive is lost")
+    check_on(coast, "Theirs.", STUDY)
+    notice(coast, "--gone", "--reason", "404.")
+    desk.trust(coast.team).run("import", coast.export())
+    notice(desk, "--moved", "https://new.example/s", "--reason", "Sold.")
+    same(rows(desk, "page-notice"), [])
+
+    two = desk.add_claim("Two.")
+    report = source(desk, two, "--url", "https://paper.example/")
+    traced = desk.add_verdict(two, "false", "No.", "--cite", report, "--publish")
+    desk.run("link", report, "rests-on", cited)
+    notice(desk, "--retracted", "--reason", REASON)
+    desk.run("takedown", one, "--yes")
+    same((list(stale(desk)), len(rows(desk, "page-notice"))), ([traced], 1))
+
+
 def no_notice_misleads_its_desk(folder, _):
     desk = new_desk(folder, is_open=False)
     claim, _, verdict = check_on(desk, "Early.", STUDY)
@@ -358,6 +389,8 @@ if __name__ == "__main__":
     main([one_command_marks_ten_checks_in_three_rooms,
           a_notice_is_corrected_and_reaches_later_checks,
           a_study_is_retracted_at_all_addresses_and_gone_at_one,
+          a_preprint_is_retracted_in_all_versions_but_not_in_a_search,
+          a_notice_keeps_its_evidence_and_its_row,
           no_notice_misleads_its_desk,
           a_draft_and_its_file_stay_in_the_desk,
           a_notice_goes_with_the_last_source_of_its_page,
