@@ -5,6 +5,7 @@
 #include "formats/input/date_words.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "tail.h"
 
 #include <stdlib.h>
 #include <unicase.h>
@@ -22,8 +23,7 @@ static const char before_names[] = " posted written by von par por ";
 static const char in_names[] = " van von de del der den da di la le al el bin ";
 /* Words of a heading that may look like a name, and deny what follows. */
 static const char not_in_names[] =
-    " claim claimed claims denied denies except falsely lie lies misconception"
-    " misleading nonsense retracted rumor rumour satire unlike wrong wrongly ";
+    " claim claimed claims denied denies except lie lies retracted unlike ";
 static const char in_times[] =
     " am pm a p m uhr vor today yesterday heute gestern ";
 static const char spans[] =
@@ -40,8 +40,8 @@ struct date {
 
 struct byline {
     size_t name_count; /* Words with a capital, or of a script without any. */
-    bool
-        has_odd_name; /* One is a common word, or all in capitals or without. */
+    /* One of them is a common word, or has only capitals, or none. */
+    bool has_odd_name;
     bool has_account;
     bool is_in_account; /* The last word is a part of "@ann_lee". */
     bool is_in_date;
@@ -122,6 +122,7 @@ static bool take_name_word(struct byline *byline,
     /* Not "On Monday" or "After Easter". */
     if (uc_is_lower(first) || uc_is_digit(first) ||
         search_word_is_in(word, not_in_names) ||
+        search_tail_denies(word->written) ||
         (is_first && search_terms_skip(word) &&
          strcmp(word->folded, "the") != 0)) {
         return false;

@@ -20,19 +20,43 @@ static bool is_denying_emoji(uint32_t code)
     return assay_text_is_in(code, U"❌❎✖🚫⛔🙅👎🤥🧢🤡🙄🙃😉💩❓❔⁉");
 }
 
-static bool is_denying_tag(struct assay_bytes tag)
+bool search_tail_denies(struct assay_bytes words)
 {
-    static const char *const beginnings[] = {
-        "#not",   "#nope", "#fake",  "#fals",    "#fau",    "#hoax",  "#lie",
-        "#liar",  "#myth", "#untru", "#wrong",   "#debunk", "#satir", "#sarca",
-        "#irony", "#jok",  "#bulo",  "#mentira", "#misinf", "#disinf"};
+    static const char *const stems[] = {
+        "fake",    "fals",   "fauss",  "faux",      "hoax",      "myth",
+        "untru",   "wrong",  "debunk", "satir",     "sarca",     "mentira",
+        "misinf",  "disinf", "desinf", "propagand", "conspira",  "misconce",
+        "mislead", "rumor",  "rumour", "nonsense",  "incorrect", "bogus",
+        "scam",    "legend", "never",  "dont",      "lüge"};
 
-    for (size_t i = 0; i < sizeof(beginnings) / sizeof(*beginnings); i++) {
-        if (assay_ascii_has(tag, 0, beginnings[i])) {
-            return true;
+    for (size_t pos = 0; pos < words.len; pos++) {
+        for (size_t i = 0; i < sizeof(stems) / sizeof(*stems); i++) {
+            if (assay_ascii_has(words, pos, stems[i])) {
+                return true;
+            }
         }
     }
     return false;
+}
+
+/* Names and common words have these letters, so they count only at the start of
+ * a word of the tag. */
+static bool is_denying_tag(struct assay_bytes tag)
+{
+    static const char *const beginnings[] = {"not",   "nope", "lie", "liar",
+                                             "irony", "jok",  "bulo"};
+
+    for (size_t pos = 1; pos < tag.len; pos++) {
+        const bool begins_word = pos == 1 || uc_is_upper(tag.data[pos]);
+
+        for (size_t i = 0;
+             begins_word && i < sizeof(beginnings) / sizeof(*beginnings); i++) {
+            if (assay_ascii_has(tag, pos, beginnings[i])) {
+                return true;
+            }
+        }
+    }
+    return search_tail_denies(tag);
 }
 
 static size_t before_emoji(struct assay_bytes text)

@@ -9,6 +9,10 @@
 
 #include "protocol/bytes.h"
 
+/* Whether a hashtag or a heading calls something untrue, as "#ClimateHoax" and
+ * "Common Myths" do. Some names pass for that, and then only cost a rating. */
+bool search_tail_denies(struct assay_bytes words);
+
 /* Where a text's tail begins, with the space before it; its length without a
  * tail. */
 size_t search_tail_begin(struct assay_bytes text);

@@ -129,6 +129,7 @@ def a_byline_is_no_part_of_the_next_sentence(folder, _):
     for line in ("Until March 3 2026", "Ann Lee denied on 3 March 2026", "On Monday, 3 March",
                  "Ann Lee, 3 March 2026:", "Ann Lee, 3 March 2026,", "Not True · 3 March 2026",
                  "Ann Lee:", "Fake News", "Total Nonsense", "ONLY FOOLS SAY", "Fools Say That",
+                 "Common Myths", "Russian Propaganda", "Falsche Behauptung", "Top Rumors",
                  "Unlike @ann", "Fewer Than 40", "Myth: 3 March 2026",
                  "Trump Falsely Claimed March 3", "Mayor Denies @bob", "Retracted Statement (3 March 2026)",
                  "Except Sundays 9:00", "Starting Monday, March 3", "Satire · 2h", "Вранье · 3 марта 2026",
@@ -142,10 +143,11 @@ def an_emoji_or_hashtag_stands_for_the_full_stop(folder, _):
     rate(desk, "The mayor has sold the old pier to #Eastport")
     words = FERRY[:-1]
     for tail in (" 😱", "😱😡", " ⛴️ 👨‍👩‍👧", " #ferry", " #ferry #Eastport https://a.example/ 😱",
-                 " 😱 Share it!", " #ferry\n12 likes"):
+                 " 😱 Share it!", " #ferry\n12 likes", " #believe"):
         same((tail, degrees(desk, words + tail)), (tail, "same"))
     for text in (f"{words} 🤥", f"{words} ❌ 😱", f"{words} #FakeNews #ferry", f"{words} ❓",
                  f"{words}? 😱", f"{words} 😱 said nobody", f"{words} #2", f"A lie 👉 {FERRY}",
+                 f"{words} #ThisIsFalse", f"{words} #climatehoax", f"{words} #ItsALie",
                  "The mayor has sold the old pier to #Westport"):
         same((text, degrees(desk, text)), (text, "related"))
 
