@@ -49,6 +49,8 @@ await step("the editor reads all, and leaves one out", async () => {
   await ann.sees("finish.stays");
   const shown = await dialog.innerText();
   for (const words of SAID.slice(0, 3)) assert.ok(shown.includes(`<b>${words}</b>`), shown);
+  // The claim's quote, and the copy that goes out with it.
+  assert.equal(await dialog.locator("blockquote", { hasText: SAID[0] }).count(), 2);
   assert.doesNotMatch(shown, /Olga|[0-9a-f]{64}/);
   await axe(ann.page);
   await screenshot(ann.page, "thread-finish");

@@ -22,6 +22,8 @@ import { someLaterHour, timeFields, timeOf } from "./publish.js";
 /** @typedef {{claim: string, step: string}} Listed Of the thread's work. */
 
 const ORDER = ["claim", "verdict", "source"];
+// As on a terminal, a longer file is only named.
+const FILE_SHOWN_MAX = 2000;
 // Nobody has written these, or a quote shows them.
 const UNSHOWN = new RegExp(
   "^(capture(_hex)?|sha256|text_root|media_type|tool|derived|captured_at|" +
@@ -65,8 +67,20 @@ function textsOf(value, told) {
   ];
 }
 
-/** @type {(session: Session, entry: Json, text: string) => unknown} */
-function entryView({ desk }, entry, text) {
+/**
+ * A copy may have more than the quote, such as all of a private post.
+ * @type {(desk: Session["desk"], entry: Json) => Promise<unknown>}
+ */
+async function wordsOfFile(desk, { id, body }) {
+  if (!body.media_type?.startsWith("text/plain") ||
+    body.size > FILE_SHOWN_MAX) return undefined;
+  const { lines } = await desk.captureText(id);
+
+  return h("blockquote", { dir: "auto" }, prose(lines.join("\n")));
+}
+
+/** @type {(session: Session, entry: Json, text: string) => Promise<unknown>} */
+async function entryView({ desk }, entry, text) {
   const { kind, body } = entry;
   const isFile = kind === "capture";
 
@@ -80,6 +94,7 @@ function entryView({ desk }, entry, text) {
         body?.stance && t(`source.${body.stance}`),
         kind === "verdict" && authorOf(entry),
       ),
+    isFile && await wordsOfFile(desk, entry),
     textsOf(body, isFile ? body.title ?? body.url : text),
   ];
 }
@@ -93,6 +108,8 @@ async function blockOf(session, check, step) {
   const pictures = await readPictures(session, placesInEffect(effect));
   const box = h("input", { type: "checkbox", name: claim });
   const sorted = entries.toSorted((a, b) => placeOf(a) - placeOf(b));
+  const rows =
+    await Promise.all(sorted.map((entry) => entryView(session, entry, text)));
 
   return h(
     "section",
@@ -102,7 +119,7 @@ async function blockOf(session, check, step) {
     step === "scheduled" && h("p", "notice", t("finish.moved")),
     pictures.map((picture) => pictureWarning(session, picture)),
     effect.warnings.map(warningView),
-    list("rows", sorted.map((entry) => entryView(session, entry, text))),
+    list("rows", rows),
   );
 }
 
