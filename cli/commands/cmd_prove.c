@@ -176,9 +176,10 @@ static enum cli_exit prove_claim(struct cli_context *context,
 
 /* A check that gets no proof is named, and doesn't stop the others. */
 static enum cli_exit add_proof(struct store_view *view,
-                               const struct assay_id *claim,
+                               const struct present_progress *check,
                                struct assay_buffer *proofs)
 {
+    const struct assay_id *claim = &check->claim;
     struct cli_named_proof named = {};
     struct assay_id id;
 
@@ -186,6 +187,12 @@ static enum cli_exit add_proof(struct store_view *view,
         id = *claim;
     }
     fmt_id_short(ASSAY_ID_CLAIM, id.hash, 0, named.name);
+    if (check->is_apart) {
+        cli_note("%s is kept apart from the thread, so the folder lacks it. "
+                 "See: assay help prove",
+                 named.name);
+        return CLI_DONE;
+    }
     const enum cli_exit code = prove(view, named.name, &id, &named.proof);
 
     if (code == CLI_DONE) {
@@ -211,7 +218,7 @@ static enum cli_exit prove_thread(struct cli_context *context,
                                nullptr, &work);
     }
     for (size_t i = 0; code == CLI_DONE && i < work.count; i++) {
-        code = add_proof(view, &work.claims[i].claim, &list);
+        code = add_proof(view, &work.claims[i], &list);
     }
     store_view_end(view);
     struct cli_named_proof *proofs = system_array_items(&list);
@@ -280,7 +287,7 @@ const struct cli_command cli_cmd_prove = {
         "page that says how to check them. In a ledger with several desks, "
         "--team chooses whose partners are the witnesses.\n\nWith --thread, -o "
         "names a new folder, which gets a proof of each published claim of the "
-        "thread.\n\nA proof "
+        "thread, unless it is kept apart.\n\nA proof "
         "cannot be imported. To write a file for import, use: assay export",
     .example = "assay prove claim1qxy... -o claim.proof",
     .run = run,

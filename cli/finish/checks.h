@@ -24,7 +24,8 @@ struct cli_finish_check {
     bool is_left_out;
     /* Why it can't go, if the outcome has no refusal; static. */
     const char *obstacle;
-    bool goes; /* The last trial has found so. */
+    bool goes;            /* The last trial has found so. */
+    bool goes_with_whole; /* It is a part, and in that check's plan instead. */
     struct cli_finish_plan plan;
 };
 
@@ -35,6 +36,7 @@ struct cli_finish {
     struct cli_finish_check *checks;
     size_t count;
     size_t going_count;
+    size_t staying_count;
 };
 
 /* Plans the checks that are not left out, and stores nothing. With

@@ -57,8 +57,7 @@ static enum assay_err list_checks(struct cli_finish *finish,
     for (size_t i = 0; err == ASSAY_OK && i < work->count; i++) {
         struct cli_finish_check check = {.progress = work->claims[i]};
 
-        if (check.progress.step == PRESENT_STEP_WRITING &&
-            !assay_id_equal(&check.progress.verdict, &(struct assay_id){})) {
+        if (check.progress.is_sent_back) {
             check.obstacle =
                 "Its verdict was sent back, or is on an earlier wording.";
         }

@@ -232,6 +232,9 @@ static void put_refusal(struct writer *writer,
 
     if (refusal == STORE_REFUSAL_NOTHING_WAITS && reason != nullptr) {
         cli_put(term, CLI_PLAIN, reason);
+    } else if (refusal == STORE_REFUSAL_NOTHING_WAITS) {
+        cli_put(term, CLI_PLAIN, store_refusal_sentence(refusal));
+        put_alone(writer, check);
     } else if (refusal == STORE_REFUSAL_COVERED) {
         cli_put(term, CLI_PLAIN, "It is taken down or hidden.");
     } else if (refusal == STORE_REFUSAL_SCHEDULED) {
@@ -272,7 +275,7 @@ static void write_each(struct writer *writer, bool goes)
     for (size_t i = 0; i < writer->finish->count; i++) {
         const struct cli_finish_check *check = &writer->finish->checks[i];
 
-        if (check->goes == goes) {
+        if (check->goes == goes && !check->goes_with_whole) {
             cli_putf(&writer->term, CLI_BOLD, "%zu. ", i + 1);
             (goes ? write_block : write_reason)(writer, check);
         }
@@ -319,7 +322,7 @@ enum cli_exit cli_finish_print(const struct cli_finish *finish, FILE *out,
     }
     if (form == CLI_FINISH_SIGNED) {
         write_signed(&writer);
-    } else if (finish->going_count < finish->count) {
+    } else if (finish->staying_count > 0) {
         cli_put(&writer.term, CLI_PLAIN, "These checks stay as they are:");
         cli_end(&writer.term);
         write_each(&writer, false);

@@ -77,23 +77,40 @@ static void read_plan(struct store_ledger *ledger, struct store_act *act,
 }
 
 /* A split claim takes its parts along, which the thread may list, too. */
+static bool takes_along(struct store_view *view,
+                        const struct cli_finish_plan *plan,
+                        const struct cli_finish_check *part)
+{
+    struct store_row row;
+
+    return store_view_by_id(view, &part->progress.verdict, &row) == ASSAY_OK &&
+           system_array_has(&plan->drafts, &row.lsn, sizeof(row.lsn),
+                            system_array_compare_u64);
+}
+
 static bool has_left_out_part(const struct cli_finish *finish,
                               struct store_view *view,
                               const struct cli_finish_plan *plan)
 {
-    struct store_row row;
-    bool has = false;
-
-    for (size_t i = 0; !has && i < finish->count; i++) {
-        const struct cli_finish_check *other = &finish->checks[i];
-
-        has = other->is_left_out &&
-              store_view_by_id(view, &other->progress.verdict, &row) ==
-                  ASSAY_OK &&
-              system_array_has(&plan->drafts, &row.lsn, sizeof(row.lsn),
-                               system_array_compare_u64);
+    for (size_t i = 0; i < finish->count; i++) {
+        if (finish->checks[i].is_left_out &&
+            takes_along(view, plan, &finish->checks[i])) {
+            return true;
+        }
     }
-    return has;
+    return false;
+}
+
+static bool has_going_whole(const struct cli_finish *finish,
+                            struct store_view *view, size_t index)
+{
+    for (size_t i = 0; i < index; i++) {
+        if (finish->checks[i].goes && takes_along(view, &finish->checks[i].plan,
+                                                  &finish->checks[index])) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Runs the planner, and the guards of a command for one check. CLI_DONE also
@@ -183,15 +200,20 @@ static enum cli_exit try_all(struct cli_finish *finish)
     enum cli_exit code = cli_context_batch(finish->context, &batch);
 
     finish->going_count = 0;
+    finish->staying_count = 0;
     for (size_t i = 0; code == CLI_DONE && i < finish->count; i++) {
         struct cli_finish_check *check = &finish->checks[i];
 
         cli_finish_plan_clear(&check->plan);
         check->goes = false;
-        if (!check->is_left_out && check->obstacle == nullptr) {
+        check->goes_with_whole =
+            has_going_whole(finish, store_batch_view(batch), i);
+        if (!check->is_left_out && !check->goes_with_whole &&
+            check->obstacle == nullptr) {
             code = add(finish, &batch, check);
         }
         finish->going_count += check->goes;
+        finish->staying_count += !check->goes && !check->goes_with_whole;
     }
     store_batch_abort(batch);
     return code;

@@ -2,6 +2,7 @@
 #include "saved_copy.h"
 
 #include "formats/threads/services.h"
+#include "present/desk/same_bytes.h"
 #include "protocol/reading/reading.h"
 #include "store/captures/captures.h"
 #include "store/desk/stage.h"
@@ -42,6 +43,7 @@ static bool is_own_page(const struct search *search,
            assay_id_equal(&stage.author->team, &search->signer->team) &&
            /* The desk app's originals have no address. */
            (!stage.waits || capture->url.len > 0) &&
+           !present_same_bytes_is_apart(search->view, &row->record.id) &&
            store_captures_has(search->ledger, capture->sha256);
 }
 

@@ -194,6 +194,7 @@ static enum assay_err note_waiting(const struct present_desk *desk,
         (entry.approvals.lacking > 0 &&
          present_note_find_sent_back(desk->view, verdict->row, &remark))) {
         progress->step = PRESENT_STEP_WRITING;
+        progress->is_sent_back = true;
         add_name(progress, verdict->member_name);
         return err;
     }
@@ -205,9 +206,9 @@ static enum assay_err note_waiting(const struct present_desk *desk,
     return err;
 }
 
-enum assay_err present_progress_of(const struct present_desk *desk,
-                                   const struct store_check *check,
-                                   struct present_progress *progress_out)
+static enum assay_err own_progress_of(const struct present_desk *desk,
+                                      const struct store_check *check,
+                                      struct present_progress *progress_out)
 {
     const struct present_lists lists = present_lists_of(desk, check);
     struct present_progress progress = {.claim = check->item->id};
@@ -237,6 +238,48 @@ enum assay_err present_progress_of(const struct present_desk *desk,
     progress.is_change = lists.has[PRESENT_LIST_PUBLISHED] &&
                          progress.step < PRESENT_STEP_PUBLISHED;
     *progress_out = progress;
+    return err;
+}
+
+static bool has_waiting_verdict(const struct present_progress *progress)
+{
+    return progress->is_sent_back || (progress->step >= PRESENT_STEP_APPROVAL &&
+                                      progress->step <= PRESENT_STEP_SCHEDULED);
+}
+
+static void follow_part(struct present_progress *whole,
+                        struct present_progress part)
+{
+    const bool is_untouched = whole->step == PRESENT_STEP_NOT_BEGUN ||
+                              whole->step == PRESENT_STEP_ELSEWHERE;
+
+    if (part.step == PRESENT_STEP_PUBLISHED && is_untouched) {
+        whole->step = PRESENT_STEP_READY;
+    } else if (has_waiting_verdict(&part)
+                   ? !has_waiting_verdict(whole) || part.step < whole->step
+                   : part.step == PRESENT_STEP_WRITING && is_untouched) {
+        part.claim = whole->claim;
+        part.verdict = whole->verdict;
+        part.is_change =
+            whole->is_change || whole->step == PRESENT_STEP_PUBLISHED;
+        *whole = part;
+    }
+}
+
+enum assay_err present_progress_of(const struct present_desk *desk,
+                                   const struct store_check *check,
+                                   struct present_progress *progress_out)
+{
+    struct present_progress part;
+    enum assay_err err = own_progress_of(desk, check, progress_out);
+
+    for (size_t i = 0;
+         err == ASSAY_OK && progress_out->step != PRESENT_STEP_WITHDRAWN &&
+         i < check->part_count;
+         i++) {
+        err = own_progress_of(desk, check->parts[i], &part);
+        follow_part(progress_out, part);
+    }
     return err;
 }
 

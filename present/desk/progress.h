@@ -51,15 +51,19 @@ enum present_step {
 struct present_progress {
     struct assay_id claim;
     enum present_step step;
-    bool is_change;          /* What waits would change a published check. */
-    struct assay_id verdict; /* The one that waits, if any; else zeros. */
+    bool is_change;    /* What waits would change a published check. */
+    bool is_sent_back; /* A verdict waits, but is with its author again. */
+    bool is_apart; /* From its thread, for readers. A thread's work sets it. */
+    struct assay_id verdict; /* Its own that waits, if any; else zeros. */
     uint64_t at_s;           /* When it is scheduled for. */
     /* Who writes it, or who can approve it. They borrow from the view. */
     struct assay_bytes names[PRESENT_PROGRESS_NAMES_MAX];
     size_t name_count;
 };
 
-/* Needs the desk's team, time and views. The view's errors; ASSAY_E_NOMEM. */
+/* A split claim is as far as the least advanced verdict that waits on it or on
+ * a part. Needs the desk's team, time and views. The view's errors;
+ * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err present_progress_of(const struct present_desk *desk,
                                    const struct store_check *check,

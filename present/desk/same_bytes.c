@@ -21,17 +21,20 @@ static bool is_quoted(struct store_view *view, const struct assay_id *capture)
     return err == ASSAY_OK;
 }
 
-static bool is_apart(const struct present_desk *desk,
-                     const struct assay_id *capture)
+bool present_same_bytes_is_apart(struct store_view *view,
+                                 const struct assay_id *capture)
 {
     struct store_row row;
     uint64_t lsn = 0;
     bool is = false;
 
-    while (!is && store_refs_next(desk->view, capture, ASSAY_KIND_NOTE, &lsn,
-                                  &row) == ASSAY_OK) {
+    while (!is && store_refs_next(view, capture, ASSAY_KIND_NOTE, &lsn, &row) ==
+                      ASSAY_OK) {
+        const struct assay_authority *author = present_note_author(view, &row);
         json_t *value =
-            present_note_value(desk->view, &desk->team, "apart", &row);
+            author != nullptr
+                ? present_note_value(view, &author->team, "apart", &row)
+                : nullptr;
 
         is = value != nullptr;
         json_decref(value);
@@ -45,7 +48,8 @@ static bool serves_again(const struct present_desk *desk,
     return present_desk_has_signed(desk, capture) &&
            !store_cover_is_any(
                store_cover_of(desk->unmasked, &desk->team, &capture->id)) &&
-           is_quoted(desk->view, &capture->id) && !is_apart(desk, &capture->id);
+           is_quoted(desk->view, &capture->id) &&
+           !present_same_bytes_is_apart(desk->view, &capture->id);
 }
 
 enum assay_err present_same_bytes_next(const struct present_desk *desk,

@@ -9,6 +9,10 @@
 #include "desk.h"
 #include "store/acts/begin.h"
 
+/* Whether a checker has kept the capture's check apart from the others. */
+bool present_same_bytes_is_apart(struct store_view *view,
+                                 const struct assay_id *capture);
+
 /* Moves to the desk's next capture with this hash that a claim quotes, directly
  * or through a copy, the oldest first. Begin with a zeroed row. Those that are
  * hidden, taken down or kept apart are left out. ASSAY_E_NOT_FOUND at the end.

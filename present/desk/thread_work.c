@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "thread_work.h"
 
+#include "same_bytes.h"
 #include "search/query/search.h"
 #include "store/chain/withheld.h"
 #include "store/fact_check/quoting.h"
@@ -24,7 +25,16 @@ struct listed {
     uint64_t first_lsn;
     struct present_progress progress;
     bool is_public;
+    bool is_own; /* The desk has entered the claim, or works on it. */
 };
+
+/* Without a team, every record counts as the desk's. */
+static bool is_own(const struct present_desk *desk,
+                   const struct assay_record *record)
+{
+    return assay_id_equal(&desk->team, &(struct assay_id){}) ||
+           present_desk_has_signed(desk, record);
+}
 
 /* Adds the thread of a post, the private original of a copy, or else the
  * capture itself. The ledger may lack the former two. */
@@ -52,7 +62,11 @@ static enum assay_err add_captures(struct finding *finding,
 
     while ((err = store_list_next(finding->desk->view, query, &lsn, &row)) ==
            ASSAY_OK) {
-        err = add_capture(finding, &row.record);
+        /* Nobody is to learn what another desk's private original has. */
+        if (is_own(finding->desk, &row.record) ||
+            store_is_published(finding->desk->unmasked, &row.record.id)) {
+            err = add_capture(finding, &row.record);
+        }
         if (err != ASSAY_OK) {
             break;
         }
@@ -85,11 +99,8 @@ static enum assay_err add_named(struct finding *finding,
 static bool is_of_thread(const struct present_desk *desk,
                          const struct store_check *check)
 {
-    static const struct assay_id nobody = {};
-    const struct store_item *claim = check->item;
-
-    return (assay_id_equal(&desk->team, &nobody) || !claim->is_waiting ||
-            store_item_is_by(claim, &desk->team)) &&
+    return (!check->item->is_waiting ||
+            is_own(desk, &check->item->row->record)) &&
            present_lists_wording(desk, check);
 }
 
@@ -113,7 +124,7 @@ static uint64_t add_wordings(struct finding *finding,
 /* *listed_out is the check's entry, or NULL if it gets none. */
 static enum assay_err add_check(struct finding *finding,
                                 const struct store_check *check,
-                                const struct listed **listed_out)
+                                struct listed **listed_out)
 {
     *listed_out = nullptr;
     for (size_t i = 0; i < finding->count; i++) {
@@ -128,6 +139,9 @@ static enum assay_err add_check(struct finding *finding,
     }
     const uint64_t first_lsn = add_wordings(finding, check);
 
+    for (size_t i = 0; i < check->part_count; i++) {
+        (void)add_wordings(finding, check->parts[i]);
+    }
     if (!store_item_is_live(check->item)) {
         return ASSAY_OK;
     }
@@ -137,6 +151,9 @@ static enum assay_err add_check(struct finding *finding,
     enum assay_err err =
         present_progress_of(finding->desk, check, &listed.progress);
 
+    listed.is_own = is_own(finding->desk, &check->item->row->record) ||
+                    (listed.progress.step != PRESENT_STEP_NOT_BEGUN &&
+                     listed.progress.step != PRESENT_STEP_ELSEWHERE);
     if (err == ASSAY_OK) {
         err = SYSTEM_ARRAY_PUSH(finding->list, finding->count, &listed);
     }
@@ -146,7 +163,8 @@ static enum assay_err add_check(struct finding *finding,
     return err;
 }
 
-/* Adds the checks of one capture, and takes its page if it has the most. */
+/* Adds the checks of one capture, and takes its page if it has the most. A link
+ * to the page of a check that is kept apart would tie it to the thread. */
 static enum assay_err add_quoting(struct finding *finding,
                                   const struct assay_id *capture,
                                   struct present_thread_work *work)
@@ -156,13 +174,14 @@ static enum assay_err add_quoting(struct finding *finding,
     const struct store_check_options options = {.is_for_list = true};
     struct store_quoting quoting = {
         .view = viewer.view, .thread = *capture, .with_copies = true};
+    const bool is_apart = present_same_bytes_is_apart(viewer.view, capture);
     bool is_public = false;
     size_t count = 0;
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK &&
            (err = store_quoting_next(&quoting)) == ASSAY_OK) {
-        const struct listed *listed = nullptr;
+        struct listed *listed = nullptr;
         struct store_check *check = nullptr;
 
         err = store_check_read(&viewer, &quoting.claim.record.id, &options,
@@ -170,8 +189,12 @@ static enum assay_err add_quoting(struct finding *finding,
         err = err == ASSAY_OK ? add_check(finding, check, &listed)
                               : assay_allow_not_found(err);
         store_check_free(check);
-        count += listed != nullptr;
-        is_public |= listed != nullptr && listed->is_public;
+        if (listed != nullptr && is_apart) {
+            listed->progress.is_apart = true;
+        } else if (listed != nullptr && listed->is_own) {
+            count++;
+            is_public |= listed->is_public;
+        }
     }
     if (is_public == work->is_page_public ? count > finding->page_count
                                           : is_public) {
@@ -215,7 +238,7 @@ static enum assay_err add_by_address(struct finding *finding,
 
     while (err == ASSAY_OK) {
         struct search_hits *hits = nullptr;
-        const struct listed *listed = nullptr;
+        struct listed *listed = nullptr;
 
         err =
             search_claims(finding->desk->view, &finding->asker, &query, &hits);

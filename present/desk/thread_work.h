@@ -26,9 +26,11 @@ struct present_thread_work {
     size_t count;
     size_t counts[PRESENT_STEPS];
     bool is_saved; /* The ledger has a capture of it. */
-    /* Ids of its captures, and of all wordings, also of withdrawn claims. */
+    /* Ids of its captures, and of all wordings, also of parts and of withdrawn
+     * claims. */
     struct assay_buffer members;
-    /* The page thread/ID/ that has the most of these checks, or will have. */
+    /* The page thread/ID/ that has the most of the desk's checks, or will have.
+     */
     bool has_page;
     struct assay_id page;
     bool is_page_public; /* Readers get one of its checks. */

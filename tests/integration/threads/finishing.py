@@ -8,6 +8,7 @@ import time
 
 from driver import Clock, check, found_in, main, new_ledger, same, terminal, until
 from integration.publishing.drafts import staffed_desk, start_node, waiting_in
+from integration.threads.working import steps_of
 
 CLAIMS = ["Owls vote twice.", "Cats bark at night.", "Eels sing in choirs.", "Moles see well.",
           "Bats knit socks.", "Crabs climb trees."]
@@ -136,6 +137,28 @@ def a_split_claim_goes_with_its_parts(folder, _):
     same([*thread.out(), desk.state(part)["is_waiting"]], [False, True, False])
 
 
+def a_split_claim_is_as_far_as_its_parts(folder, _):
+    thread = Thread(folder, 0)
+    desk = thread.desk
+    whole, quoted = thread.enter(), thread.enter()
+    unquoted = desk.add_claim("Owls vote.", by="ben")
+    for part in quoted, unquoted:
+        desk.by("ben", "link", part, "part-of", whole)
+    verdicts = [desk.add_verdict(unquoted, "false", "They don't.", by="ben")]
+    same(steps_of(desk, thread.file), ["approval", "not-begun"])
+    verdicts.insert(0, desk.add_verdict(quoted, "false", "They mew.", by="ben"))
+    same(desk.ids("verdicts", "--thread", thread.file), verdicts)
+    thread.run("endorse", "--leave-out", quoted, code=1)
+    thread.said("One of its parts is left out")
+    shown = thread.run("endorse", "--dry-run")
+    check("They mew." in shown and "stay as they are" not in shown, shown)
+    for verdict in verdicts:
+        desk.by("cyd", "endorse", verdict)
+    same(steps_of(desk, thread.file), ["ready", "published"])
+    thread.run("publish", code=1)
+    thread.said(f"assay publish {whole[:14]}")
+
+
 def a_terminal_signs_what_it_has_shown(folder, _):
     thread = Thread(folder)
     session = thread.session()
@@ -223,6 +246,7 @@ def a_folder_has_the_proofs(folder, _):
 if __name__ == "__main__":
     main([checks_go_out_and_the_file_stays, checks_that_cannot_go_are_named,
           wrong_words_save_nothing, an_approval_need_not_be_the_last,
-          a_split_claim_goes_with_its_parts, a_terminal_signs_what_it_has_shown,
+          a_split_claim_goes_with_its_parts, a_split_claim_is_as_far_as_its_parts,
+          a_terminal_signs_what_it_has_shown,
           each_check_has_its_own_schedule, a_log_has_room_for_all_schedules,
           a_folder_has_the_proofs])

@@ -6,7 +6,7 @@ import io
 import json
 import pathlib
 
-from driver import check, main, new_desk, new_ledger, same, web
+from driver import check, found_in, main, new_desk, new_ledger, same, web
 from integration.threads.samples import discourse
 
 WORDS = ["Owls vote in May.", "The pier is made of gold.", "Cats bark at night.",
@@ -101,6 +101,33 @@ def a_file_keeps_its_capture_unless_it_is_kept_apart(folder, _):
     desk.refuses("No drafts are waiting", "list", "waiting", code=1)
 
 
+def nothing_ties_a_check_that_is_kept_apart_to_its_thread(folder, _):
+    desk = new_desk(folder).keep_files()
+    file, url = desk.write("thread.txt", TEXT), "https://a.example/ann"
+    apart = quote(desk, file, WORDS[0], "--apart", "--url", url, "--publish")
+    by_address = desk.run("claim", "add", "--text", WORDS[1], "--quote", WORDS[1], "--url", url)
+    same(desk.json("chain", by_address)["claim"]["places"][0]["capture"], None)
+    linked = quote(desk, file, WORDS[2], "--publish")
+    same(desk.json("thread", file)["work"]["page"], original_of(desk, linked))
+    proofs = pathlib.Path(folder, "proofs")
+    desk.run("prove", "--thread", file, "-o", proofs)
+    check(f"{apart[:14]} is kept apart" in desk.said, desk.said)
+    same(found_in(str(proofs), [WORDS[0], WORDS[2]]), {WORDS[2]})
+
+
+def each_desk_of_a_ledger_has_its_own_thread(folder, _):
+    desk = new_ledger(folder, "desk").keep_files()
+    file = desk.write("thread.txt", TEXT)
+    for team in "Harbor", "Zoo":
+        desk.new_team(team)
+    quote(desk, file, WORDS[0], "--publish", by="harbor")
+    for words in WORDS[1:3]:
+        quote(desk, file, words, "--whole", "--publish", by="harbor")
+    own = quote(desk, file, WORDS[3], "--publish", by="zoo")
+    work = desk.json("thread", file, "--team", "Zoo")["work"]
+    same((len(work["claims"]), work["page"]), (3, original_of(desk, own)))
+
+
 def lists_are_limited_to_a_thread(folder, _):
     desk = new_desk(folder, is_open=False).keep_files()
     file = desk.write("thread.txt", TEXT)
@@ -153,4 +180,6 @@ def an_address_names_a_thread(folder, _):
 
 if __name__ == "__main__":
     main([each_claim_says_how_far_it_is, a_file_keeps_its_capture_unless_it_is_kept_apart,
+          nothing_ties_a_check_that_is_kept_apart_to_its_thread,
+          each_desk_of_a_ledger_has_its_own_thread,
           lists_are_limited_to_a_thread, an_address_names_a_thread])
