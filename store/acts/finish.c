@@ -59,7 +59,7 @@ static void check_unnamed(struct store_act *act,
     }
 }
 
-static void check_schedule_count(struct store_act *act)
+static void check_schedule_count(struct store_act *act, uint64_t count)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
                                            .kind = ASSAY_KIND_SCHEDULE};
@@ -67,7 +67,6 @@ static void check_schedule_count(struct store_act *act)
     struct store_schedule schedule;
     struct store_row row;
     uint64_t lsn = 0;
-    size_t count = 0;
 
     while (store_act_found(act, store_list_next(view, &query, &lsn, &row))) {
         count +=
@@ -140,7 +139,8 @@ void store_act_approve_whole(struct store_act *act,
                              const struct assay_id *whole,
                              struct assay_bytes note)
 {
-    settle_all(act, whole, &(struct store_finishing){true, note}, true);
+    settle_all(act, whole,
+               &(struct store_finishing){.approves = true, .note = note}, true);
 }
 
 void store_act_finish(struct store_act *act, const struct assay_id *claim,
@@ -151,6 +151,6 @@ void store_act_finish(struct store_act *act, const struct assay_id *claim,
         settle_all(act, claim, how, false);
     }
     if (act->err == ASSAY_OK && act->at_s != 0) {
-        check_schedule_count(act);
+        check_schedule_count(act, how->unstored_count);
     }
 }

@@ -11,6 +11,7 @@
 struct store_finishing {
     bool approves; /* Else it only publishes what has its sign-offs. */
     struct assay_bytes note; /* Of each approval. */
+    uint64_t unstored_count; /* New schedules that go into the same write. */
 };
 
 /* What store_act_approve does with a claim. It passes over the verdicts that

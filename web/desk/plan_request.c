@@ -333,8 +333,10 @@ static void page_notice(const struct reader *reader)
 
 static void finish(const struct reader *reader)
 {
-    const struct store_finishing how = {.approves = reader->act->by.role ==
-                                                    ASSAY_ROLE_EDITOR};
+    const struct store_finishing how = {
+        .approves = reader->act->by.role == ASSAY_ROLE_EDITOR,
+        .unstored_count = (uint32_t)json_integer_value(
+            json_object_get(reader->in, "unstored"))};
 
     store_act_finish(reader->act, &reader->id, &how);
 }

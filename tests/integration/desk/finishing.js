@@ -60,6 +60,18 @@ await check("a split claim goes with its parts, once", async () => {
   assert.deepEqual([whole, ...parts].map(isOut), [true, true, true]);
 });
 
+await check("a part that was sent back holds its claim back", async () => {
+  const capture = await ben.keepOriginal(new Blob(["Yaks hum and skate."], { type: "text/plain" }));
+  const whole = await ben.claim({ text: "Yaks hum and skate.", places: [{ capture }] });
+  const parts = await ben.split(whole, ["Yaks hum.", "Yaks skate."]);
+  const verdicts = [];
+  for (const claim of parts) verdicts.push(await ben.verdict({ claim, rating: "true", rationale: "Yes." }));
+  await ann.note("remark", parts[1], { text: "Look again.", verdict: verdicts[1].id });
+  assert.deepEqual((await ann.planFinish([whole])).staying.map(({ error }) => error.code), ["sent-back"]);
+  const { work } = await ann.thread(capture);
+  assert.deepEqual(work.claims.map(({ step }) => step), ["writing"]);
+});
+
 await check("each check has its own schedule", async () => {
   const claims = await drafts("Hens fly.", "Dogs purr.", "Bees swim.");
   const schedule = async (hour) =>
@@ -75,6 +87,13 @@ await check("each check has its own schedule", async () => {
   await schedule(at + 60);
   assert.deepEqual(await hours(), [at + 60, 0, at + 60]);
   assert.equal((await ann.planFinish(claims)).going.length, 0);
+});
+
+await check("stored schedules count towards the limit", async () => {
+  const [claim] = await drafts("Toads skate.");
+  // Two are left from above.
+  const { going, staying } = await ann.planFinish(Array(55).fill(claim), { at });
+  assert.deepEqual([going.length, staying.map(({ error }) => error.code)], [54, ["too-long"]]);
 });
 
 await node.stop();

@@ -22,16 +22,18 @@ import { chain } from "./views.js";
 /**
  * @typedef {{approved: string[], released: string[]}} Named Stored records.
  * @typedef {{claim: string, text: string}} Check
+ * @typedef {{at?: number, lang?: string, unstored?: number}} How
  * @typedef {Check & Named & {entries: Json[], effect: Json}} Going
  * @typedef {Check & {error: DeskError}} Staying
  */
 
-// As in store/acts/finish.c, which sees only the schedules that are stored.
-const SCHEDULES_MAX = 56;
 const WISH = { approves: true, publishes: true, showsPage: true };
 
 /** @param {Json} entry */
 const isSentBack = (entry) => entry.waits_for === "signoff" && entry.sent_back;
+
+/** @param {Json} entry */
+const isScheduled = (entry) => Boolean(entry.publish_at);
 
 /** @type {(records: SignedRecord[]) => Named} */
 function namedIn(records) {
@@ -48,31 +50,33 @@ function namedIn(records) {
 }
 
 /**
- * @type {(batch: Batch, id: string, at: number | undefined,
+ * The node limits a member's schedules, and sees only those that are stored.
+ * @type {(batch: Batch, id: string, how: How,
  *   look: (found: Named) => void) => ReturnType<typeof signPlan>}
  */
-const signCheck = (batch, id, at, look) => signPlan(
+const signCheck = (batch, id, { at, unstored }, look) => signPlan(
   batch,
-  { act: "finish", id, at: hourOf(at) },
+  { act: "finish", id, at: hourOf(at), unstored },
   WISH,
   (records) => look(namedIn(records)),
 );
 
 /**
- * @type {(member: Member, check: Json, how: {at?: number, lang?: string}) =>
+ * @type {(member: Member, check: Json, how: How) =>
  *   Promise<Omit<Going, keyof Check>>}
  */
-async function tryCheck(member, check, { at, lang }) {
+async function tryCheck(member, check, how) {
   const { id: claim } = check.claim.record;
   /** @type {Rehearsal} */
-  const rehearsal = { lang };
+  const rehearsal = { lang: how.lang };
   /** @type {Named} */
   let found = { approved: [], released: [] };
 
-  need(!check.waiting.some(isSentBack), "sent-back", "It was sent back.");
+  need(![check, ...check.parts].some((it) => it.waiting.some(isSentBack)),
+    "sent-back", "It was sent back.");
   for (const part of check.parts) await chain(member, part.claim.record.id);
   await write({ ...member, rehearsal }, claim, (batch) =>
-    signCheck(batch, claim, at, (it) => (found = it)));
+    signCheck(batch, claim, how, (it) => (found = it)));
   const effect = rehearsal.trial?.effect;
   // The effect also has what later approvals would publish.
   const ids = new Set([
@@ -100,15 +104,17 @@ export async function planFinish(member, claims, how = {}) {
   const staying = [];
   // Reading a check here shows nothing to the member.
   const unseen = { ...member, seen: new Set(), hours: new Map() };
+  let unstored = 0;
 
   for (const claim of claims) {
     const check = await chain(unseen, claim);
     const { text } = check.claim;
 
     try {
-      need(!how.at || all.length < SCHEDULES_MAX, "too-long",
-        "This key can have no further schedule.");
-      all.push({ claim, text, ...await tryCheck(unseen, check, how) });
+      const tried = await tryCheck(unseen, check, { ...how, unstored });
+
+      all.push({ claim, text, ...tried });
+      if (!check.waiting.some(isScheduled)) unstored += 1;
     } catch (error) {
       if (!(error instanceof DeskError) ||
         hasCode(error, "offline", "node-lies")) throw error;
@@ -139,7 +145,7 @@ export function finish(member, checks, { at } = {}) {
 
     batch.member = { ...member, seen };
     for (const { claim, approved, released } of checks) {
-      outcomes.push(await signCheck(batch, claim, at, (found) => need(
+      outcomes.push(await signCheck(batch, claim, { at }, (found) => need(
         `${found.approved}` === `${approved}` &&
           `${found.released}` === `${released}`,
         "changed",
