@@ -23,6 +23,7 @@ except ImportError:
 WARM_UP = 150
 TURN = 10
 PAGE = 20
+IDLE_S = 0.02  # Of CPU in a second.
 
 
 def queries_of(options):
@@ -38,6 +39,13 @@ class Room:
     def __init__(self, address, pid):
         self.connection = http.client.HTTPConnection(address)
         self.cpu_clock = ~pid << 3 | 2  # What clock_getcpuclockid gives on Linux.
+
+    def wait_until_idle(self):
+        """A node's first look through the ledger would count as the cost of searches."""
+        before = -IDLE_S
+        while (now := time.clock_gettime(self.cpu_clock)) - before >= IDLE_S:
+            before = now
+            time.sleep(1)
 
     def search(self, text):
         self.connection.request("GET", "/search/?q=" + urllib.parse.quote(text))
@@ -108,6 +116,8 @@ def main():
             stack.enter_context(night.in_memory())
         others = [Tantivy(claims_in(nights[0].ledger))] if tantivy else []
         rooms = [Room(*stack.enter_context(night.node())) for night in nights]
+        for room in rooms:
+            room.wait_until_idle()
         print(f"{f'{options.checks:,} checks, ms of CPU':26} {'old':>6} {'new':>6} {'new/old':>8} "
               f"{'hits':>7} {'differ':>7}", *(f"{'Tantivy':>8}" for _ in others))
         differing = [query for name, queries in queries_of(options).items()
