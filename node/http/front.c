@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <microhttpd.h>
 #include <stdlib.h>
+#include <sys/eventfd.h>
 
 /* The library's memory for a connection. It holds the longest head, a second
  * copy of its cookies, an entry for each header, parameter and cookie, and the
@@ -26,7 +27,7 @@
 
 struct node_front {
     struct MHD_Daemon *daemon;
-    uv_async_t *wake;
+    int wake_fd;
     struct node_connections connections;
     struct node_exchanges exchanges;
 };
@@ -177,8 +178,7 @@ static struct MHD_Daemon *start_daemon(struct node_front *front,
         MHD_OPTION_NOTIFY_COMPLETED, on_completed, NULL, MHD_OPTION_END);
 }
 
-struct node_front *node_front_new(const struct node_site *site,
-                                  uv_async_t *wake)
+struct node_front *node_front_new(const struct node_site *site, int wake_fd)
 {
     struct node_front *front = calloc(1, sizeof(*front));
 
@@ -187,7 +187,7 @@ struct node_front *node_front_new(const struct node_site *site,
     }
     struct node_exchanges *all = &front->exchanges;
 
-    front->wake = wake;
+    front->wake_fd = wake_fd;
     front->connections.config = site->config;
     TAILQ_INIT(&front->connections.list);
     all->site = *site;
@@ -199,7 +199,7 @@ struct node_front *node_front_new(const struct node_site *site,
     all->compressors = node_compressors_new();
     front->daemon = start_daemon(front, site->config);
     if (all->compressors == NULL || front->daemon == NULL ||
-        node_lanes_start(all, wake) != ASSAY_OK) {
+        node_lanes_start(all, wake_fd) != ASSAY_OK) {
         node_front_free(front);
         return NULL;
     }
@@ -244,7 +244,7 @@ void node_front_run(struct node_front *front)
             return;
         }
     }
-    (void)uv_async_send(front->wake);
+    (void)eventfd_write(front->wake_fd, 1);
 }
 
 bool node_front_sweep(struct node_front *front)

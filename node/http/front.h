@@ -39,9 +39,9 @@ struct node_site {
 
 struct node_front; /* Opaque. */
 
-/* wake is sent when the front wants to run. NULL: no memory or no threads. */
-struct node_front *node_front_new(const struct node_site *site,
-                                  uv_async_t *wake);
+/* The eventfd is written when the front wants to run. NULL: no memory or no
+ * threads. */
+struct node_front *node_front_new(const struct node_site *site, int wake_fd);
 
 /* A descriptor that is readable when the front wants to run. */
 int node_front_fd(struct node_front *front);

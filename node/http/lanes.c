@@ -272,7 +272,7 @@ static bool is_abandoned(const struct node_exchange *exchange, uint64_t now_ms)
     return true;
 }
 
-enum assay_err node_lanes_start(struct node_exchanges *all, uv_async_t *wake)
+enum assay_err node_lanes_start(struct node_exchanges *all, int wake_fd)
 {
     enum assay_err err = ASSAY_OK;
 
@@ -282,7 +282,7 @@ enum assay_err node_lanes_start(struct node_exchanges *all, uv_async_t *wake)
 
         all->lanes[i].niceness = lanes[i].niceness;
         err = node_workers_start(&all->lanes[i], lanes[i].workers + more,
-                                 node_work, wake);
+                                 node_work, wake_fd);
     }
     return err;
 }

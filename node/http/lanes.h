@@ -27,9 +27,10 @@
 
 #include "exchange.h"
 
-/* wake is sent when a reply is ready. Stop after ASSAY_E_NOMEM, too. */
+/* The eventfd is written when a reply is ready. Stop after ASSAY_E_NOMEM, too.
+ */
 ASSAY_MUST_CHECK
-enum assay_err node_lanes_start(struct node_exchanges *all, uv_async_t *wake);
+enum assay_err node_lanes_start(struct node_exchanges *all, int wake_fd);
 
 /* False if too many such requests are waiting. */
 bool node_lanes_have_room(const struct node_exchange *exchange);

@@ -3,9 +3,11 @@
 
 #include "../net/net.h"
 #include "protocol/check.h"
+#include "system/files.h"
 
 #include <stdatomic.h>
 #include <stdlib.h>
+#include <sys/eventfd.h>
 
 #define SWEEP_MS 250
 
@@ -17,17 +19,21 @@ struct node_server {
     uv_thread_t thread;
     bool has_thread;
     atomic_bool is_stopping;
-    uv_async_t wake;
+    int wake_fd;
+    uv_poll_t wake;
     uv_poll_t poll;
     uv_timer_t sweep;
     struct node_listeners *listeners;
     struct node_front *front;
 };
 
-static void on_wake(uv_async_t *wake)
+static void on_wake(uv_poll_t *wake, int status, int events)
 {
     struct node_server *server = wake->loop->data;
 
+    (void)status;
+    (void)events;
+    (void)eventfd_read(server->wake_fd, &(eventfd_t){0});
     if (atomic_load(&server->is_stopping)) {
         uv_stop(&server->loop);
     } else {
@@ -75,10 +81,13 @@ static void serve(void *loop)
 static enum assay_err start(struct node_server *server,
                             const struct node_site *site)
 {
-    if (uv_async_init(&server->loop, &server->wake, on_wake) != 0) {
+    server->wake_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    if (server->wake_fd < 0 ||
+        uv_poll_init(&server->loop, &server->wake, server->wake_fd) != 0 ||
+        uv_poll_start(&server->wake, UV_READABLE, on_wake) != 0) {
         return ASSAY_E_IO;
     }
-    server->front = node_front_new(site, &server->wake);
+    server->front = node_front_new(site, server->wake_fd);
     if (server->front == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -113,6 +122,7 @@ enum assay_err node_server_open(const struct node_site *site,
         return ASSAY_E_NOMEM;
     }
     server->loop.data = server;
+    server->wake_fd = -1;
     enum assay_err err =
         kept->count > 0
             ? node_listeners_inherit(&server->loop, kept->fds, kept->count,
@@ -151,7 +161,7 @@ void node_server_close(struct node_server *server,
     }
     if (server->has_thread) {
         atomic_store(&server->is_stopping, true);
-        (void)uv_async_send(&server->wake);
+        (void)eventfd_write(server->wake_fd, 1);
         ASSAY_CHECK(uv_thread_join(&server->thread) == 0);
     }
     if (kept_out != NULL &&
@@ -165,5 +175,6 @@ void node_server_close(struct node_server *server,
     close_if_open((uv_handle_t *)&server->wake);
     ASSAY_CHECK(uv_run(&server->loop, UV_RUN_DEFAULT) == 0);
     ASSAY_CHECK(uv_loop_close(&server->loop) == 0);
+    system_files_close(server->wake_fd);
     free(server);
 }

@@ -3,6 +3,7 @@
 
 #include "protocol/check.h"
 
+#include <sys/eventfd.h>
 #include <sys/resource.h>
 
 static void serve(void *context)
@@ -21,7 +22,9 @@ static void serve(void *context)
         }
         worker->all->work(worker->job->context);
         atomic_store(&worker->is_done, true);
-        (void)uv_async_send(worker->all->done);
+        /* The loop often takes the worker's core at once. After uv_async_send,
+         * it would spin until the worker gets a core again. */
+        (void)eventfd_write(worker->all->done_fd, 1);
     }
 }
 
@@ -64,10 +67,10 @@ static bool must_wait(const struct node_workers *all,
 }
 
 enum assay_err node_workers_start(struct node_workers *all, size_t count,
-                                  node_work_fn work, uv_async_t *done)
+                                  node_work_fn work, int done_fd)
 {
     all->work = work;
-    all->done = done;
+    all->done_fd = done_fd;
     TAILQ_INIT(&all->queue);
     for (; all->count < count && all->count < NODE_WORKERS_MAX; all->count++) {
         struct node_worker *worker = &all->list[all->count];

@@ -37,7 +37,7 @@ struct node_worker {
 struct node_workers {
     int niceness; /* May be set before the start. */
     node_work_fn work;
-    uv_async_t *done; /* Sent after each job. */
+    int done_fd; /* An eventfd that is written after each job. */
     TAILQ_HEAD(, node_job) queue;
     struct node_worker list[NODE_WORKERS_MAX];
     size_t count;
@@ -46,7 +46,7 @@ struct node_workers {
 /* Starts the threads of a zeroed struct. Stop them after ASSAY_E_NOMEM, too. */
 ASSAY_MUST_CHECK
 enum assay_err node_workers_start(struct node_workers *all, size_t count,
-                                  node_work_fn work, uv_async_t *done);
+                                  node_work_fn work, int done_fd);
 
 void node_workers_queue(struct node_workers *all, struct node_job *job);
 size_t node_workers_count_queued(const struct node_workers *all);
