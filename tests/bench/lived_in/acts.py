@@ -20,8 +20,8 @@ from .ledgers import STUDY, URL, WAITING, Built, Desk
 
 STEPS = ("inbox", "reads", "writes", "thread", "room", "app", "node", "removals", "imports",
          "exports", "whole", "matches", "site")
-# These may find nothing, or leave out twins.
-MAY_LACK = "list", "search", "inbox", "imports", "partner", "matches", "import"
+# These may find nothing.
+MAY_LACK = "list", "search", "inbox", "imports", "partner", "matches"
 APP = SOURCE / "tests/bench/bench_desk.js"
 
 
@@ -302,7 +302,7 @@ class Acts:
     def imports(self) -> Costs:
         self.content.write_sheet(self.folder / "ten.csv", "harbor.example/new", 10)
         self.desk.complete_index()
-        yield self.once("import, ten new rows", "import", "ten.csv", "--own", "--publish")
+        yield self.once("import, ten new rows", *self.desk.import_words("ten.csv", by="ed"))
         yield self.whole_job("import again, a tenth of the checks", "import", "own.csv", "--own",
                              "--publish", by="ed")
 

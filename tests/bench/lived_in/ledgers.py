@@ -62,6 +62,13 @@ class Desk(Ledger):
     def found(self, name: str) -> str:
         return str(re.findall(r"team1\w+", self.run("init", "--name", name, "--no-passphrase"))[0])
 
+    def import_words(self, name: str, by: str | None = None) -> tuple[str, ...]:
+        """The command that imports the desk's own sheet, with the answer about its columns."""
+        words = "import", name, "--own", *(["--publish"] if by else [])
+        asked = self.attempt(*words, "--dry-run", by=by, code=None)
+        answers = re.findall(r'--answer "(sheet \w+=import)"', asked.stdout + asked.stderr)
+        return *words, *(f"--answer={each}" for each in answers)
+
     def complete_index(self) -> None:
         self.run("search", "harbour")
         with (self.path / "search/background.lock").open("a") as lock:
@@ -135,7 +142,7 @@ class Builder:
             desk.add_member(key, role, "--signoffs", signoffs, name=f"{key.title()} Marlow", by="root")
         desk.by("root", "desk", "add")
         self.content.write_sheet(self.folder / "own.csv", "harbor.example", self.count // 10)
-        desk.by("ed", "import", "own.csv", "--own", "--publish", code=(0, 5))
+        desk.by("ed", *desk.import_words("own.csv", by="ed"))
         return team
 
     def add_checks(self) -> list[Check]:
@@ -155,7 +162,7 @@ class Builder:
         team = partner.found("Valley Desk")
         content.write_sheet(self.folder / "partner.csv", "valley.example", self.count // 2,
                             *(check.text for check in unjoined))
-        partner.run("import", "partner.csv", "--own", code=(0, 5))
+        partner.run(*partner.import_words("partner.csv"))
         texts = [check.text for check in joined] + [content.sentence(16) for _ in joined]
         theirs = partner.load(claims=[
             {"key": f"c{n}", "text": text,
