@@ -35,7 +35,19 @@ enum assay_err assay_id_table_add(struct assay_id_entry **table,
                                   struct assay_id_entry *entry)
 {
     HASH_ADD(hh, *table, id, sizeof(entry->id), entry);
-    return entry->hh.tbl == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
+    UT_hash_table *buckets = entry->hh.tbl;
+    [[maybe_unused]] int lacks_memory = 0;
+
+    if (buckets == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    /* uthash lets lists grow to ten entries and more, and in a large table each
+     * step is a miss of the processor's cache. Without memory, they stay long.
+     */
+    if (buckets->num_items > buckets->num_buckets) {
+        HASH_EXPAND_BUCKETS(hh, buckets, lacks_memory);
+    }
+    return ASSAY_OK;
 }
 
 void assay_id_table_remove(struct assay_id_entry **table,

@@ -57,6 +57,15 @@ static void find_gives_what_was_added_under_the_id(void **state)
     empty(table);
 }
 
+static void a_table_has_a_bucket_for_each_entry(void **state)
+{
+    struct assay_id_entry *table = fill();
+    (void)state;
+
+    assert_true(table->hh.tbl->num_buckets >= COUNT);
+    empty(table);
+}
+
 static void an_empty_table_has_nothing(void **state)
 {
     struct assay_id_entry *table = NULL;
@@ -107,6 +116,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(find_gives_what_was_added_under_the_id),
+        cmocka_unit_test(a_table_has_a_bucket_for_each_entry),
         cmocka_unit_test(an_empty_table_has_nothing),
         cmocka_unit_test(what_was_removed_is_gone_and_the_rest_is_there),
         cmocka_unit_test(pop_gives_each_entry_once),
