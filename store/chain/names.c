@@ -94,15 +94,8 @@ static void free_memo(struct store_kept *kept)
     free(memo);
 }
 
-/* NULL without memory, and in a batch, where names change. */
-static struct memo *memo_of(struct store_view *view)
+static void add_memo(struct store_view *view)
 {
-    if (view->names == NULL) {
-        store_view_take_names(view);
-    }
-    if (view->names != NULL || view->is_batch) {
-        return (struct memo *)view->names;
-    }
     struct memo *memo = calloc(1, sizeof(*memo));
 
     if (memo != NULL) {
@@ -110,7 +103,18 @@ static struct memo *memo_of(struct store_view *view)
         system_arena_init(&memo->arena, MEMO_BLOCK);
         view->names = &memo->kept;
     }
-    return memo;
+}
+
+/* NULL without memory, and in a batch whose names may change. */
+static struct memo *memo_of(struct store_view *view)
+{
+    if (view->names == NULL) {
+        store_view_take_names(view);
+    }
+    if (view->names == NULL && !view->is_batch) {
+        add_memo(view);
+    }
+    return (struct memo *)view->names;
 }
 
 static void note_inputs(const uint32_t *inputs, size_t count)
@@ -189,6 +193,21 @@ enum assay_err store_names_of_speaker(struct store_view *view,
                                       struct store_speaker *speaker_out)
 {
     return recall(view, SPEAKER, grant, speaker_out);
+}
+
+void store_names_begin_reading(struct store_view *view)
+{
+    if (view->is_batch && view->names == NULL) {
+        add_memo(view);
+    }
+}
+
+void store_names_end_reading(struct store_view *view)
+{
+    if (view->is_batch && view->names != NULL) {
+        free_memo(view->names);
+        view->names = NULL;
+    }
 }
 
 struct assay_bytes store_team_name(struct store_view *view,

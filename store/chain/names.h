@@ -33,4 +33,9 @@ enum assay_err store_names_of_speaker(struct store_view *view,
                                       const struct assay_id *grant,
                                       struct store_speaker *speaker_out);
 
+/* A batch's view remembers answers only between these two calls, and nothing
+ * may be written in that time. They do nothing to another view. */
+void store_names_begin_reading(struct store_view *view);
+void store_names_end_reading(struct store_view *view);
+
 #endif

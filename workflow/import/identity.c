@@ -13,8 +13,6 @@
 #include "protocol/reading/references.h"
 #include "store/url/senders.h"
 
-/* Buckets for the pieces of three bytes that two texts are compared by. */
-#define PIECES 4096
 #define CLOSE_PERCENT 75
 #define RELATED_PERCENT 20
 /* In a shorter word, one letter makes another: Iran, Iraq. */
@@ -137,28 +135,6 @@ static struct assay_id text_key(struct import_job *job, struct assay_bytes text)
     return end(&hasher);
 }
 
-/* Sets a bit for each piece of the text, and returns the key of its digits. */
-static struct assay_id mark_pieces(struct assay_bytes text, uint8_t bit,
-                                   uint8_t pieces[PIECES])
-{
-    struct assay_hasher digits;
-    uint32_t piece = 0;
-
-    begin(&digits, "digits");
-    for (size_t i = 0; i < text.len; i++) {
-        /* All letters of a script begin with much the same byte. */
-        if (text.data[i] >= 0xc0) {
-            continue;
-        }
-        piece = (piece << 8 | text.data[i]) & 0xffffff;
-        pieces[(piece * UINT64_C(2654435761) >> 20) % PIECES] |= bit;
-        if (text.data[i] >= '0' && text.data[i] <= '9') {
-            add_byte(&digits, text.data[i]);
-        }
-    }
-    return end(&digits);
-}
-
 struct assay_bytes import_identity_without_senders(struct import_job *job,
                                                    struct assay_bytes text)
 {
@@ -221,19 +197,53 @@ enum import_likeness import_identity_likeness(struct import_job *job,
                                               struct assay_bytes a,
                                               struct assay_bytes b)
 {
-    uint8_t pieces[PIECES] = {0};
-    const struct assay_id digits_a = mark_pieces(folded(job, a), 1, pieces);
-    const struct assay_id digits_b = mark_pieces(folded(job, b), 2, pieces);
+    const struct import_pieces of_a = import_identity_pieces(job, a);
+    const struct import_pieces of_b = import_identity_pieces(job, b);
+    const enum import_likeness likeness = import_identity_compare(&of_a, &of_b);
+
+    return likeness == IMPORT_CLOSE && is_typo(job, a, b) ? IMPORT_TYPO
+                                                          : likeness;
+}
+
+struct import_pieces import_identity_pieces(struct import_job *job,
+                                            struct assay_bytes text)
+{
+    struct import_pieces pieces = {};
+    struct assay_hasher digits;
+    uint32_t piece = 0;
+
+    text = folded(job, text);
+    begin(&digits, "digits");
+    for (size_t i = 0; i < text.len; i++) {
+        /* All letters of a script begin with much the same byte. */
+        if (text.data[i] >= 0xc0) {
+            continue;
+        }
+        piece = (piece << 8 | text.data[i]) & 0xffffff;
+        const size_t at = (piece * UINT64_C(2654435761) >> 20) % IMPORT_PIECES;
+
+        pieces.bits[at / 64] |= UINT64_C(1) << at % 64;
+        if (text.data[i] >= '0' && text.data[i] <= '9') {
+            add_byte(&digits, text.data[i]);
+        }
+    }
+    pieces.digits = end(&digits);
+    return pieces;
+}
+
+enum import_likeness import_identity_compare(const struct import_pieces *a,
+                                             const struct import_pieces *b)
+{
     size_t in_both = 0;
     size_t in_any = 0;
 
-    for (size_t i = 0; i < PIECES; i++) {
-        in_both += pieces[i] == (1 | 2);
-        in_any += pieces[i] != 0;
+    for (size_t i = 0; i < IMPORT_PIECES / 64; i++) {
+        in_both += (size_t)__builtin_popcountll(a->bits[i] & b->bits[i]);
+        in_any += (size_t)__builtin_popcountll(a->bits[i] | b->bits[i]);
     }
-    if (assay_id_equal(&digits_a, &digits_b) &&
+    if (assay_id_equal(&a->digits, &b->digits) &&
         100 * in_both >= CLOSE_PERCENT * in_any) {
-        return is_typo(job, a, b) ? IMPORT_TYPO : IMPORT_CLOSE;
+        return IMPORT_CLOSE;
     }
     return 100 * in_both >= RELATED_PERCENT * in_any ? IMPORT_RELATED
                                                      : IMPORT_UNRELATED;

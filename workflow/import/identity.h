@@ -41,6 +41,22 @@ enum import_likeness import_identity_likeness(struct import_job *job,
                                               struct assay_bytes a,
                                               struct assay_bytes b);
 
+/* Buckets for the pieces of three bytes that two texts are compared by. */
+#define IMPORT_PIECES 4096
+
+/* A text that is prepared for many comparisons. */
+struct import_pieces {
+    uint64_t bits[IMPORT_PIECES / 64];
+    struct assay_id digits;
+};
+
+struct import_pieces import_identity_pieces(struct import_job *job,
+                                            struct assay_bytes text);
+
+/* As import_identity_likeness, but a typo is IMPORT_CLOSE. */
+enum import_likeness import_identity_compare(const struct import_pieces *a,
+                                             const struct import_pieces *b);
+
 /* Of the address without its sender. */
 void import_identity_keys(struct import_job *job, const struct fmt_check *check,
                           struct assay_id keys_out[IMPORT_KEY_COUNT]);

@@ -120,8 +120,13 @@ static void link_held(struct import_job *job, struct import_known *known)
             fmt_table_alloc(&job->table, 1, sizeof(*link));
 
         if (slot != NULL && link != NULL) {
-            *link = (struct import_link){known, slot->links};
-            slot->links = link;
+            struct import_link **at = &slot->links;
+
+            while (!known->is_ours && *at != NULL && (*at)->known->is_ours) {
+                at = &(*at)->next;
+            }
+            *link = (struct import_link){known, *at};
+            *at = link;
         }
     }
 }
@@ -250,16 +255,22 @@ static bool find_mark(struct import_job *job, const struct fmt_check *check,
 
 void import_known_find(struct import_job *job)
 {
+    find_imports(job, job->room.view);
+    import_removed_begin(job);
+    find_of_team(job, job->room.view, &job->team);
+}
+
+void import_known_find_others(struct import_job *job)
+{
     struct store_view *view = job->room.view;
     struct assay_id team = {{0}};
     struct store_teams counted = {NULL, 0};
     uint64_t since_s = 0;
 
-    find_imports(job, view);
-    import_removed_begin(job);
     (void)has_found(job, store_counted_by_desk(view, &job->team, &counted));
     while (has_found(job, store_trust_next(view, &team, &since_s))) {
-        if (!store_teams_have(&counted, &team)) {
+        if (!store_teams_have(&counted, &team) &&
+            !assay_id_equal(&team, &job->team)) {
             find_of_team(job, view, &team);
         }
     }
@@ -269,7 +280,6 @@ void import_known_find(struct import_job *job)
         }
     }
     store_teams_clear(&counted);
-    find_of_team(job, view, &job->team);
 }
 
 const struct import_link *import_known_links(const struct import_job *job,

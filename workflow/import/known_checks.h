@@ -9,10 +9,14 @@
 
 #include "job.h"
 
-/* Puts the known checks into the job's slots. */
+/* Puts the team's checks into the job's slots. */
 void import_known_find(struct import_job *job);
 
-/* The versions with a key. Other teams have only IMPORT_KEY_CHECK. */
+/* Adds the verdicts of the other teams that count. */
+void import_known_find_others(struct import_job *job);
+
+/* The versions with a key. Those of other teams come last, and have only
+ * IMPORT_KEY_CHECK. */
 const struct import_link *import_known_links(const struct import_job *job,
                                              const struct assay_id *key);
 

@@ -584,6 +584,20 @@ static bool is_there(const struct import_job *job,
     return link != NULL && !entry->check.is_verdict;
 }
 
+/* Only a report of another desk's check can be there as that desk's verdict. */
+static bool has_new_report(const struct import_job *job)
+{
+    bool has = false;
+
+    for (size_t i = 0; !has && i < job->table.row_count; i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        has = entry->known == NULL && entry->status == IMPORT_ROW_STATUS_NEW &&
+              !entry->check.is_verdict;
+    }
+    return has;
+}
+
 /* An earlier version of a check that has another row. On a website, the check
  * may have left the address to a new article. */
 static bool is_left_behind(struct import_job *job,
@@ -644,6 +658,9 @@ void import_pairing_find(struct import_job *job)
                 related.entries[related.count++] = search.entry;
             }
         }
+    }
+    if (import_job_goes_on(job) && has_new_report(job)) {
+        import_known_find_others(job);
     }
     for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
         count_row(job, &job->entries[i]);

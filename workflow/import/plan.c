@@ -15,6 +15,7 @@
 #include "removed_checks.h"
 #include "rewrites.h"
 #include "signed_pages.h"
+#include "store/chain/names.h"
 #include "store/public/cover.h"
 #include "store/teams/profile.h"
 #include "unrated.h"
@@ -135,9 +136,11 @@ void import_plan_make(struct import_job *job, struct store_view *view)
     struct import_formatting formatting = {
         .is_trial = import_formatting_needs_trial(job)};
 
+    store_names_begin_reading(view);
     if (formatting.is_trial) {
         make(job, view, &formatting);
         import_formatting_end_trial(job, &formatting);
     }
     make(job, view, &formatting);
+    store_names_end_reading(view);
 }

@@ -33,7 +33,8 @@
 struct import_covered {
     struct import_covered *next;
     struct import_known *known;
-    struct assay_bytes claim;
+    size_t claim_len;
+    struct import_pieces claim;
     enum assay_rating rating;
     bool has_address;
     struct assay_id page;
@@ -132,12 +133,14 @@ static void note_words(struct import_job *job, struct import_known *known)
         fmt_table_alloc(&job->table, 1, sizeof(*covered));
 
     if (covered != NULL) {
-        *covered = (struct import_covered){job->covered,
-                                           known,
-                                           check->texts[FMT_CHECK_CLAIM],
-                                           check->rating,
-                                           check->texts[FMT_CHECK_URL].len > 0,
-                                           page_of(check)};
+        *covered = (struct import_covered){
+            job->covered,
+            known,
+            check->texts[FMT_CHECK_CLAIM].len,
+            import_identity_pieces(job, check->texts[FMT_CHECK_CLAIM]),
+            check->rating,
+            check->texts[FMT_CHECK_URL].len > 0,
+            page_of(check)};
         job->covered = covered;
     }
 }
@@ -220,16 +223,18 @@ static bool has_blacked_out_words(const struct import_job *job,
 static unsigned removal_like(struct import_job *job,
                              const struct fmt_check *check,
                              const struct assay_id *page,
+                             const struct import_pieces *claim,
                              const struct import_covered *covered)
 {
-    const struct assay_bytes claim = check->texts[FMT_CHECK_CLAIM];
+    const size_t len = check->texts[FMT_CHECK_CLAIM].len;
+    const enum import_likeness likeness =
+        import_identity_compare(claim, &covered->claim);
     const unsigned removal = covered->known->removal;
     const bool has_no_address =
         !covered->has_address && check->texts[FMT_CHECK_URL].len == 0;
 
     if (removal == IMPORT_BLACKED_OUT &&
-        (has_no_address || import_identity_likeness(
-                               job, claim, covered->claim) >= IMPORT_RELATED) &&
+        (has_no_address || likeness >= IMPORT_RELATED) &&
         has_blacked_out_words(job, check)) {
         return removal;
     }
@@ -237,13 +242,11 @@ static unsigned removal_like(struct import_job *job,
         return 0;
     }
     if (covered->has_address && assay_id_equal(page, &covered->page) &&
-        import_identity_likeness(job, claim, covered->claim) >=
-            IMPORT_RELATED) {
+        likeness >= IMPORT_RELATED) {
         return IMPORT_ALIKE;
     }
-    if (claim.len > covered->claim.len + MENDED_MAX ||
-        covered->claim.len > claim.len + MENDED_MAX ||
-        import_identity_likeness(job, claim, covered->claim) < IMPORT_CLOSE) {
+    if (len > covered->claim_len + MENDED_MAX ||
+        covered->claim_len > len + MENDED_MAX || likeness < IMPORT_CLOSE) {
         return 0;
     }
     return has_no_address && covered->rating == check->rating ? removal
@@ -340,6 +343,8 @@ static unsigned removals_of(struct import_job *job,
 {
     const struct fmt_check *check = &entry->check;
     const struct assay_id page = page_of(check);
+    const struct import_pieces claim =
+        import_identity_pieces(job, check->texts[FMT_CHECK_CLAIM]);
     const bool is_new = entry->known == NULL;
     const unsigned changed =
         is_new ? IMPORT_ALL_FIELDS
@@ -348,7 +353,7 @@ static unsigned removals_of(struct import_job *job,
 
     for (const struct import_covered *covered = job->covered;
          is_new && covered != NULL; covered = covered->next) {
-        removals |= removal_like(job, check, &page, covered);
+        removals |= removal_like(job, check, &page, &claim, covered);
     }
     if ((changed & (IMPORT_CLAIM | IMPORT_FINDING)) != 0 &&
         (!is_new || check->texts[FMT_CHECK_URL].len == 0)) {
