@@ -36,6 +36,18 @@ static size_t count_large(const struct node_captures *captures, bool only_open)
 
 /* --- The look */
 
+static enum assay_err count_usage(struct node_captures *captures)
+{
+    const enum assay_err err =
+        store_captures_usage(captures->ledger, &captures->used);
+
+    captures->has_found_usage = true;
+    assay_buffer_clear(&captures->found_usage);
+    return err == ASSAY_OK ? store_usage_count(captures->ledger, NULL,
+                                               &captures->found_usage)
+                           : err;
+}
+
 /* Before a full look. Errors can wait until the next one. */
 static void begin_again(struct node_captures *captures)
 {
@@ -43,12 +55,11 @@ static void begin_again(struct node_captures *captures)
     struct store_stats stats;
     enum assay_err err = store_incoming_prune(captures->ledger);
 
-    if (err == ASSAY_OK) {
-        err = store_captures_usage(captures->ledger, &captures->used);
-    }
-    assay_buffer_clear(&captures->found_usage);
-    if (err == ASSAY_OK) {
-        err = store_usage_count(captures->ledger, NULL, &captures->found_usage);
+    /* A node that lives for one sync needs the usage only if a file is missing.
+     */
+    if (err == ASSAY_OK &&
+        (!captures->hooks.is_once || captures->knows_usage)) {
+        err = count_usage(captures);
     }
     look->after_lsn[NODE_LOOK_CAPTURES] = 0;
     if (err == ASSAY_OK &&
@@ -69,6 +80,10 @@ static void look_on(uv_work_t *request)
         begin_again(captures);
     }
     node_look_step(captures->ledger, look);
+    if (look->found_count > 0 && !captures->knows_usage &&
+        !captures->has_found_usage) {
+        (void)count_usage(captures);
+    }
     captures->has_found_desks =
         look->found_count > 0 &&
         node_look_find_desks(captures->ledger, &look->node,
@@ -173,8 +188,10 @@ static void after_look(uv_work_t *request, int status)
     if (captures->is_stopping) {
         return;
     }
-    if (captures->is_full_look) {
-        captures->is_full_look = false;
+    captures->is_full_look = false;
+    if (captures->has_found_usage) {
+        captures->has_found_usage = false;
+        captures->knows_usage = true;
         captures->counts.used = captures->used;
         assay_buffer_clear(&captures->usage);
         captures->usage = captures->found_usage;

@@ -81,8 +81,9 @@ struct node_captures {
     struct node_captures_counts counts;
     struct assay_buffer
         usage; /* Of struct store_usage, without what is being fetched. */
-    struct store_teams desks;       /* Their files are this node's own. */
-    bool is_quota_told[2];          /* For others' files, and for its own. */
+    bool knows_usage;         /* It has been counted, and counts.used too. */
+    struct store_teams desks; /* Their files are this node's own. */
+    bool is_quota_told[2];    /* For others' files, and for its own. */
     struct assay_buffer told_teams; /* Their quotas were logged. */
 
     uv_work_t look_work;
@@ -96,7 +97,8 @@ struct node_captures {
     uint64_t full_ms;  /* When the last full look began; 0: never. */
     uint64_t used;     /* What the full look found. */
     struct assay_buffer found_usage;
-    bool has_found_desks; /* By the step that has just ended. */
+    bool has_found_usage; /* By the step that has just ended. */
+    bool has_found_desks; /* Likewise. */
     struct store_teams found_desks;
 
     bool has_new_peer;   /* Since the last full look began. */

@@ -644,6 +644,34 @@ static void what_has_come_stays_for_another_run(void **state)
     assert_int_equal(counts_of(fixture).used, LEN);
 }
 
+/* They are counted only when the first is missing. */
+static void the_files_of_an_earlier_run_count_for_the_quota(void **state)
+{
+    struct fixture *fixture = *state;
+    struct node_captures_hooks hooks = make_hooks(fixture);
+
+    (void)add_capture(fixture, 1);
+    begin(fixture);
+    run(fixture, has_asked_once);
+    give(fixture, fixture->asked, 1, LEN, LEN);
+    run(fixture, is_idle);
+    node_captures_free(fixture->captures);
+    struct store_batch *batch = test_ledger_begin(&fixture->test, TEST_NOW_S);
+    assert_int_equal(
+        test_ledger_put_item(batch, fixture->history, add_capture(fixture, 2)),
+        ASSAY_OK);
+    test_ledger_commit(batch);
+    fixture->config.captures_quota = LEN;
+    assert_int_equal(node_captures_new(&fixture->loop, fixture->test.ledger,
+                                       &fixture->log, &hooks,
+                                       &fixture->captures),
+                     ASSAY_OK);
+    node_captures_configure(fixture->captures, &fixture->config);
+    run(fixture, is_idle);
+    assert_int_equal(fixture->asked_count, 1);
+    assert_int_equal(counts_of(fixture).used, LEN);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -655,6 +683,7 @@ int main(void)
         TEST(what_is_too_long_is_not_fetched),
         TEST(the_quota_holds_for_all_together),
         TEST(what_is_beyond_the_quota_is_not_asked_for),
+        TEST(the_files_of_an_earlier_run_count_for_the_quota),
         TEST(false_bytes_are_not_kept),
         TEST(false_bytes_are_logged_where_they_may_be),
         TEST(false_bytes_of_two_are_nobodys),
