@@ -6,6 +6,7 @@
 #include "../report.h"
 #include "files.h"
 #include "formats/text/display.h"
+#include "formats/text/json_dump.h"
 #include "store/chain/version.h"
 #include "store/damaged.h"
 #include "store/public/export_view.h"
@@ -15,6 +16,10 @@
 
 #include <stdlib.h>
 
+/* A feed's values take many times the memory of their text, so they are made
+ * and written a page at a time. */
+#define FEED_PAGE 64
+
 struct output {
     struct cli_context *context;
     const struct cli_args *args;
@@ -23,6 +28,7 @@ struct output {
     struct export_selection selection;
     struct assay_buffer out;
     size_t count;
+    size_t without_url_count;
     enum export_rows rows;
     char room_url[ASSAY_URL_MAX + sizeof("/")];
 };
@@ -142,21 +148,49 @@ static enum cli_exit write_review(struct output *output)
     return err == ASSAY_OK ? code : exit_of(err);
 }
 
-static void count_elements(struct output *output, const json_t *feed)
+/* Moves a page's elements into a text. */
+static void take_elements(struct output *output, json_t *feed,
+                          struct assay_buffer *text)
 {
-    const json_t *elements = json_object_get(feed, "dataFeedElement");
-    size_t lacking = 0;
+    json_t *elements = json_object_get(feed, "dataFeedElement");
 
-    output->count = json_array_size(elements);
-    for (size_t i = 0; i < output->count; i++) {
-        lacking += json_object_get(json_array_get(elements, i), "url") == NULL;
+    for (size_t i = 0; i < json_array_size(elements); i++) {
+        output->count++;
+        output->without_url_count +=
+            json_object_get(json_array_get(elements, i), "url") == NULL;
     }
-    if (lacking > 0) {
-        cli_note("Verdicts without the address of an article: %zu. Readers of "
-                 "the feed may skip these. To point them to your reading room, "
-                 "add --url URL.",
-                 lacking);
+    fmt_json_dump_items(elements, 1, text);
+    (void)json_array_clear(elements);
+}
+
+/* The last page gives the rest, since it knows of all damage. */
+static enum assay_err write_pages(struct output *output,
+                                  struct store_view *view,
+                                  const struct assay_id *team,
+                                  struct export_feed_page *page)
+{
+    struct assay_buffer elements = {0};
+    json_t *feed = NULL;
+    enum assay_err err = ASSAY_OK;
+
+    do {
+        json_decref(feed);
+        feed = NULL;
+        page->after = page->next;
+        err = export_datafeed(view, team, page, &feed);
+        take_elements(output, feed, &elements);
+    } while (err == ASSAY_OK && page->next != 0);
+    if (err == ASSAY_OK) {
+        export_claimreview_json(feed, &output->out);
     }
+    if (err == ASSAY_OK && elements.len > 0 && !output->out.has_failed) {
+        output->out.len -= strlen("]\n}\n");
+        assay_buffer_add(&output->out, assay_buffer_bytes(&elements));
+        assay_buffer_add(&output->out, assay_bytes_of("\n  ]\n}\n"));
+    }
+    assay_buffer_clear_for(&elements, &output->out);
+    json_decref(feed);
+    return err;
 }
 
 /* With a final slash; NULL without --url. */
@@ -175,9 +209,9 @@ static const char *room_of(struct output *output)
 static enum cli_exit write_feed(struct output *output)
 {
     struct export_feed_page page = {.selection = &output->selection,
-                                    .room_url = room_of(output)};
+                                    .room_url = room_of(output),
+                                    .limit = FEED_PAGE};
     struct assay_id team;
-    json_t *feed = NULL;
     enum cli_exit code = cli_context_team(
         output->view, cli_args_value(output->args, "feed"), &team);
 
@@ -190,15 +224,16 @@ static enum cli_exit write_feed(struct output *output)
             store_export_view_begin(&masked, output->view, &team);
 
         if (err == ASSAY_OK) {
-            err = export_datafeed(masked.view, &team, &page, &feed);
+            err = write_pages(output, masked.view, &team, &page);
         }
         code = exit_of(store_export_view_end(&masked, err));
     }
-    if (code == CLI_DONE) {
-        count_elements(output, feed);
-        export_claimreview_json(feed, &output->out);
+    if (code == CLI_DONE && output->without_url_count > 0) {
+        cli_note("Verdicts without the address of an article: %zu. Readers of "
+                 "the feed may skip these. To point them to your reading room, "
+                 "add --url URL.",
+                 output->without_url_count);
     }
-    json_decref(feed);
     return code;
 }
 

@@ -154,6 +154,19 @@ void fmt_json_dump(json_t *value, enum fmt_json_style style,
     assay_buffer_add_byte(out, '\n');
 }
 
+void fmt_json_dump_items(json_t *list, size_t depth, struct assay_buffer *out)
+{
+    const struct dump dump = dump_of(FMT_JSON_INDENTED, out);
+
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        if (out->len > 0) {
+            assay_buffer_add_byte(out, ',');
+        }
+        put_break(&dump, depth + 1);
+        put_value(&dump, json_array_get(list, i), depth + 1);
+    }
+}
+
 void fmt_json_dump_text(struct assay_bytes text, struct assay_buffer *out)
 {
     const struct dump dump = dump_of(FMT_JSON_COMPACT, out);

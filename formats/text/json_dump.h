@@ -19,6 +19,10 @@ enum fmt_json_style {
 void fmt_json_dump(json_t *value, enum fmt_json_style style,
                    struct assay_buffer *out);
 
+/* Adds the items of a list that stands at a depth, without the brackets, in the
+ * indented style. A comma parts them from those that the buffer has. */
+void fmt_json_dump_items(json_t *list, size_t depth, struct assay_buffer *out);
+
 /* Adds one string in the compact style. Bytes that are not UTF-8 become
  * U+FFFD. */
 void fmt_json_dump_text(struct assay_bytes text, struct assay_buffer *out);
