@@ -271,14 +271,20 @@ static void look_at_new(struct look *look)
     struct store_tracked_search *search = look->search;
     const size_t end = system_array_unique(&look->lsns, sizeof(uint64_t),
                                            system_array_compare_u64);
-    size_t first = end;
+    size_t first = 0;
     const uint64_t *lsns = system_array_items(&look->lsns);
     struct store_row row;
 
-    while (first > 0 &&
-           is_ok(look, store_view_by_lsn(look->view, lsns[first - 1], &row)) &&
-           search->now_s < row.received_s + STORE_TRACKED_S) {
-        first--;
+    /* The times of arrival never decrease. */
+    for (size_t recent = end; first < recent;) {
+        const size_t middle = first + (recent - first) / 2;
+
+        if (is_ok(look, store_view_by_lsn(look->view, lsns[middle], &row)) &&
+            search->now_s < row.received_s + STORE_TRACKED_S) {
+            recent = middle;
+        } else {
+            first = middle + 1;
+        }
     }
     for (size_t i = first; i < end; i++) {
         if (is_ok(look, store_view_by_lsn(look->view, lsns[i], &row)) &&
