@@ -2,7 +2,9 @@
 """Daily work reads no more in a ledger with a longer history, and its results stay right.
 The measure is the records that a program fetches."""
 
+import json
 import pathlib
+import re
 import shutil
 
 from driver import check, main, new_desk, new_ledger, same, until
@@ -180,6 +182,76 @@ def a_second_inbox_reads_no_old_records_without_a_node(folder, _):
     check_alike("the inbox", [rows_of(desk, *words, code=1) for desk in desks])
 
 
+def import_sheet(desk, *options):
+    """The command, with the answer about the columns."""
+    sheet = desk.write("sheet.csv", "claim,rating,url,desk\n"
+                       "Wolves came.,False,https://valley.example/wolves,Valley\n")
+    asked = desk.run("import", sheet, *options, "--dry-run", code=(0, 5)) + desk.said
+    return "import", sheet, *options, *(f"--answer={each}" for each in re.findall(r"sheet \w+=import", asked))
+
+
+def an_import_of_own_checks_reads_no_partners(folder, _):
+    def add(desk, count):
+        partner = new_desk(desk.folder, f"partner{count}")
+        add_ordinary_checks(partner, count)
+        desk.trust(partner.team).run("import", partner.export())
+
+    check_alike("the import", [rows_of(desk, *import_sheet(desk, "--own")) for desk in histories(folder, add)])
+
+
+def a_report_is_here_if_its_desk_has_signed_it(folder, _):
+    desk, partner = new_desk(folder), new_desk(folder, "valley")
+    partner.run(*import_sheet(partner, "--own"))
+    desk.trust(partner.team).run("import", partner.export())
+    said = desk.run(*import_sheet(desk)) + desk.said
+    check("0 new, 0 changed, 1 already here" in said, said)
+
+
+def an_import_reads_the_desks_profiles_once(folder, _):
+    """So a desk's older checks cost the same, however many profiles it had."""
+    def add(desk, count):
+        for n in range(profile_count):
+            desk.run("team", "profile", "--url", f"https://a.example/{n}")
+        add_ordinary_checks(desk, count)
+
+    costs = []
+    for profile_count in 1, 4:
+        place = pathlib.Path(folder, str(profile_count))
+        place.mkdir()
+        short, long = (rows_of(desk, *import_sheet(desk, "--own")) for desk in histories(place, add))
+        costs.append(long - short)
+    check_alike("the import", costs)
+
+
+def a_long_feed_is_one_document(folder, _):
+    desk = new_desk(folder)
+    total = 0
+    for count in 0, 64, 65:
+        if count:
+            add_ordinary_checks(desk, count)
+        total += count
+        text = desk.run("export", "--feed", desk.team, "--url", URL)
+        feed = json.loads(text)
+        same(text, json.dumps(feed, indent=2))
+        same(len({each["url"] for each in feed["dataFeedElement"]}), total)
+        same(len(feed["dataFeedElement"]), total)
+
+
+def a_sync_in_step_adds_up_no_sizes(folder, start):
+    """It still looks for each capture's file."""
+    def add(desk, count):
+        for n in range(count):
+            desk.write(f"{n}.txt", f"Page {n}.")
+        desk.load(captures=[{"file": f"{n}.txt"} for n in range(count)])
+
+    address = start(new_ledger(folder, "partner"), "--allow", "open").address()
+    rows = []
+    for desk in histories(folder, add):
+        desk.run("sync", address)
+        rows.append(rows_of(desk, "sync", address))
+    check(0 < rows[1] - rows[0] < 3 * MORE, f"rows: {rows}")
+
+
 def an_inbox_reads_what_was_judged_before(folder, start):
     def add(desk, count):
         desk.write("page.html", "".join(f"<p>Entry {n} says no.</p>" for n in range(count)))
@@ -240,5 +312,7 @@ if __name__ == "__main__":
           lists_by_standing_pass_over_settled_checks,
           a_joined_check_is_open_for_those_who_count_neither_desk,
           an_export_since_a_day_reads_only_those_checks, an_inbox_reads_what_was_judged_before,
-          a_second_inbox_reads_no_old_records_without_a_node,
+          a_second_inbox_reads_no_old_records_without_a_node, an_import_of_own_checks_reads_no_partners,
+          a_report_is_here_if_its_desk_has_signed_it, an_import_reads_the_desks_profiles_once,
+          a_long_feed_is_one_document, a_sync_in_step_adds_up_no_sizes,
           private_originals_are_neither_drafts_nor_newer_copies, a_preview_changes_nothing_on_the_disk])
