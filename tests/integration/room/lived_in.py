@@ -7,8 +7,8 @@ import pathlib
 import re
 import shutil
 
-from driver import check, main, new_desk, new_ledger, same, until
-from integration.room.viral import Counter, add_ordinary_checks
+from driver import check, main, new_desk, new_ledger, preloading, same, until
+from integration.room.viral import LIBRARY, Counter, add_ordinary_checks
 
 URL = "https://a.example/checks/"
 MORE = 18
@@ -248,7 +248,10 @@ def a_sync_in_step_adds_up_no_sizes(folder, start):
     rows = []
     for desk in histories(folder, add):
         desk.run("sync", address)
-        rows.append(rows_of(desk, "sync", address))
+        counter = Counter(desk)
+        # A sync waits for timers, so it keeps the real clock.
+        desk.run("sync", address, env=preloading(LIBRARY, ASSAY_TEST_ROWS=str(counter.path)))
+        rows.append(counter.read())
     check(0 < rows[1] - rows[0] < 3 * MORE, f"rows: {rows}")
 
 
