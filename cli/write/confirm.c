@@ -8,6 +8,7 @@
 #include "../terminal/term.h"
 #include "present/effect/effect.h"
 #include "protocol/reading/ascii.h"
+#include "store/captures/cache.h"
 
 static bool has_option(const struct cli_command *command, const char *name)
 {
@@ -184,6 +185,9 @@ enum cli_exit cli_confirm_run(struct cli_context *context,
 {
     enum cli_exit code;
 
+    if (has_option(command, "dry-run") && cli_args_has(args, "dry-run")) {
+        store_cache_keep_none();
+    }
     context->effect.is_wanted = has_effect(command, args);
     if (!context->effect.is_wanted) {
         context->effect.names_drafts = may_have_effect(command, args);

@@ -21,6 +21,8 @@ enum { FILE_INODE, FILE_SIZE, FILE_CHANGED_S, FILE_CHANGED_NS };
 /* The folders with copies that a person has opened begin so. */
 #define OPENED "opened."
 
+static bool keeps_none;
+
 static enum assay_err open_folder(struct store_ledger *ledger, bool make,
                                   int *folder_out)
 {
@@ -146,7 +148,7 @@ void store_cache_put(const struct store_cache_slot *slot,
     int folder = -1;
 
     /* A node could not erase what root has left in its folder. */
-    if (!slot->is_ours ||
+    if (keeps_none || !slot->is_ours ||
         open_folder(slot->ledger, true, &folder) != ASSAY_OK) {
         return;
     }
@@ -165,6 +167,11 @@ void store_cache_put(const struct store_cache_slot *slot,
     }
     system_files_close(fd);
     system_files_close(folder);
+}
+
+void store_cache_keep_none(void)
+{
+    keeps_none = true;
 }
 
 static void path_of_opened(struct store_ledger *ledger, const char *name,

@@ -40,6 +40,9 @@ bool store_cache_get(const struct store_cache_slot *slot,
 void store_cache_put(const struct store_cache_slot *slot,
                      struct assay_bytes answer);
 
+/* From now on, the process keeps no answers. Call it before threads start. */
+void store_cache_keep_none(void);
+
 /* Makes a private folder for a copy that a person opens, where an erasure finds
  * it. Errors are those of files. */
 ASSAY_MUST_CHECK

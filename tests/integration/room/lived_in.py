@@ -307,7 +307,7 @@ def a_preview_changes_nothing_on_the_disk(folder, _):
     for words in (("blackout", claim, "--words", "Orla Wick"), ("erase", claim, "--all", "--reason", "No."),
                   ("retract", claim, "--erase", "--all", "--reason", "No.")):
         desk.run(*words, "--dry-run")
-        check(before.items() <= contents(desk.path / "cache").items(), f"{words} has emptied the cache")
+        check(before == contents(desk.path / "cache"), f"{words} has changed the cache")
 
 
 if __name__ == "__main__":
