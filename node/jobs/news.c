@@ -12,12 +12,12 @@
 static const char *const ledger_paths[] = {
     STORE_PATH_BUCKET,   STORE_PATH_ERASURES,
     STORE_PATH_INCOMING, STORE_PATH_MODEL,
-    STORE_PATH_REPORTS,  STORE_PATH_REPORTS "/notices",
+    STORE_PATH_REPORTS,  (STORE_PATH_REPORTS "/notices"),
     STORE_PATH_SEARCH,   STORE_PATH_SETTINGS,
     STORE_PATH_WEBSITES, nullptr};
 
 static const char *const peers_paths[] = {STORE_PATH_PEER_STATES,
-                                          STORE_PATH_CACHE "/memos", nullptr};
+                                          (STORE_PATH_CACHE "/memos"), nullptr};
 
 static bool have_changed(int folder, const char *const *paths, uint64_t *times)
 {
