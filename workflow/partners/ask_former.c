@@ -25,6 +25,7 @@ struct memo {
     uint64_t copy;    /* A restored ledger lacks what was learnt since. */
     uint8_t in_use[ASSAY_HASH_SIZE]; /* The hash of their list. */
     struct partners_cursor cursor;
+    bool has_unknown; /* The room could say nothing about one of the checks. */
 };
 
 struct round {
@@ -39,6 +40,7 @@ struct round {
     uint64_t copy;
     char memo_name[sizeof("former-") + ASSAY_ID_TEXT_MAX];
     struct memo memo;
+    bool has_unknown;
     enum assay_err err;
 };
 
@@ -83,14 +85,19 @@ static struct assay_proof *ask_about_claim(struct round *round,
     return proof;
 }
 
-static void ask_about_record(struct round *round, const struct assay_id *record)
+/* Returns whether the room knows the record. */
+static bool ask_about_record(struct round *round, const struct assay_id *record)
 {
     struct assay_buffer file = {0};
     char id[ASSAY_ID_TEXT_MAX];
 
     assay_id_format(ASSAY_ID_RECORD, record->hash, id);
-    assay_proof_free(take(round, "records", id, "changes", &file));
+    struct assay_proof *proof = take(round, "records", id, "changes", &file);
+    const bool is_known = proof != NULL;
+
+    assay_proof_free(proof);
     assay_buffer_clear(&file);
+    return is_known;
 }
 
 static bool is_noted(const struct round *round, const struct assay_id *id)
@@ -113,7 +120,7 @@ static void ask_about_noted(struct round *round,
 {
     for (size_t i = 0; i < count; i++) {
         if (is_noted(round, &records[i].id)) {
-            ask_about_record(round, &records[i].id);
+            (void)ask_about_record(round, &records[i].id);
         }
     }
 }
@@ -129,6 +136,7 @@ static void ask_about_check(struct round *round,
     struct assay_proof *proof =
         has_claim ? ask_about_claim(round, &records->claim, &file) : NULL;
     const size_t change_count = round->asking->change_count;
+    bool is_known = !has_claim || proof != NULL;
 
     for (size_t i = 0; i < count; i++) {
         const struct assay_id *id = &records[i].id;
@@ -136,9 +144,10 @@ static void ask_about_check(struct round *round,
             proof != NULL ? assay_proof_find(proof, id) : NULL;
 
         if (given == NULL || given->body.data == NULL) {
-            ask_about_record(round, id);
+            is_known |= ask_about_record(round, id);
         }
     }
+    round->has_unknown |= !is_known;
     /* Its bodies may show that less has changed than it seems without them. */
     if (round->asking->change_count > change_count) {
         take_in(round, proof);
@@ -198,6 +207,8 @@ static void ask(struct round *round)
     }
     assay_buffer_clear(&changed);
     memo.copy = round->copy;
+    memo.has_unknown =
+        round->has_unknown || (knows_changes && memo.has_unknown);
     memo.whole_s = knows_changes ? memo.whole_s : now_s;
     round->memo = round->reader.has_failed
                       ? (struct memo){.heard_s = memo.heard_s}
@@ -255,6 +266,17 @@ static void remember(struct round *round, const struct partners_path *path,
     state->allows_private = path->allows_private;
 }
 
+/* Another desk's room may still hear from a team whose checks it no longer
+ * shows. It can't speak for those to a ledger that counts the team, unless its
+ * node passes the proofs on (PROTOCOL 5.7). */
+static bool knows_all(const struct round *round)
+{
+    return !round->reader.has_failed &&
+           !(round->memo.has_unknown && round->state.is_second_hand &&
+             round->former->is_chosen &&
+             !partners_syncs_with(round->asking->found, round->state.room));
+}
+
 /* Returns whether all is known now. Another desk's room that no longer hears
  * from the team may still have learnt more than this ledger. */
 static bool ask_best_room(struct round *round)
@@ -268,7 +290,7 @@ static bool ask_best_room(struct round *round)
             remember(round, &list[i], round->reader.room);
             round->paths.has_had_any = true;
             ask(round);
-            return !round->reader.has_failed;
+            return knows_all(round);
         }
         if (spare == nullptr && list[i].is_second_hand && !list[i].is_guess &&
             !round->reader.has_failed) {

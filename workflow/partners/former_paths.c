@@ -140,6 +140,24 @@ bool partners_is_supplied(const struct partners_formers *found,
     return has_other && !state->was_read;
 }
 
+bool partners_syncs_with(const struct partners_formers *found, const char *room)
+{
+    const struct store_supplier *all = system_array_items(&found->suppliers);
+
+    for (size_t at = 0; at < found->kept.count; at++) {
+        const struct store_known_node *node = &found->kept.list[at];
+
+        for (size_t i = 0; strcmp(node->address, room) == 0 &&
+                           i < found->suppliers.len / sizeof(*all);
+             i++) {
+            if (assay_key_equal(&node->key, &all[i].node)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 enum assay_err partners_paths_find(struct store_view *view,
                                    struct partners_paths *paths)
 {

@@ -49,6 +49,10 @@ bool partners_is_supplied(const struct partners_formers *found,
                           const struct store_former_state *state,
                           struct partners_path *path_out);
 
+/* Whether the ledger reads a room, and has lately compared records with it. */
+bool partners_syncs_with(const struct partners_formers *found,
+                         const char *room);
+
 /* The view's errors, and ASSAY_E_NOMEM. The caller clears the rooms. */
 ASSAY_MUST_CHECK
 enum assay_err partners_paths_find(struct store_view *view,

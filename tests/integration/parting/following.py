@@ -88,6 +88,15 @@ def a_reader_that_stops_syncing_goes_on_asking(folder, start):
     check(not reader.ledger.has_record(new) and not reader.is_behind(claim), "Records came.")
 
 
+def a_room_does_not_speak_for_checks_that_it_no_longer_shows(folder, start):
+    harbor, inland, reader, claim = read_partner_of(folder, start)
+    reader.ledger.run("peer", "remove", inland.link)
+    inland.part_from(harbor)
+    harbor.by_root("takedown", claim, "--reason", "A minor.")
+    inland.sync()
+    until(lambda: reader.has_heard(claim) or reader.is_behind(claim), "the takedown, or a notice")
+
+
 def so_it_does_about_what_its_room_has_borrowed(folder, start):
     harbor, inland = (Newsroom(folder, start, name) for name in ("harbor", "inland"))
     coast = Newsroom(folder, start, "coast")
@@ -258,7 +267,9 @@ def a_third_desk_hears_when_the_author_has_left_its_partner(folder, start):
 main([a_reader_asks_nobody_else_while_its_room_hears,
       a_reader_is_told_when_its_room_does_not_ask,
       a_room_that_was_left_passes_its_proofs_to_readers,
-      a_reader_that_stops_syncing_goes_on_asking, so_it_does_about_what_its_room_has_borrowed,
+      a_reader_that_stops_syncing_goes_on_asking,
+      a_room_does_not_speak_for_checks_that_it_no_longer_shows,
+      so_it_does_about_what_its_room_has_borrowed,
       a_desk_without_a_node_syncs_with_its_partners, an_ended_trust_covers_the_past,
       a_trusted_desk_that_shuts_us_out_is_asked, a_partner_is_no_supplier_of_a_team_that_it_lacks,
       partners_dont_vouch_for_each_other, a_file_needs_no_path, a_laptop_says_what_its_server_says,
