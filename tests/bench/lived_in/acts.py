@@ -276,7 +276,7 @@ class Acts:
             before = quiet_ms(node)
             yield Cost("node: start", before, Job.UNATTENDED)
             self.add_check("--publish")
-            time.sleep(3)
+            time.sleep(3)  # Both pauses are spans that are measured.
             yield Cost("node: follow a new check", quiet_ms(node) - before, Job.UNATTENDED)
             yield self.repeated("status", "status")
             before = quiet_ms(node)
