@@ -13,6 +13,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static enum cli_exit hash_file(const char *path,
@@ -20,11 +21,13 @@ static enum cli_exit hash_file(const char *path,
 {
     const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY);
     struct assay_buffer bytes = {};
+    struct stat info;
 
-    if (fd < 0) {
+    if (fd < 0 || (fstat(fd, &info) == 0 && S_ISDIR(info.st_mode))) {
         cli_report("%s: %s. Give a file, a capture's id, or a web address that "
                    "begins with https:// or http://.",
-                   path, strerror(errno));
+                   path, strerror(fd < 0 ? errno : EISDIR));
+        system_files_close(fd);
         return CLI_ENVIRONMENT;
     }
     const enum assay_err err =

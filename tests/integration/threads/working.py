@@ -149,6 +149,7 @@ def lists_are_limited_to_a_thread(folder, _):
     same(desk.ids("claims", "--thread", file), [pier, owls])
 
     desk.refuses("the file has changed", "search", "--thread", desk.write("b.txt", "Other."), code=1)
+    desk.refuses("Is a directory", "list", "claims", "--thread", folder, code=4)
     desk.refuses("no check quotes", "list", "claims", "--thread", "https://c.example/", code=1)
     desk.refuses("Give a file, a capture's id", "export", "--csv", "--thread", "nothing.txt")
     for words in ("list", "teams"), ("list", "stale"), ("export", "--all", "-o", "a.assay"):
