@@ -24,8 +24,9 @@ static bool begins_at(struct assay_bytes text, size_t pos)
     size_t end = pos + strlen("10.");
 
     if (!assay_ascii_has(text, pos, "10.") ||
-        (pos > 0 && strchr("/: ", text.data[pos - 1]) == nullptr &&
-         !follows(text, pos, "id=") && !follows(text, pos, "doi="))) {
+        (pos > 0 && strchr("/=: ", text.data[pos - 1]) == nullptr) ||
+        follows(text, pos, "q=") || follows(text, pos, "query=") ||
+        follows(text, pos, "term=")) {
         return false;
     }
     while (end < text.len && text.data[end] >= '0' && text.data[end] <= '9') {

@@ -24,7 +24,7 @@ const ANCHOR = new RegExp(
     "answer|issuecomment|elcomment|jspost|postmessage|postcount|(?=\\d{3}))" +
     "(\\d+)$", "i");
 // As in store/url/doi.c.
-const DOI = /(?:^|[/: ]|id=|doi=)(10\.\d{4,}\/(?!$)[^?&#]*)/;
+const DOI = /(?:^|[/: ]|(?<!q|query|term)=)(10\.\d{4,}\/(?!$)[^?&#]*)/;
 const VERSION = /(?<=^10\.(?:1101|64898)\/.*\d)v\d.*/s;
 const VIEWS = ["/", ".pdf", "/pdf", "/epdf", "/full", ".full", "/fulltext",
   "/abstract", "/meta", "/html"];
