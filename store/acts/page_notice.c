@@ -47,7 +47,8 @@ static enum assay_err next_shown(struct store_page_notices *search,
     return err;
 }
 
-/* A correction keeps the evidence that it doesn't replace. */
+/* A correction keeps the newest evidence that it doesn't replace, but none of a
+ * colleague's draft. */
 static void keep_evidence(struct store_act *act,
                           struct assay_page_notice *notice,
                           struct assay_buffer *archive)
@@ -55,19 +56,22 @@ static void keep_evidence(struct store_act *act,
     struct store_page_notices search = store_page_notices_of(
         store_act_view(act), notice->url, ASSAY_BYTES_NONE);
     const struct assay_page_notice *said = &search.found.said;
+    const struct store_item *item = &search.found.item;
+    const struct assay_page_notice given = *notice;
 
     search.takes_drafts = true;
     while (store_act_found(act, next_shown(&search, &act->by.team))) {
-        if (!store_act_is_own(act, &search.found.item) ||
-            said->event != notice->event) {
+        if (!store_act_is_own(act, item) || said->event != notice->event ||
+            (item->is_waiting && !store_act_is_own_work(act, item))) {
             continue;
         }
-        if (notice->archive.len == 0 && said->archive.len > 0) {
+        if (given.archive.len == 0 && said->archive.len > 0) {
+            archive->len = 0;
             assay_buffer_add(archive, said->archive);
             notice->archive = assay_buffer_bytes(archive);
         }
-        if (!notice->has_capture) {
-            notice->has_capture = said->has_capture;
+        if (!given.has_capture && said->has_capture) {
+            notice->has_capture = true;
             notice->capture = said->capture;
         }
     }

@@ -179,7 +179,7 @@ def a_preprint_is_retracted_in_all_versions_but_not_in_a_search(folder, _):
     doi = "10.1101/2020.01.30.927871"
     urls = [f"https://preprints.example/content/{doi}{end}" for end in ("v1", "v2.full.pdf+html")]
     verdicts = [check_on(desk, f"Claim {n}.", url)[2] for n, url in enumerate(
-        [*urls, f"https://journal.example/article?id={doi}", f"https://forum.example/search?q={doi}"])]
+        [*urls, f"https://journal.example/article?identifier={doi}", f"https://forum.example/search?q={doi}"])]
     notice(desk, "--retracted", "--reason", REASON, url=doi)
     same(set(stale(desk)), set(verdicts[:3]))
 
@@ -203,6 +203,23 @@ def a_notice_keeps_its_evidence_and_its_row(folder, _):
     notice(desk, "--retracted", "--reason", REASON)
     desk.run("takedown", one, "--yes")
     same((list(stale(desk)), len(rows(desk, "page-notice"))), ([traced], 1))
+
+
+def only_a_members_own_draft_lends_its_evidence(folder, _):
+    desk = new_desk(folder, is_open=False)
+    claim = check_on(desk, "One.", STUDY)[0]
+    desk.add_member("ben", "checker", "--signoffs", "1")
+
+    def gone(reason, by, archive=None):
+        more = ["--archive", f"https://archive.example/{archive}"] if archive else []
+        return notice(desk, "--gone", "--reason", reason, *more, by=by)
+
+    gone("First.", "desk", "old")
+    gone("Secnd.", "ben", "new")
+    check("archive.example/new" in desk.run("show", gone("Second.", "ben")), "the newer is lost")
+    gone("Third.", "desk")
+    shown = desk.run("chain", claim)
+    check("archive.example/old" in shown and "archive.example/new" not in shown, shown)
 
 
 def no_notice_misleads_its_desk(folder, _):
@@ -391,6 +408,7 @@ if __name__ == "__main__":
           a_study_is_retracted_at_all_addresses_and_gone_at_one,
           a_preprint_is_retracted_in_all_versions_but_not_in_a_search,
           a_notice_keeps_its_evidence_and_its_row,
+          only_a_members_own_draft_lends_its_evidence,
           no_notice_misleads_its_desk,
           a_draft_and_its_file_stay_in_the_desk,
           a_notice_goes_with_the_last_source_of_its_page,
