@@ -247,17 +247,18 @@ static bool has_waiting_verdict(const struct present_progress *progress)
                                       progress->step <= PRESENT_STEP_SCHEDULED);
 }
 
+static bool is_untouched(const struct present_progress *progress)
+{
+    return progress->step == PRESENT_STEP_NOT_BEGUN ||
+           progress->step == PRESENT_STEP_ELSEWHERE;
+}
+
 static void follow_part(struct present_progress *whole,
                         struct present_progress part)
 {
-    const bool is_untouched = whole->step == PRESENT_STEP_NOT_BEGUN ||
-                              whole->step == PRESENT_STEP_ELSEWHERE;
-
-    if (part.step == PRESENT_STEP_PUBLISHED && is_untouched) {
-        whole->step = PRESENT_STEP_READY;
-    } else if (has_waiting_verdict(&part)
-                   ? !has_waiting_verdict(whole) || part.step < whole->step
-                   : part.step == PRESENT_STEP_WRITING && is_untouched) {
+    if (has_waiting_verdict(&part)
+            ? !has_waiting_verdict(whole) || part.step < whole->step
+            : part.step == PRESENT_STEP_WRITING && is_untouched(whole)) {
         part.claim = whole->claim;
         part.verdict = whole->verdict;
         part.is_change =
@@ -270,7 +271,8 @@ enum assay_err present_progress_of(const struct present_desk *desk,
                                    const struct store_check *check,
                                    struct present_progress *progress_out)
 {
-    struct present_progress part;
+    struct present_progress part = {};
+    bool has_published_part = false;
     enum assay_err err = own_progress_of(desk, check, progress_out);
 
     for (size_t i = 0;
@@ -279,6 +281,11 @@ enum assay_err present_progress_of(const struct present_desk *desk,
          i++) {
         err = own_progress_of(desk, check->parts[i], &part);
         follow_part(progress_out, part);
+        has_published_part |= part.step == PRESENT_STEP_PUBLISHED;
+    }
+    if (err == ASSAY_OK && has_published_part && is_untouched(progress_out)) {
+        progress_out->step = check->item->is_waiting ? PRESENT_STEP_READY
+                                                     : PRESENT_STEP_PUBLISHED;
     }
     return err;
 }

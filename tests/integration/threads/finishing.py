@@ -157,6 +157,8 @@ def a_split_claim_is_as_far_as_its_parts(folder, _):
     same(steps_of(desk, thread.file), ["ready", "published"])
     thread.run("publish", code=1)
     thread.said(f"assay publish {whole[:14]}")
+    desk.by("cyd", "publish", whole)
+    same(steps_of(desk, thread.file), ["published", "published"])
 
 
 def a_terminal_signs_what_it_has_shown(folder, _):
