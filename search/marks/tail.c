@@ -27,7 +27,7 @@ bool search_tail_denies(struct assay_bytes words)
         "untru",   "wrong",  "debunk", "satir",     "sarca",     "mentira",
         "misinf",  "disinf", "desinf", "propagand", "conspira",  "misconce",
         "mislead", "rumor",  "rumour", "nonsense",  "incorrect", "bogus",
-        "scam",    "legend", "never",  "dont",      "lüge"};
+        "scam",    "legend", "never",  "dont",      "lüge",      "lÜge"};
 
     for (size_t pos = 0; pos < words.len; pos++) {
         for (size_t i = 0; i < sizeof(stems) / sizeof(*stems); i++) {

@@ -145,7 +145,7 @@ def an_emoji_or_hashtag_stands_for_the_full_stop(folder, _):
     for tail in (" 😱", "😱😡", " ⛴️ 👨‍👩‍👧", " #ferry", " #ferry #Eastport https://a.example/ 😱",
                  " 😱 Share it!", " #ferry\n12 likes", " #believe"):
         same((tail, degrees(desk, words + tail)), (tail, "same"))
-    for text in (f"{words} 🤥", f"{words} ❌ 😱", f"{words} #FakeNews #ferry", f"{words} ❓",
+    for text in (f"{words} 🤥", f"{words} ❌ 😱", f"{words} #FakeNews #ferry", f"{words} ❓", f"{words} #LÜGE",
                  f"{words}? 😱", f"{words} 😱 said nobody", f"{words} #2", f"A lie 👉 {FERRY}",
                  f"{words} #ThisIsFalse", f"{words} #climatehoax", f"{words} #ItsALie",
                  "The mayor has sold the old pier to #Westport"):
