@@ -15,9 +15,6 @@ KNOWN = [
     Known("drafts", "chain.json has an edit that missed a correction, though the desk is told "
           "that readers don't get it.", "/chain.json",
           ["published: minor+ blackout amend overrule|approve"]),
-    Known("importing", "Once a typo is mended in a blacked-out check, the next import signs a "
-          "speaker that was waiting for an answer.", "a waiting change is told only once",
-          ["unname number blackout speaker typo"]),
 ]
 
 

@@ -304,6 +304,24 @@ static uint64_t find_erased(struct import_job *job,
     return lsn;
 }
 
+/* A base that was never reached is erased. It stays the base of a field that is
+ * not signed now. */
+static void keep_erased_bases(struct walk *walk)
+{
+    struct import_job *job = walk->job;
+    struct store_row row;
+
+    walk->unknown |= walk->open;
+    for (unsigned bit = 0; bit < IMPORT_FIELD_BITS; bit++) {
+        if ((walk->open & 1U << bit) != 0 &&
+            import_job_has_found(
+                job,
+                store_view_by_id(job->room.view, &walk->bases[bit], &row))) {
+            walk->change->lsns[bit] = row.lsn;
+        }
+    }
+}
+
 /* Returns the fields that agree with the current version. */
 static unsigned walk_back(struct walk *walk)
 {
@@ -319,8 +337,9 @@ static unsigned walk_back(struct walk *walk)
         walk->change->earlier |= walk->open;
         visit(walk, true);
     }
-    /* A base that was never reached is erased. */
-    walk->unknown |= walk->has_import && walk->erased_lsn != 0 ? walk->open : 0;
+    if (walk->has_import && walk->erased_lsn != 0) {
+        keep_erased_bases(walk);
+    }
     if (!walk->is_only_version) {
         (void)import_known_read(job, entry->known);
     }

@@ -39,7 +39,7 @@ FEW = ["draft move approve", "draft reasons discard", "takedown rating undo", "e
        "blackout desk.move rating", "draft desk.move speaker typo", "takedown pull",
        "draft rating skip approve", "edit takedown rating skip undo", "retract rating move",
        "rename blackout rating", "rename blackout typo", "edit blackout typo",
-       "edit number skip link desk.move"]
+       "edit number skip link desk.move", "unname number blackout speaker typo"]
 
 
 def imagined(meant, act):
