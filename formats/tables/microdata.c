@@ -149,7 +149,7 @@ static unsigned marks_inside(struct reader *reader,
                              const struct assay_html_token *tag,
                              unsigned groups)
 {
-    const unsigned effects = store_sheet_apply(&reader->sheet, tag).present;
+    const unsigned effects = store_sheet_apply(&reader->sheet, tag, 1).present;
     const unsigned height =
         (groups & (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) == 0 ? effects : 0;
     unsigned marks = open_marks(reader);

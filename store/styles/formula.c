@@ -70,7 +70,8 @@ static bool keeps_height(struct assay_bytes characters)
 }
 
 void store_formula_open(struct store_formula_part *part,
-                        const struct assay_html_token *tag, size_t text_len)
+                        const struct assay_html_token *tag,
+                        struct assay_bytes classes, size_t text_len)
 {
     const bool is_inside = part[-1].shape != STORE_SHAPE_NONE;
 
@@ -87,6 +88,10 @@ void store_formula_open(struct store_formula_part *part,
     /* That is how a binomial coefficient is written. */
     if (is_inside && assay_html_attribute(tag, "linethickness", nullptr)) {
         part->shape = STORE_SHAPE_STACK;
+    }
+    /* Without MathML, KaTeX only draws the parts above each other. */
+    if (assay_ascii_is(classes, is_inside ? "vlist" : "katex-html")) {
+        part->shape = is_inside ? STORE_SHAPE_STACK : STORE_SHAPE_ROW;
     }
 }
 

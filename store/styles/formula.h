@@ -28,7 +28,8 @@ struct store_formula_part {
 /* Notes an element that opens within the part before it, where the page's text
  * has a length. */
 void store_formula_open(struct store_formula_part *part,
-                        const struct assay_html_token *tag, size_t text_len);
+                        const struct assay_html_token *tag,
+                        struct assay_bytes classes, size_t text_len);
 
 /* Whether some characters in the innermost part would mislead if they just
  * followed the text so far. The parts around it stand before it. */

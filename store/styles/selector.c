@@ -2,9 +2,14 @@
 #include "selector.h"
 
 #include "protocol/reading/ascii.h"
+#include "system/array.h"
 
 #define SPACES " \t\r\n\f"
 #define COMBINATORS SPACES ">+~"
+
+/* After so many names of ancestors, the rules that need one are passed over.
+ * That bounds the time for a page. */
+constexpr size_t SEARCHED_MAX = (size_t)1 << 28;
 
 /* FNV-1a. The sign is '.', '#', '[' or 0, for a tag. Only ids and classes have
  * a case. */
@@ -44,29 +49,48 @@ static bool is_generated(struct assay_bytes part)
            assay_ascii_is(part, ":after");
 }
 
-/* Takes a part such as "p", ".old" or ":hover". False if that rules out the
- * whole selector. */
-static bool add_part(struct store_selector *selector, struct assay_bytes part)
+/* What a sibling or an element without a name must be is not looked at. */
+static void forget_names(struct store_selector *selector)
+{
+    *selector = (struct store_selector){.specificity = selector->specificity,
+                                        .has_condition = true};
+}
+
+static void add_combinator(struct store_selector *selector, int sign)
+{
+    if (sign == '+' || sign == '~' || selector->name_count == 0) {
+        forget_names(selector);
+    } else if (selector->joins[selector->name_count - 1] != '>') {
+        selector->joins[selector->name_count - 1] = sign == '>' ? '>' : ' ';
+    }
+}
+
+/* Takes a part such as "p", ".old" or ":hover". An attribute alone is a
+ * condition, since scripts remove [v-cloak] and its like. */
+static void add_part(struct store_selector *selector, struct assay_bytes part)
 {
     const int first = part.data[0];
     const bool is_tag = assay_ascii_is_letter(first) || first == '*';
+    const bool is_name = is_tag || strchr(".#[", first) != nullptr;
+    const bool begins_element = selector->name_count == 0 ||
+                                selector->joins[selector->name_count - 1] != 0;
     const size_t end =
         first == '[' ? assay_ascii_until(part, 0, "]=~|^$* ") : part.len;
 
-    if (strchr(COMBINATORS, first) != nullptr) {
-        selector->name_count = 0;
-    } else if (first != '*') {
+    if (first != '*') {
         selector->specificity += is_tag ? 1 : first == '#' ? 1 << 16 : 1 << 8;
     }
-    if ((is_tag || strchr(".#[", first) != nullptr) &&
-        selector->name_count < STORE_SELECTOR_NAMES_MAX) {
+    if (is_name ? selector->name_count == STORE_SELECTOR_NAMES_MAX
+                : begins_element) {
+        forget_names(selector);
+    }
+    if (is_name) {
         selector->names[selector->name_count++] =
             hash_of(is_tag ? 0 : first, assay_ascii_slice(part, !is_tag, end));
-        selector->has_condition |= first == '[' || first == '*';
-    } else {
-        selector->has_condition = true;
     }
-    return !is_generated(part);
+    selector->has_condition |=
+        !is_name || first == '*' ||
+        (first == '[' && (begins_element || end + 1 < part.len));
 }
 
 struct store_selector store_selector_next(struct assay_bytes *list)
@@ -81,27 +105,31 @@ struct store_selector store_selector_next(struct assay_bytes *list)
     for (size_t pos = 0, end = 0; pos < text.len; pos = end) {
         const int first = text.data[pos];
 
-        end = strchr(COMBINATORS, first) != nullptr
-                  ? pos + 1
-                  : find_stop(text, pos + 1, COMBINATORS ".#:[");
-        end = first == '[' ? assay_ascii_until(text, pos, "]") + 1 : end;
-        if (!add_part(&selector, assay_ascii_slice(text, pos, end))) {
+        if (strchr(COMBINATORS, first) != nullptr) {
+            add_combinator(&selector, first);
+            end = pos + 1;
+            continue;
+        }
+        end = first == '[' ? assay_ascii_until(text, pos, "]") + 1
+                           : find_stop(text, pos + 1, COMBINATORS ".#:[");
+        if (is_generated(assay_ascii_slice(text, pos, end))) {
             return (struct store_selector){};
         }
+        add_part(&selector, assay_ascii_slice(text, pos, end));
         ends_with_tag = first == ':'
                             ? ends_with_tag
                             : assay_ascii_is_letter(first) || first == '*';
     }
-    /* "nav p" would else outweigh the class of every paragraph of the page. */
+    /* ".a + p" would else outweigh the class of every paragraph of the page. */
     if (selector.has_condition && ends_with_tag && selector.specificity > 2) {
         selector.specificity = 2;
     }
     return selector;
 }
 
-void store_names_read(const struct assay_html_token *tag,
-                      struct assay_buffer *scratch,
-                      struct store_names *names_out)
+static void read_names(const struct assay_html_token *tag,
+                       struct assay_buffer *scratch,
+                       struct store_names *names_out)
 {
     struct assay_html_attribute attribute;
 
@@ -132,16 +160,64 @@ void store_names_read(const struct assay_html_token *tag,
     }
 }
 
-bool store_selector_means(const struct store_selector *selector,
-                          const struct store_names *names)
+const struct store_names *store_path_enter(struct store_path *path,
+                                           size_t ancestor_count,
+                                           const struct assay_html_token *tag,
+                                           struct assay_buffer *scratch)
+{
+    struct store_names names;
+    const size_t held_count = path->elements.len / sizeof(names);
+    const size_t index =
+        ancestor_count < held_count ? ancestor_count : held_count;
+
+    read_names(tag, scratch, &names);
+    path->elements.len = index * sizeof(names);
+    SYSTEM_ARRAY_ADD(&path->elements, names);
+    const struct store_names *elements = system_array_items(&path->elements);
+
+    return path->elements.has_failed ? nullptr : &elements[index];
+}
+
+static bool has_names(const struct store_names *element, const uint64_t *wanted,
+                      size_t count)
 {
     bool has = true;
 
-    for (size_t wanted = 0; has && wanted < selector->name_count; wanted++) {
+    for (size_t n = 0; has && n < count; n++) {
         has = false;
-        for (size_t i = 0; !has && i < names->count; i++) {
-            has = names->list[i] == selector->names[wanted];
+        for (size_t i = 0; !has && i < element->count; i++) {
+            has = element->list[i] == wanted[n];
         }
     }
     return has;
+}
+
+/* From the element outwards. Of the ancestors that fit, it takes the nearest.
+ */
+bool store_selector_means(const struct store_selector *selector,
+                          struct store_path *path)
+{
+    const struct store_names *elements = system_array_items(&path->elements);
+    size_t left = path->elements.len / sizeof(*elements);
+    size_t end = selector->name_count;
+
+    while (end > 0 && left > 0) {
+        const char join = selector->joins[end - 1];
+        const struct store_names *element = &elements[--left];
+        size_t begin = end - 1;
+
+        path->searched_count += join != 0 ? element->count : 0;
+        if (join != 0 && path->searched_count > SEARCHED_MAX) {
+            return false;
+        }
+        while (begin > 0 && selector->joins[begin - 1] == 0) {
+            begin--;
+        }
+        if (has_names(element, &selector->names[begin], end - begin)) {
+            end = begin;
+        } else if (join != ' ') {
+            return false;
+        }
+    }
+    return end == 0;
 }

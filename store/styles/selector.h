@@ -9,7 +9,7 @@
 #include "protocol/reading/tokenizer.h"
 
 #define STORE_NAMES_MAX 64
-#define STORE_SELECTOR_NAMES_MAX 4
+#define STORE_SELECTOR_NAMES_MAX 8
 
 /* An element's tag, id, classes and the names of its attributes. */
 struct store_names {
@@ -17,10 +17,18 @@ struct store_names {
     size_t count;
 };
 
+/* An element and its ancestors. Begin with zeros. */
+struct store_path {
+    struct assay_buffer elements; /* Of struct store_names, from the root. */
+    size_t searched_count;        /* Names of ancestors, in the whole page. */
+};
+
 struct store_selector {
-    /* Those that the element itself must have. There are none if the selector
-     * means no words of the page. */
+    /* Those that the element must have, after those of its ancestors. There are
+     * none if the selector means no words of the page. */
     uint64_t names[STORE_SELECTOR_NAMES_MAX];
+    /* After an ancestor's last name: '>' for a parent, else a space. */
+    char joins[STORE_SELECTOR_NAMES_MAX];
     size_t name_count;
     uint32_t specificity;
     bool has_condition; /* It asks for more than those names. */
@@ -29,11 +37,15 @@ struct store_selector {
 /* Takes one selector off a list. */
 struct store_selector store_selector_next(struct assay_bytes *list);
 
-void store_names_read(const struct assay_html_token *tag,
-                      struct assay_buffer *scratch,
-                      struct store_names *names_out);
+/* Makes a tag the path's last element, behind so many ancestors. Returns its
+ * names, or NULL without memory. */
+const struct store_names *store_path_enter(struct store_path *path,
+                                           size_t ancestor_count,
+                                           const struct assay_html_token *tag,
+                                           struct assay_buffer *scratch);
 
+/* Whether it means the last element of a path. */
 bool store_selector_means(const struct store_selector *selector,
-                          const struct store_names *names);
+                          struct store_path *path);
 
 #endif

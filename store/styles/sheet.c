@@ -3,12 +3,11 @@
 
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
-#include "selector.h"
 #include "system/array.h"
 
 #include <ctype.h>
 
-#define EFFECT_COUNT 12
+#define EFFECT_COUNT 14
 
 /* Deeper blocks are passed over. */
 #define BLOCKS_MAX 16
@@ -18,8 +17,10 @@
 #define TRIED_MAX 256
 
 /* A block with many selectors and declarations has a rule for each pair. So a
- * longer list of selectors is cut, and so are the rules of all sheets. */
+ * longer list of selectors is cut, and so are the selectors and rules of all
+ * sheets. */
 #define SELECTORS_LEN_MAX 4096
+#define PARSED_LEN_MAX ((size_t)8 << 20)
 #define RULES_LEN_MAX ((size_t)32 << 20)
 
 /* A rule's weight is these bits, its specificity and its number. */
@@ -45,7 +46,8 @@ struct cascade {
 };
 
 /* The value "0" stands for that number in any unit, "+" and "-" for a good part
- * of a line's height, and "" for anything but "none". */
+ * of a line's height, "<" for at most three quarters of the size around it, and
+ * "" for anything but "none". */
 static const struct {
     const char *property;
     const char *value;
@@ -54,6 +56,7 @@ static const struct {
     {"display", "none", STORE_EFFECT_GONE},
     {"visibility", "hidden", STORE_EFFECT_INVISIBLE},
     {"font-size", "0", STORE_EFFECT_SIZELESS},
+    {"font-size", "<", STORE_EFFECT_SMALL},
     {"font", "0", STORE_EFFECT_SIZELESS},
     {"opacity", "0", STORE_EFFECT_TRANSPARENT},
     {"animation", "", STORE_EFFECT_ANIMATED},
@@ -65,6 +68,7 @@ static const struct {
     {"vertical-align", "super", STORE_EFFECT_RAISED},
     {"vertical-align", "+", STORE_EFFECT_RAISED},
     {"vertical-align", "sub", STORE_EFFECT_LOWERED},
+    {"vertical-align", "top", STORE_EFFECT_AT_TOP},
     {"color", "transparent", STORE_EFFECT_COLOURLESS},
     {"background-clip", "text", STORE_EFFECT_FILLED},
     {"-webkit-background-clip", "text", STORE_EFFECT_FILLED},
@@ -77,23 +81,34 @@ static bool has_word(struct assay_bytes text, const char *word)
     return assay_ascii_find(text, 0, word) < text.len;
 }
 
+/* In hundredths of its unit, where that of a percentage is the whole. */
+static unsigned read_length(struct assay_bytes length)
+{
+    size_t pos = 0;
+    unsigned hundredths = 0;
+
+    for (; pos < 4 && isdigit(assay_ascii_at(length, pos)); pos++) {
+        hundredths = 10 * hundredths + 100U * (length.data[pos] - '0');
+    }
+    if (assay_ascii_at(length, pos++) == '.') {
+        for (unsigned step = 10; isdigit(assay_ascii_at(length, pos));
+             step /= 10) {
+            hundredths += step * (length.data[pos++] - '0');
+        }
+    }
+    return has_word(length, "%") ? hundredths / 100 : hundredths;
+}
+
 /* Smaller lengths only align a symbol with its line. */
 static bool is_far(struct assay_bytes length)
 {
-    size_t pos = 0;
-    unsigned tenths = 0;
+    const unsigned hundredths = read_length(length);
 
-    for (; pos < 4 && isdigit(assay_ascii_at(length, pos)); pos++) {
-        tenths = 10 * (tenths + length.data[pos] - '0');
+    if (has_word(length, "px") || has_word(length, "pt")) {
+        return hundredths >= (has_word(length, "pt") ? 300 : 400) &&
+               hundredths <= 900;
     }
-    if (assay_ascii_at(length, pos) == '.' &&
-        isdigit(assay_ascii_at(length, pos + 1))) {
-        tenths += (unsigned)length.data[pos + 1] - '0';
-    }
-    if (has_word(length, "p")) {
-        return tenths >= 40 && tenths <= 90;
-    }
-    return has_word(length, "%") ? tenths >= 250 : tenths >= 3 && tenths <= 10;
+    return hundredths >= (has_word(length, "%") ? 25 : 30) && hundredths <= 100;
 }
 
 static bool has_value(struct assay_bytes value, const char *wanted)
@@ -103,6 +118,9 @@ static bool has_value(struct assay_bytes value, const char *wanted)
 
         return assay_ascii_has(value, 0, "-") == (sign_len > 0) &&
                is_far(assay_ascii_slice(value, sign_len, value.len));
+    }
+    if (wanted[0] == '<') {
+        return read_length(value) > 0 && read_length(value) <= 75;
     }
     if (strcmp(wanted, "0") == 0) {
         return assay_ascii_has(value, 0, "0") &&
@@ -136,8 +154,10 @@ static struct rule read_declaration(struct assay_bytes text)
 
 static bool only_shows(struct store_effects effects)
 {
-    return (effects.present &
-            ~(unsigned)(STORE_EFFECT_ANIMATED | STORE_EFFECT_FILLED)) == 0 &&
+    const unsigned harmless =
+        STORE_EFFECT_ANIMATED | STORE_EFFECT_FILLED | STORE_EFFECT_SMALL;
+
+    return (effects.present & ~harmless) == 0 &&
            (effects.decided & (STORE_EFFECT_STRUCK | STORE_EFFECT_RAISED)) == 0;
 }
 
@@ -146,8 +166,12 @@ static void add_rules(struct store_sheet *sheet, struct block block,
 {
     const uint64_t importance = rule.weight;
 
-    while (rule.effects.decided != 0 && block.reach != STORE_SHEET_NEVER &&
-           block.selectors.len > 0 && sheet->rules.len < RULES_LEN_MAX) {
+    if (rule.effects.decided == 0 || block.reach == STORE_SHEET_NEVER ||
+        sheet->parsed_len > PARSED_LEN_MAX) {
+        return;
+    }
+    sheet->parsed_len += block.selectors.len;
+    while (block.selectors.len > 0 && sheet->rules.len < RULES_LEN_MAX) {
         rule.selector = store_selector_next(&block.selectors);
         const bool is_sure =
             block.reach == STORE_SHEET_ALWAYS && !rule.selector.has_condition;
@@ -185,35 +209,51 @@ static struct block open_block(struct block outer, struct assay_bytes prelude)
     return outer;
 }
 
+/* Where a string ends, or an address in brackets that lacks quotation marks. */
+static size_t end_text(struct assay_bytes css, size_t pos)
+{
+    const int first = css.data[pos];
+    const char stops[] = {first == '(' ? ')' : (char)first, '\n', '\\', '\0'};
+    const int next = assay_ascii_at(css, assay_ascii_skip_space(css, pos + 1));
+
+    if (first == '(' && (pos < 3 || !assay_ascii_has(css, pos - 3, "url") ||
+                         next == '"' || next == '\'')) {
+        return pos;
+    }
+    pos = assay_ascii_until(css, pos + 1, stops);
+    while (assay_ascii_at(css, pos) == '\\') {
+        pos = assay_ascii_until(css, pos + 2, stops);
+    }
+    return pos;
+}
+
 /* Where a statement ends. Comments become spaces, and so do the marks that
  * older pages put around a sheet. */
 static size_t end_statement(struct assay_buffer *css, size_t pos)
 {
     const struct assay_bytes text = assay_buffer_bytes(css);
 
-    for (; (pos = assay_ascii_until(text, pos, ";{}/\"'\\<-")) < text.len;
+    for (; (pos = assay_ascii_until(text, pos, ";{}/\"'(\\<-")) < text.len;
          pos++) {
-        const char byte[] = {(char)text.data[pos], '\n', '\0'};
+        const uint8_t byte = text.data[pos];
         size_t blank_end = pos;
 
-        if (strchr(";{}", byte[0]) != nullptr) {
+        if (strchr(";{}", byte) != nullptr) {
             return pos;
         }
-        if (byte[0] == '"' || byte[0] == '\'') {
-            do {
-                pos = assay_ascii_until(text, pos + 1, byte);
-            } while (pos < text.len && text.data[pos - 1] == '\\');
+        if (strchr("\"'(", byte) != nullptr) {
+            blank_end = pos = end_text(text, pos);
         } else if (assay_ascii_has(text, pos, "/*")) {
             blank_end = assay_ascii_find(text, pos + 2, "*/") + 2;
         } else if (assay_ascii_has(text, pos, "<!--") ||
                    assay_ascii_has(text, pos, "-->")) {
-            blank_end = pos + 3 + (byte[0] == '<');
+            blank_end = pos + 3 + (byte == '<');
         }
         if (blank_end > pos) {
             memset(css->data + pos, ' ',
                    assay_ascii_slice(text, pos, blank_end).len);
         }
-        pos += byte[0] == '\\';
+        pos += byte == '\\';
     }
     return text.len;
 }
@@ -242,9 +282,8 @@ static void weigh(struct cascade *cascade, const struct rule *rule)
     }
 }
 
-static void weigh_for_name(struct cascade *cascade,
-                           const struct store_sheet *sheet,
-                           const struct store_names *names, uint64_t name)
+static void weigh_for_name(struct cascade *cascade, struct store_sheet *sheet,
+                           uint64_t name)
 {
     const struct rule *rules = system_array_items(&sheet->rules);
     const size_t count = sheet->rules.len / sizeof(*rules);
@@ -261,7 +300,7 @@ static void weigh_for_name(struct cascade *cascade,
     }
     for (size_t i = first;
          i < count && i < first + TRIED_MAX && rules[i].name == name; i++) {
-        if (store_selector_means(&rules[i].selector, names)) {
+        if (store_selector_means(&rules[i].selector, &sheet->path)) {
             weigh(cascade, &rules[i]);
         }
     }
@@ -271,6 +310,7 @@ static void weigh_for_name(struct cascade *cascade,
 static unsigned combine(unsigned effects, const struct assay_html_token *tag)
 {
     const unsigned lifted = STORE_EFFECT_RELATIVE | STORE_EFFECT_LIFTED;
+    const unsigned topped = STORE_EFFECT_SMALL | STORE_EFFECT_AT_TOP;
     const unsigned heights = STORE_EFFECT_RAISED | STORE_EFFECT_LOWERED;
 
     if ((effects & (STORE_EFFECT_TRANSPARENT | STORE_EFFECT_ANIMATED)) ==
@@ -280,7 +320,9 @@ static unsigned combine(unsigned effects, const struct assay_html_token *tag)
     if ((effects & STORE_EFFECT_FILLED) != 0) {
         effects &= ~(unsigned)STORE_EFFECT_COLOURLESS;
     }
-    effects |= (effects & lifted) == lifted ? STORE_EFFECT_RAISED : 0;
+    if ((effects & lifted) == lifted || (effects & topped) == topped) {
+        effects |= STORE_EFFECT_RAISED;
+    }
     if ((effects & heights) != 0 &&
         (assay_element_find(tag->data)->groups &
          (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) != 0) {
@@ -330,19 +372,20 @@ void store_sheet_add(struct store_sheet *sheet, struct assay_bytes css,
 }
 
 struct store_effects store_sheet_apply(struct store_sheet *sheet,
-                                       const struct assay_html_token *tag)
+                                       const struct assay_html_token *tag,
+                                       size_t depth)
 {
     struct cascade cascade = {};
-    struct store_names names;
+    const struct store_names *names =
+        store_path_enter(&sheet->path, depth + 1, tag, &sheet->scratch);
 
     if (!sheet->is_sorted) {
         (void)system_array_unique(&sheet->rules, sizeof(struct rule),
                                   compare_rules);
         sheet->is_sorted = true;
     }
-    store_names_read(tag, &sheet->scratch, &names);
-    for (size_t i = 0; i < names.count; i++) {
-        weigh_for_name(&cascade, sheet, &names, names.list[i]);
+    for (size_t i = 0; names != nullptr && i < names->count; i++) {
+        weigh_for_name(&cascade, sheet, names->list[i]);
     }
     if (assay_html_attribute(tag, "style", &sheet->scratch)) {
         const struct assay_bytes style = assay_buffer_bytes(&sheet->scratch);
@@ -356,7 +399,7 @@ struct store_effects store_sheet_apply(struct store_sheet *sheet,
             weigh(&cascade, &rule);
         }
     }
-    sheet->rules.has_failed |= sheet->scratch.has_failed;
+    sheet->rules.has_failed |= sheet->scratch.has_failed || names == nullptr;
     cascade.effects.present = combine(cascade.effects.present, tag);
     return cascade.effects;
 }
@@ -365,4 +408,5 @@ void store_sheet_clear(struct store_sheet *sheet)
 {
     assay_buffer_clear(&sheet->rules);
     assay_buffer_clear(&sheet->scratch);
+    assay_buffer_clear(&sheet->path.elements);
 }

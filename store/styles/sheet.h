@@ -3,15 +3,15 @@
  * sheet.h - the rules of a page's style sheets that strike out, raise or hide
  * words. Not installed.
  *
- * Only a plain rule has such an effect: one for a tag, classes and an id, which
- * holds on every screen. The cascade decides between rules, as in a browser. A
- * rule with a condition, such as an ancestor or a width, can only show
- * hidden words again, since some reader may then see them.
+ * Only a sure rule has such an effect: one for the names of an element and its
+ * ancestors, which holds on every screen. The cascade decides between rules, as
+ * in a browser. A rule with a condition, such as :hover or a width, can only
+ * show hidden words again, since some reader may then see them.
  */
 #ifndef ASSAY_STORE_STYLES_SHEET_H
 #define ASSAY_STORE_STYLES_SHEET_H
 
-#include "protocol/reading/tokenizer.h"
+#include "selector.h"
 
 enum store_effect {
     STORE_EFFECT_GONE = 1 << 0,
@@ -26,7 +26,9 @@ enum store_effect {
     STORE_EFFECT_FILLED = 1
                           << 9, /* The background shows through the letters. */
     STORE_EFFECT_RELATIVE = 1 << 10,
-    STORE_EFFECT_LIFTED = 1 << 11 /* If it is relative. */
+    STORE_EFFECT_LIFTED = 1 << 11, /* If it is relative. */
+    STORE_EFFECT_SMALL = 1 << 12,
+    STORE_EFFECT_AT_TOP = 1 << 13 /* Which raises only small letters. */
 };
 
 /* From the surest to the least sure. */
@@ -40,6 +42,8 @@ enum store_sheet_reach {
 struct store_sheet {
     struct assay_buffer rules;
     struct assay_buffer scratch;
+    struct store_path path; /* Begins with html and body. */
+    size_t parsed_len;      /* Of selectors. */
     bool is_sorted;
 };
 
@@ -55,9 +59,11 @@ enum store_sheet_reach store_sheet_reach_of(struct assay_bytes media);
 void store_sheet_add(struct store_sheet *sheet, struct assay_bytes css,
                      enum store_sheet_reach reach);
 
-/* What the rules and a start tag's own style do to its element. */
+/* What the rules and a start tag's own style do to its element. The body's
+ * children have depth 1, and a tag's ancestors must have come before it. */
 struct store_effects store_sheet_apply(struct store_sheet *sheet,
-                                       const struct assay_html_token *tag);
+                                       const struct assay_html_token *tag,
+                                       size_t depth);
 
 void store_sheet_clear(struct store_sheet *sheet);
 

@@ -79,6 +79,8 @@ void store_styles_collect(struct assay_bytes page, bool is_xml,
     struct assay_html_token token;
     enum store_sheet_reach reach = STORE_SHEET_NEVER;
     size_t template_count = 0;
+    struct assay_html_token roots[] = {{.data = assay_bytes_of("html")},
+                                       {.data = assay_bytes_of("body")}};
 
     while (assay_html_next(&tokenizer, &token)) {
         const struct assay_element *element = nullptr;
@@ -104,7 +106,12 @@ void store_styles_collect(struct assay_bytes page, bool is_xml,
                    assay_ascii_is(value_of(sheet, &token, "rel"),
                                   "stylesheet")) {
             add_linked(sheet, parts, &token);
+        } else if ((element->groups & ASSAY_EL_PAGE) != 0) {
+            roots[assay_ascii_is(token.data, "body")] = token;
         }
+    }
+    for (size_t i = 0; i < 2; i++) {
+        (void)store_path_enter(&sheet->path, i, &roots[i], &sheet->scratch);
     }
 }
 
@@ -120,14 +127,16 @@ static void open_element(void *context, const struct assay_html_token *tag,
                          size_t depth)
 {
     struct reading *reading = context;
-    struct store_effects own = store_sheet_apply(&reading->sheet, tag);
+    struct store_effects own = store_sheet_apply(&reading->sheet, tag, depth);
 
     own.present |=
         assay_ascii_is(tag->data, "mphantom") ? STORE_EFFECT_GONE : 0;
     reading->effects[depth] =
         (reading->effects[depth - 1] & ~(own.decided & INHERITED)) |
         own.present;
-    store_formula_open(&reading->parts[depth], tag, reading->lines->text.len);
+    store_formula_open(&reading->parts[depth], tag,
+                       value_of(&reading->sheet, tag, "class"),
+                       reading->lines->text.len);
 }
 
 static unsigned mark(void *context, struct assay_bytes characters, size_t depth)
@@ -145,7 +154,7 @@ static unsigned mark(void *context, struct assay_bytes characters, size_t depth)
     const bool is_raised =
         ((marks | reading->lines->marks) & ASSAY_MARK_RAISED) != 0;
 
-    if (words.len > 0 &&
+    if (words.len > 0 && (reading->lines->marks & ASSAY_MARK_AID) == 0 &&
         (store_formula_misleads(&reading->parts[depth], text, &words) ||
          (is_raised && store_formula_is_power(text, &words)))) {
         const size_t begin =

@@ -28,7 +28,11 @@ def plain_rules_count_as_in_a_browser(folder, _):
         ".x{display:none!important}#n{display:inline}", ".x{display:none}.x::after{display:block}",
         ".x{display:none}nav i{display:inline}", ".x{display:none}@media print{.x{display:inline}}",
         '@import "a";b{content:"}"}.x{background:url(data:a;b);display:none}', r".md\:z{display:none}",
-        ".x{display:none}[open]{display:inline}", ".x{opacity:0;transition:none}", ".x{color:transparent}"]
+        ".x{display:none}[open]{display:inline}", ".x{opacity:0;transition:none}", ".x{color:transparent}",
+        "p .x{display:none}", "html>body p > i{display:none}", ".x[id]{display:none}",
+        ".x{display:none}nav .x{display:inline}", ".x{display:none}b:hover .x{display:inline}",
+        r'b{content:"\\"}.x{display:none}', "b{background:url(it's/*)}.x{display:none}",
+        'b{background:url("a)}")}.x{display:none}']
     shown = [
         ".X{display:none}", ".x.z{display:none}", "b.x{display:none}", "nav .x{display:none}",
         ".x:hover{display:none}", ".x[open]{display:none}", ".x:before{display:none}",
@@ -40,6 +44,8 @@ def plain_rules_count_as_in_a_browser(folder, _):
         ".x{opacity:0.5;font-size:0.8em}", "body{display:none}", "@keyframes a{i{opacity:0}}",
         ".x{color:transparent;background-clip:text}",
         "p{font-size:0}p i,p>u{font-size:9px}", "p{font-size:0}p>*{font-size:9px}",
+        "body>i{display:none}", "u i{display:none}", "b+i{display:none}", "[id]{display:none}",
+        ".x[id=m]{display:none}", "body.a i{display:none}", "p :hover>i{display:none}",
         "i{display:none}p i{display:inline}", ".x{display:none}[id=n]{display:inline}",
         "p{visibility:hidden;font-size:0}.x,u{visibility:visible;font:9px a}"]
     for rules in hidden + shown:
@@ -56,6 +62,11 @@ def plain_rules_count_as_in_a_browser(folder, _):
             ("10<b style='position:relative;top:-5.0pt'>5</b> 10<b style='vertical-align:33%'>6</b>", "10⁵ 10⁶"),
             ("1<b style='position:relative;top:-1px'>5</b> 1<b style='top:-.5em;vertical-align:-4px'>6</b>",
              "15 16"),
+            ("<style>.a .b{text-decoration:line-through}.a ins .b{text-decoration:none}</style>"
+             "<p class=a><u><b class=b>9</b></u> <ins><b class=b>6</b></ins><p><b class=b>7", struck("9") + " 6\n7"),
+            ("<style>.a b{display:none}.a.c>b{display:inline}</style><body class='a c'><b>a</b> <i><b>b</b></i>", "a"),
+            ("$19<b style='font-size:.6em;vertical-align:top'>99</b> 1<b style='font-size:90%;vertical-align:top'>2</b>"
+             " 10<b style='position:relative;top:-3.0pt'>6</b>", "$19⁹⁹ 12 10⁶"),
             ("<style>p{text-decoration:red line-through}</style><p>a <b>b</b>", struck("a b"))]:
         same([body, text_of(desk, body)], [body, text])
 
@@ -112,6 +123,13 @@ def a_copy_keeps_what_the_styles_say(folder, _):
     check("hides these words" in flat(refuses(desk, copy, "says that it sank")), desk.said)
 
 
+def a_file_is_quoted_alike_by_its_name(folder, _):
+    desk = new_desk(folder).keep_files()
+    words = ["claim", "add", "--text", "So.", "--capture", desk.write("rules.html", RULES), "--quote", "10⁶ germs"]
+    desk.run(*words, "--whole", code=3)
+    check("“10⁶ germs”" in desk.run("chain", desk.run(*words), "--full", code=(0, 1)), desk.said)
+
+
 def a_post_is_judged_by_its_page(folder, _):
     desk = new_desk(folder)
     copy = save(desk, f"{STYLES}<table class=fatitem></table><table class=comment-tree><tr><td indent=0></td>"
@@ -152,6 +170,14 @@ def a_formula_must_mean_what_its_text_says(folder, _):
             desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", words, code=code)
 
 
+def a_drawn_formula_needs_its_mathml(folder, _):
+    desk = new_desk(folder)
+    drawn = "<span class=katex-html>10<span class=vlist><span>6</span></span></span>"
+    for mathml, text, code in [("", "106", 3), ("<math><msup><mn>10</mn><mn>6</mn></msup></math>", "10⁶", 0)]:
+        copy = save(desk, f"<p>It is <span class=katex>{mathml}{drawn}</span> in all.")
+        desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", f"is {text} in all", code=code)
+
+
 def a_raised_letter_is_a_power_or_an_ordinal(folder, _):
     desk = new_desk(folder)
     copy = save(desk, "<p>It has 2<sup>n</sup> coins on the 2<sup>nd</sup> day.")
@@ -179,7 +205,8 @@ def a_quote_that_the_desks_copy_lacks_is_refused(folder, _):
 
 main([plain_rules_count_as_in_a_browser, a_browsers_copy_has_its_sheets_in_other_parts,
       a_whole_page_is_quoted_only_where_its_words_stand, a_released_page_shows_readers_no_more,
-      a_copy_keeps_what_the_styles_say,
+      a_copy_keeps_what_the_styles_say, a_file_is_quoted_alike_by_its_name,
+      a_drawn_formula_needs_its_mathml,
       a_post_is_judged_by_its_page, a_black_out_copies_the_page_as_it_is_shown,
       a_formula_must_mean_what_its_text_says, what_the_page_shows_goes_before_its_source,
       a_raised_letter_is_a_power_or_an_ordinal, a_quote_that_the_desks_copy_lacks_is_refused])
