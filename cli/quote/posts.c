@@ -308,7 +308,8 @@ static void tell_of_author(const struct finding *finding,
     const struct fmt_thread *thread = &finding->posts->thread;
 
     if (finding->posts->is_original && !thread->is_chat &&
-        !thread->is_transcript && from->author.len > 0) {
+        !thread->is_transcript && from->author.len > 0 &&
+        !finding->quoter->is_trial) {
         cli_note("The post is by %.*s%s%.*s. Its author and address are signed "
                  "only if you give them yourself.",
                  (int)from->author.len, from->author.data,

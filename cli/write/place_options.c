@@ -235,7 +235,11 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
                                       const struct fmt_thread *thread)
 {
     struct cli_quoter quoter = quoter_of(statement);
-    struct cli_posts posts = {.thread = *thread};
+    struct cli_posts posts = {.thread = *thread,
+                              .file = *capture,
+                              .is_original =
+                                  !cli_args_has(statement->args, "whole") &&
+                                  !cli_args_has(statement->args, "show")};
     struct assay_place place = {.has_capture = true};
     struct assay_buffer words = {0};
     struct capture_quotable page = {0};
