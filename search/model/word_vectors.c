@@ -18,6 +18,14 @@
 /* So many sums are kept apart, which lets the compiler add them at once. */
 #define LANES 16
 
+/* The table knows Hebrew and Arabic words only without their vowels. */
+static bool is_left_out(uint32_t code)
+{
+    return code == U'\u00ad' || code == U'\u0640' ||
+           (code >= U'\u0590' && code <= U'\u06ff' &&
+            uc_is_general_category_withtable(code, UC_CATEGORY_MASK_M));
+}
+
 /* In lower case, and with a space for each sign. */
 static void add_letters(struct assay_buffer *letters, struct assay_bytes run)
 {
@@ -26,7 +34,9 @@ static void add_letters(struct assay_buffer *letters, struct assay_bytes run)
         const bool is_letter = uc_is_general_category_withtable(
             code, UC_CATEGORY_MASK_L | UC_CATEGORY_MASK_M | UC_CATEGORY_MASK_N);
 
-        assay_buffer_add_char(letters, is_letter ? uc_tolower(code) : ' ');
+        if (!is_left_out(code)) {
+            assay_buffer_add_char(letters, is_letter ? uc_tolower(code) : ' ');
+        }
     }
     assay_buffer_add_byte(letters, ' ');
 }
