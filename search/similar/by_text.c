@@ -270,7 +270,9 @@ static void hand_over(struct asking *asking)
 
     hits->count =
         scoring->count < asking->limit ? scoring->count : asking->limit;
-    for (size_t i = hits->count; i-- > 0;) {
+    const size_t end = (hits->count + PLACES - 1) / PLACES * PLACES;
+
+    for (size_t i = end < scoring->count ? end : scoring->count; i-- > 0;) {
         struct search_hit *hit = &scoring->list[i].hit;
 
         hit->closeness = closeness_of(scoring, &scoring->list[i]);
@@ -282,9 +284,11 @@ static void hand_over(struct asking *asking)
                                  : SEARCH_RELATED;
         }
         later = hit->closeness;
+    }
+    for (size_t i = 0; i < hits->count; i++) {
         describe(scoring, i);
-        hits->list[i] = *hit;
-        *hit = (struct search_hit){.check = NULL};
+        hits->list[i] = scoring->list[i].hit;
+        scoring->list[i].hit = (struct search_hit){.check = NULL};
     }
 }
 
