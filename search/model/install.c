@@ -6,6 +6,7 @@
 #include "system/aside.h"
 #include "system/files.h"
 #include "system/http.h"
+#include "system/lock.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -142,6 +143,9 @@ static enum assay_err check(const struct part *part, int fd)
 static enum assay_err fetch_checked(struct search_model *model,
                                     const struct part *part, int fd)
 {
+    if (system_lock_try(fd, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_E_BUSY) {
+        return search_model_fail(model, ASSAY_E_BUSY, "another one is running");
+    }
     const bool is_resumed = lseek(fd, 0, SEEK_END) > 0;
     enum assay_err err = fetch(model, part, fd);
 

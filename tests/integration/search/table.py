@@ -4,6 +4,7 @@
     table.py TABLE_TOOL
 """
 
+import fcntl
 import json
 import os
 import pathlib
@@ -66,6 +67,7 @@ def the_table_finds_another_language(folder, _):
     corpus.finds("otters", foreign(OTTERS).upper() + "! https://puffins.example/forged/wills",
                  command="similar")
     corpus.finds("otters", foreign(OTTERS) + " " + "\ufdfa" * 4000, command="similar")
+    corpus.finds("otters", "\u064e\u0640".join(foreign(OTTERS)), command="similar")
     corpus.finds("", foreign(GANNETS), command="similar")
     corpus.load_claims(claim("gannets", GANNETS))
     corpus.finds("gannets", foreign(GANNETS), command="similar")
@@ -84,6 +86,24 @@ def each_word_counts_more_than_their_sum(folder, _):
     corpus.load_claims(claim("each", f"{SIX_WORDS} {GANNETS}"), claim("sum", "Medley"))
     use_table(corpus)
     corpus.finds("each sum", foreign(SIX_WORDS), command="similar")
+
+
+def a_limit_only_shortens_the_list(folder, _):
+    corpus = SearchCorpus(folder)
+    corpus.load_claims(claim("each", f"{SIX_WORDS} {' '.join([GANNETS, PUFFINS] * 3)}"), claim("sum", "Medley"))
+    use_table(corpus)
+    hits = corpus.json("similar", foreign(SIX_WORDS))["hits"]
+    same([hit["closeness"] for hit in hits], ["related", "related"])
+    same(corpus.json("similar", foreign(SIX_WORDS), "--limit", "1")["hits"], hits[:1])
+
+
+def a_second_download_leaves_the_first_alone(folder, _):
+    corpus = new_corpus(folder)
+    (corpus.path / "model").mkdir()
+    with open(corpus.path / "model/tokenizer.json", "w") as first:
+        fcntl.flock(first, fcntl.LOCK_EX)
+        refuses(corpus, "another one is running", 4, "use")
+    same((corpus.path / "model/tokenizer.json").read_text(), "")
 
 
 def another_order_of_words_is_not_likely(folder, _):
@@ -274,6 +294,7 @@ def the_overview_says_whether_a_model_would_help(folder, start):
 
 os.environ["HF_ENDPOINT"] = WordModel().url
 main([the_table_finds_another_language, each_word_counts_more_than_their_sum,
+      a_limit_only_shortens_the_list, a_second_download_leaves_the_first_alone,
       another_order_of_words_is_not_likely, texts_are_split_into_the_best_tokens,
       a_damaged_table_is_refused, status_notices_damage_that_a_disk_did,
       wrong_files_are_refused_and_leave_nothing, a_file_or_a_program_is_refused_with_advice,
