@@ -29,6 +29,13 @@
 /* A stroke is thinner than this. */
 #define THICKNESS_MAX 0.12F
 
+/* Where no letters are drawn, a line may be as short as an "i", and thicker. */
+#define LINE_MIN 0.2F
+#define LINE_THICKNESS_MAX 0.2F
+
+/* Even small letters reach above and below this row. */
+#define CORE 0.55F
+
 /* How far a stroke must go beyond a word that has a line of its own. */
 #define OVERHANG 0.15F
 
@@ -48,10 +55,13 @@ struct box {
     long length;
     long height;
     bool is_sideways;
-    int paper; /* The grey that most of it has. */
+    /* The same box without its letters. A scan's letters stay in that picture,
+     * so it has none, and its paper is the grey that most of it has. */
+    const struct box *ground;
+    int paper;
 };
 
-/* Pixels in a row of a box that all have ink. */
+/* Pixels in a row of a box that all have ink, or the same grey. */
 struct stroke {
     long begin;
     long end;
@@ -79,7 +89,10 @@ static long heights(const struct box *box, float count)
 
 static bool has_ink(const struct box *box, long x, long y)
 {
-    return abs(grey_at(box, x, y) - box->paper) > INK_MIN;
+    const int paper =
+        box->ground != nullptr ? grey_at(box->ground, x, y) : box->paper;
+
+    return abs(grey_at(box, x, y) - paper) > INK_MIN;
 }
 
 static int find_paper(const struct box *box)
@@ -99,13 +112,14 @@ static int find_paper(const struct box *box)
 
 /* The header is "P5", the width and height, and "255", in three lines. */
 static struct box box_of(const struct fmt_pdf_picture *picture,
+                         struct assay_bytes pgm,
                          const struct fmt_pdf_word *word)
 {
     const struct fmt_pdf_box at = word->box;
     const long across = (long)((at.right - at.left) * picture->scale + 0.5F);
     const long down = (long)((at.bottom - at.top) * picture->scale + 0.5F);
     struct box box = {
-        .pixels = picture->pgm,
+        .pixels = pgm,
         .left = (long)(at.left * picture->scale + 0.5F) - picture->left,
         .top = (long)(at.top * picture->scale + 0.5F) - picture->top,
         .length = word->is_sideways ? down : across,
@@ -131,6 +145,16 @@ static bool has_edge(const struct box *box, long x)
         }
     }
     return false;
+}
+
+static size_t count_edges(const struct box *box)
+{
+    size_t count = 0;
+
+    for (long x = 2; x < box->length; x++) {
+        count += has_edge(box, x);
+    }
+    return count;
 }
 
 static bool has_blank(const struct box *box, long length_min)
@@ -212,10 +236,65 @@ static bool has_stroke(const struct box *box, const struct fmt_pdf_word *word)
     return false;
 }
 
+static bool has_grey(const struct box *box, long x, long y, int grey)
+{
+    return y >= 0 && y < box->height &&
+           abs(grey_at(box, x, y) - grey) <= INK_MIN;
+}
+
+/* Whether a stretch of the ground is a part of a thin line, or of a bar that
+ * hides the letters. Paper and markers are thick, and letters show on them. The
+ * rim of a marker is thin, but has another grey on each side. */
+static bool is_line_or_bar(const struct box *box, struct stroke stroke)
+{
+    const struct box *ground = box->ground;
+    const int grey = grey_at(ground, stroke.begin, stroke.y);
+    bool is_line = true;
+    bool is_bar = stroke.y == heights(box, CORE);
+
+    for (long x = stroke.begin; x < stroke.end && (is_line || is_bar); x++) {
+        long top = stroke.y;
+
+        while (has_grey(ground, x, top - 1, grey)) {
+            top--;
+        }
+        long end = top;
+
+        for (; has_grey(ground, x, end, grey); end++) {
+            is_bar &=
+                abs(grey_at(box, x, end) - grey_at(ground, x, end)) <= EDGE_MIN;
+        }
+        is_line &= end - top <= heights(box, LINE_THICKNESS_MAX) &&
+                   abs(grey_at(ground, x, top - 2) -
+                       grey_at(ground, x, end + 1)) <= EDGE_MIN;
+    }
+    return is_line || is_bar;
+}
+
+static bool has_line_or_bar(const struct box *box)
+{
+    for (long y = heights(box, MIDDLE_TOP); y <= heights(box, MIDDLE_BOTTOM);
+         y++) {
+        for (long begin = 0, x = 1; x <= box->length; x++) {
+            if (x < box->length &&
+                has_grey(box->ground, x, y, grey_at(box->ground, begin, y))) {
+                continue;
+            }
+            if (x - begin >= heights(box, LINE_MIN) &&
+                is_line_or_bar(box, (struct stroke){begin, x, y})) {
+                return true;
+            }
+            begin = x;
+        }
+    }
+    return false;
+}
+
 enum fmt_pdf_ink fmt_pdf_ink_of(const struct fmt_pdf_picture *picture,
                                 const struct fmt_pdf_word *word)
 {
-    struct box box = box_of(picture, word);
+    const struct box ground = box_of(picture, picture->ground, word);
+    struct box box = box_of(picture, picture->pgm, word);
     const long whole = box.length * 9 / 10;
     const long part = heights(&box, word->is_number ? DIGIT_MIN : BLANK_MIN);
 
@@ -227,8 +306,15 @@ enum fmt_pdf_ink fmt_pdf_ink_of(const struct fmt_pdf_picture *picture,
                             : part)) {
         return FMT_PDF_BLANK;
     }
-    box.paper = find_paper(&box);
-    return has_stroke(&box, word) ? FMT_PDF_STRUCK : FMT_PDF_STANDS;
+    if (2 * count_edges(&ground) < count_edges(&box)) {
+        box.ground = &ground;
+    } else {
+        box.paper = find_paper(&box);
+    }
+    return has_stroke(&box, word) ||
+                   (box.ground != nullptr && has_line_or_bar(&box))
+               ? FMT_PDF_STRUCK
+               : FMT_PDF_STANDS;
 }
 
 /* The part of the shorter one of two stretches that the other has, too. */

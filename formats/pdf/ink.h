@@ -6,6 +6,10 @@
  * picture, a word that is covered, white or cut off has a stretch without any
  * edge, and a struck-out one has a thin line along the middle of its letters.
  * Underlines and the rules of tables lie outside of that middle.
+ *
+ * A short line looks like the bar of a "4" or an "e". So the page is also drawn
+ * without its letters, where any line or bar is plain to see. Only a stroke in
+ * a scan, or one that is typed with dashes, must be told from the letters.
  */
 #ifndef ASSAY_FORMATS_PDF_INK_H
 #define ASSAY_FORMATS_PDF_INK_H
@@ -14,9 +18,10 @@
 
 /* A part of a page in shades of grey. */
 struct fmt_pdf_picture {
-    struct assay_bytes pgm; /* As `pdftoppm -gray` writes it. */
-    float scale;            /* Pixels for each point. */
-    int left;               /* In pixels of the whole page. */
+    struct assay_bytes pgm;    /* As `pdftoppm -gray` writes it. */
+    struct assay_bytes ground; /* The same without letters. */
+    float scale;               /* Pixels for each point. */
+    int left;                  /* In pixels of the whole page. */
     int top;
 };
 

@@ -128,7 +128,7 @@ static enum assay_err ask(struct store_quote_search *search, compare_fn compare,
 {
     const struct store_cache_slot slot =
         store_page_slot(store_view_ledger(search->view),
-                        "flaw, " CAPTURE_PDF_READING, file, place);
+                        "flaw 2, " CAPTURE_PDF_READING, file, place);
     struct assay_buffer *answer = &difference->words;
 
     if (!store_cache_get(&slot, answer)) {

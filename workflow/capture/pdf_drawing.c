@@ -23,6 +23,12 @@
 /* Boxes that cover their area so often lie on top of each other. */
 #define OVERLAP_MAX 8
 
+/* What pdftoppm has written, with letters and without. */
+struct drawings {
+    struct system_output whole;
+    struct system_output ground;
+};
+
 struct passage {
     struct assay_bytes file;
     const struct fmt_pdf_word *words; /* All of its pages. */
@@ -71,7 +77,7 @@ static enum assay_err find_area(const struct passage *passage, size_t page,
 static enum assay_err draw(const struct passage *passage, size_t page,
                            struct fmt_pdf_box area,
                            struct fmt_pdf_picture *picture,
-                           struct system_output *result)
+                           struct drawings *drawings)
 {
     const float width = area.right - area.left + 2 * MARGIN;
     const float height = area.bottom - area.top + 2 * MARGIN;
@@ -79,10 +85,11 @@ static enum assay_err draw(const struct passage *passage, size_t page,
     const int dpi =
         side * SCALE > SIDE_MAX ? (int)(72 * SIDE_MAX / side) : 72 * SCALE;
     char texts[6][sizeof("-2147483648")];
-    const char *const argv[] = {
-        "pdftoppm", "-gray", "-cropbox", "-r", texts[0], "-f", texts[1], "-l",
-        texts[1],   "-x",    texts[2],   "-y", texts[3], "-W", texts[4], "-H",
-        texts[5],   "-",     NULL};
+    const char *argv[] = {
+        "pdftoppm", "-freetype", "yes",    "-gray", "-cropbox", "-r",
+        texts[0],   "-f",        texts[1], "-l",    texts[1],   "-x",
+        texts[2],   "-y",        texts[3], "-W",    texts[4],   "-H",
+        texts[5],   "-",         NULL};
 
     picture->scale = (float)dpi / 72;
     picture->left =
@@ -99,10 +106,17 @@ static enum assay_err draw(const struct passage *passage, size_t page,
     for (size_t i = 0; i < sizeof(numbers) / sizeof(*numbers); i++) {
         (void)snprintf(texts[i], sizeof(texts[i]), "%d", numbers[i]);
     }
-    const enum assay_err err =
-        system_sandbox_run(argv, passage->file, TIME_MAX_S, result);
+    enum assay_err err =
+        system_sandbox_run(argv, passage->file, TIME_MAX_S, &drawings->whole);
 
-    picture->pgm = assay_buffer_bytes(&result->output);
+    /* Without FreeType, poppler draws everything but the letters of fonts. */
+    argv[2] = "no";
+    if (err == ASSAY_OK) {
+        err = system_sandbox_run(argv, passage->file, TIME_MAX_S,
+                                 &drawings->ground);
+    }
+    picture->pgm = assay_buffer_bytes(&drawings->whole.output);
+    picture->ground = assay_buffer_bytes(&drawings->ground.output);
     return err;
 }
 
@@ -130,14 +144,14 @@ static enum assay_err look_at_page(const struct passage *passage, size_t page,
                                    bool *stands)
 {
     struct fmt_pdf_picture picture = {};
-    struct system_output result = {};
+    struct drawings drawings = {};
     struct fmt_pdf_box area = {};
     enum assay_err err = find_area(passage, page, &area);
 
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
     }
-    err = draw(passage, page, area, &picture, &result);
+    err = draw(passage, page, area, &picture, &drawings);
     for (size_t i = 0; err == ASSAY_OK && *stands && i < passage->word_count;
          i++) {
         if (is_quoted(passage, i, page)) {
@@ -146,10 +160,11 @@ static enum assay_err look_at_page(const struct passage *passage, size_t page,
 
             *stands = !is_overwritten(passage, i) &&
                       (ink == FMT_PDF_STANDS ||
-                       (ink == FMT_PDF_BLANK && lacks_font(&result)));
+                       (ink == FMT_PDF_BLANK && lacks_font(&drawings.whole)));
         }
     }
-    system_output_clear(&result);
+    system_output_clear(&drawings.whole);
+    system_output_clear(&drawings.ground);
     return err;
 }
 
