@@ -127,9 +127,16 @@ static struct assay_text_span find_rows(struct assay_bytes text,
     return (struct assay_text_span){0, 0};
 }
 
+/* A page that poppler can't draw costs its quotes, not the black-out. */
+static bool is_drawn(struct blackout *blackout, enum assay_err err)
+{
+    return err != ASSAY_E_LIMIT && err != ASSAY_E_MALFORMED &&
+           blackout_is_ok(blackout, err);
+}
+
 /* Where a place's quote is in the text of a PDF; empty if it is not found, or
- * doesn't stand. A quote that mixes rows is widened to the whole rows, because
- * the copy is plain text, in which nothing would mark it. */
+ * is not seen to stand. A quote that mixes rows is widened to the whole rows,
+ * because the copy is plain text, in which nothing would mark it. */
 static struct assay_text_span locate_in_pdf(struct blackout *blackout,
                                             const struct file *file,
                                             struct assay_place place)
@@ -140,8 +147,10 @@ static struct assay_text_span locate_in_pdf(struct blackout *blackout,
         capture_pdf_find_raised(&file->open.pdf, &place);
     bool draws = false;
 
-    blackout_is_ok(blackout,
-                   capture_quotable_find(&file->open, &place, &matches, &flaw));
+    if (!is_drawn(blackout, capture_quotable_find(&file->open, &place, &matches,
+                                                  &flaw))) {
+        return (struct assay_text_span){};
+    }
     struct assay_text_span span = {matches.list[0].exact.begin,
                                    matches.list[0].exact.end};
 
@@ -156,11 +165,12 @@ static struct assay_text_span locate_in_pdf(struct blackout *blackout,
     } else {
         span = find_rows(file->text, place.exact);
     }
-    if (span.end > 0) {
-        blackout_is_ok(blackout,
-                       capture_pdf_shows(
-                           &file->open.pdf, file->open.saved.page.bytes,
-                           (struct fmt_range){span.begin, span.end}, &draws));
+    if (span.end == 0 ||
+        !is_drawn(blackout,
+                  capture_pdf_shows(
+                      &file->open.pdf, file->open.saved.page.bytes,
+                      (struct fmt_range){span.begin, span.end}, &draws))) {
+        return (struct assay_text_span){};
     }
     return draws ? span : (struct assay_text_span){};
 }
