@@ -54,7 +54,8 @@ static enum assay_err read_title(const char *url, const struct assay_page *page,
     return err;
 }
 
-/* Words that are struck out, or only part of a longer number, don't stand. */
+/* Words that are struck out, covered, or only part of a longer number, don't
+ * stand. */
 static enum assay_err find_quote(const struct capture_quotable *file,
                                  struct assay_bytes quote, bool *stands_out)
 {
@@ -64,10 +65,11 @@ static enum assay_err find_quote(const struct capture_quotable *file,
         file, &(struct assay_place){.exact = quote}, &matches, &flaw);
     const struct fmt_range found = matches.list[0].exact;
 
-    *stands_out = matches.count > 0 && !matches.are_cut &&
-                  (assay_markup_has_stroke(quote) ||
-                   !assay_markup_has_stroke(assay_ascii_slice(
-                       file->text->original, found.begin, found.end)));
+    *stands_out =
+        matches.count > 0 && !matches.are_cut && flaw != STORE_FLAW_COVERED &&
+        (assay_markup_has_stroke(quote) ||
+         !assay_markup_has_stroke(
+             assay_ascii_slice(file->text->original, found.begin, found.end)));
     return err;
 }
 

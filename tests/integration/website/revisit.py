@@ -18,8 +18,8 @@ def article(title="Timetable", text=QUOTE):
     return 200, HTML, f"<title>{title}</title><article><p>{text}</p><p>Ferries run daily.</article>"
 
 
-def pdf(text=QUOTE):
-    drawn = f"BT /F1 12 Tf 72 700 Td ({text}) Tj ET"
+def pdf(text=QUOTE, stroke=""):
+    drawn = f"BT /F1 12 Tf 72 700 Td ({text}) Tj ET {stroke}"
     return 200, {"Content-Type": "application/pdf"}, f"""%PDF-1.4
 1 0 obj<</Type/Catalog/Pages 2 0 R>>endobj
 2 0 obj<</Type/Pages/Kids[3 0 R]/Count 1>>endobj
@@ -108,16 +108,17 @@ def what_has_happened_to_pages_waits_in_the_inbox(folder, _):
 
 
 def files_are_read_and_an_erased_address_is_forgotten(folder, _):
-    it = Story(folder, "/same.pdf", "/cut.pdf", "/consent", "/named")
+    it = Story(folder, "/same.pdf", "/cut.pdf", "/struck.pdf", "/consent", "/named")
     it.site.routes.update({
         "/cut.pdf": pdf("The crossing takes 30 minutes."),
+        "/struck.pdf": pdf(stroke="72 703.5 170 0.8 re f"),
         "/consent": (200, HTML, "<title>Privacy</title><p>We use cookies.</p><button>OK</button>"),
         "/named": (308, {"Location": "/kimchild"}, ""), "/kimchild": article()})
     it.site.routes["/kimchild"] = article("Of kimchild")
-    same(set(it.revisit()), {"/cut.pdf", "/named"})
+    same(set(it.revisit()), {"/cut.pdf", "/struck.pdf", "/named"})
     it.desk.run("retract", it.sources["/named"], "--erase", "--reason", "A child.", "--yes")
     same(files_with(it.desk.path, "kimchild"), [])
-    same(set(it.rows()), {"/cut.pdf"})
+    same(set(it.rows()), {"/cut.pdf", "/struck.pdf"})
 
 
 def only_a_later_notice_on_the_matter_answers_a_finding(folder, _):
