@@ -47,37 +47,47 @@ static const char *searched(const struct cli_quoter *quoter)
                                 : "the saved copy";
 }
 
-static bool report_nearest(const struct cli_quoter *quoter,
-                           struct assay_bytes words, struct assay_bytes text,
-                           struct fmt_range nearest)
+/* As cli_advice_if_near. page is NULL for a page's source. */
+static enum store_quote_flaw report_nearest(const struct cli_quoter *quoter,
+                                            const struct capture_quotable *page,
+                                            struct assay_bytes words,
+                                            struct assay_bytes text,
+                                            struct fmt_range nearest)
 {
     struct assay_buffer lines = {0};
+    struct assay_bytes shown = ASSAY_BYTES_NONE;
+    enum store_quote_flaw flaw = STORE_FLAW_NONE;
 
     if (nearest.end > nearest.begin) {
         nearest = fmt_range_widen(text, nearest, 4 * CONTEXT_LEN);
-        fmt_difference_write(
+        shown = fmt_difference_write(
             words, assay_ascii_slice(text, nearest.begin, nearest.end),
             quoter->is_in_source, &lines);
     }
-    const bool has_any = lines.len > 0;
-
-    if (has_any) {
+    if (lines.len > 0 && page != nullptr &&
+        capture_quotable_covers(page, shown)) {
+        flaw = STORE_FLAW_COVERED;
+        (void)cli_advice_if_flawed(
+            quoter, &(struct store_quote_difference){.flaw = flaw});
+    } else if (lines.len > 0) {
+        flaw = STORE_FLAW_DIFFERS;
         cli_report("%s: the quote is not in %s. Use the page's words; the "
                    "closest passage differs in the [marked] ones:\n%.*s",
                    quoter->where, searched(quoter), (int)lines.len,
                    (const char *)lines.data);
     }
     assay_buffer_clear(&lines);
-    return has_any;
+    return flaw;
 }
 
-static enum cli_exit report_absent(const struct cli_quoter *quoter)
+static void report_absent(const struct cli_quoter *quoter, bool is_pdf)
 {
     cli_report("%s: the quote is not in %s, and nothing there is similar. "
-               "Check that it is the right capture. If scripts fill in the "
-               "page, save it with: assay capture --browser URL",
-               quoter->where, searched(quoter));
-    return CLI_REFUSED;
+               "Check that it is the right capture. %s",
+               quoter->where, searched(quoter),
+               is_pdf ? "A scanned page has no text to search."
+                      : "If scripts fill in the page, save it with: assay "
+                        "capture --browser URL");
 }
 
 static void add_piece(struct assay_buffer *line, struct assay_bytes text,
@@ -90,8 +100,9 @@ static void add_piece(struct assay_buffer *line, struct assay_bytes text,
     assay_buffer_add(line, assay_bytes_of(behind));
 }
 
-static void show_place(const char *label, struct assay_bytes text,
-                       const struct fmt_match *match)
+/* text is the page's, or a part of it. */
+static void show_place(const char *label, const struct capture_quotable *page,
+                       struct assay_bytes text, const struct fmt_match *match)
 {
     struct fmt_range exact = match->exact;
     struct fmt_range around = fmt_range_widen(text, match->whole, CONTEXT_LEN);
@@ -101,6 +112,10 @@ static void show_place(const char *label, struct assay_bytes text,
             .end;
     struct assay_buffer line = {0};
 
+    if (capture_quotable_covers(
+            page, assay_ascii_slice(text, around.begin, around.end))) {
+        around = exact;
+    }
     add_piece(&line, text, (struct fmt_range){around.begin, exact.begin}, "[");
     if (head_end + CONTEXT_LEN < exact.end) {
         add_piece(&line, text, (struct fmt_range){exact.begin, head_end},
@@ -145,7 +160,8 @@ static bool is_split_at(struct assay_bytes text, size_t pos,
                         struct assay_bytes typed)
 {
     if (pos == 0 || pos + 1 >= text.len || text.data[pos] != '-' ||
-        text.data[pos - 1] == ' ' || is_digit_at(text, pos + 1)) {
+        text.data[pos - 1] == ' ' || is_digit_at(text, pos - 1) ||
+        is_digit_at(text, pos + 1)) {
         return false;
     }
     const char around[] = {(char)assay_ascii_lower(text.data[pos - 1]), '-',
@@ -169,11 +185,12 @@ static struct assay_bytes mend_words(struct assay_bytes text,
     return assay_buffer_bytes(out);
 }
 
-bool cli_advice_if_near(const struct cli_quoter *quoter,
-                        const struct fmt_folded *text,
-                        const struct assay_place *typed)
+enum store_quote_flaw cli_advice_if_near(const struct cli_quoter *quoter,
+                                         const struct capture_quotable *page,
+                                         const struct fmt_folded *text,
+                                         const struct assay_place *typed)
 {
-    struct assay_bytes page = text->original;
+    struct assay_bytes passage = text->original;
     struct assay_buffer mended = {0};
     struct assay_buffer words = {0};
     struct fmt_folded folded = {.is_hyphenated = text->is_hyphenated,
@@ -185,24 +202,30 @@ bool cli_advice_if_near(const struct cli_quoter *quoter,
     if (nearest.end > nearest.begin) {
         nearest = fmt_folded_origin(text, nearest);
         if (text->is_hyphenated) {
-            page = mend_words(page, nearest, folded.original, &mended);
-            nearest = (struct fmt_range){0, page.len};
+            passage = mend_words(passage, nearest, folded.original, &mended);
+            nearest = (struct fmt_range){0, passage.len};
         }
     }
-    const bool has_any = report_nearest(quoter, folded.original, page, nearest);
+    const enum store_quote_flaw flaw =
+        report_nearest(quoter, page, folded.original, passage, nearest);
 
     assay_buffer_clear(&mended);
     fmt_folded_clear(&folded);
     assay_buffer_clear(&words);
-    return has_any;
+    return flaw;
 }
 
-enum cli_exit cli_advice_not_in_text(const struct cli_quoter *quoter,
-                                     const struct fmt_folded *text,
-                                     const struct assay_place *typed)
+enum store_quote_flaw cli_advice_not_in_text(
+    const struct cli_quoter *quoter, const struct capture_quotable *page,
+    const struct fmt_folded *text, const struct assay_place *typed)
 {
-    return cli_advice_if_near(quoter, text, typed) ? CLI_REFUSED
-                                                   : report_absent(quoter);
+    const enum store_quote_flaw flaw =
+        cli_advice_if_near(quoter, page, text, typed);
+
+    if (flaw == STORE_FLAW_NONE) {
+        report_absent(quoter, capture_quotable_is_pdf(page));
+    }
+    return flaw;
 }
 
 enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
@@ -212,8 +235,9 @@ enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
     struct assay_buffer joined = {0};
     struct assay_bytes words = join(typed, "", &joined);
 
-    if (!report_nearest(quoter, words, bytes, find_nearest(bytes, words))) {
-        (void)report_absent(quoter);
+    if (report_nearest(quoter, nullptr, words, bytes,
+                       find_nearest(bytes, words)) == STORE_FLAW_NONE) {
+        report_absent(quoter, false);
     }
     assay_buffer_clear(&joined);
     return CLI_REFUSED;
@@ -238,14 +262,22 @@ cli_advice_if_flawed(const struct cli_quoter *quoter,
     return CLI_REFUSED;
 }
 
-void cli_advice_if_cut(const struct cli_quoter *quoter, struct assay_bytes text,
+void cli_advice_if_cut(const struct cli_quoter *quoter,
+                       const struct capture_quotable *page,
                        struct fmt_range exact)
 {
-    if (!quoter->is_trial && fmt_quote_is_cut(text, exact)) {
-        cli_note("%s: the quote cuts a word or number in two. Check that you "
-                 "meant this.",
-                 quoter->where);
-        show_place("The page has:", text, &(struct fmt_match){exact, exact});
+    const struct assay_bytes text = page->text->original;
+
+    if (quoter->is_trial || !fmt_quote_is_cut(text, exact)) {
+        return;
+    }
+    cli_note("%s: the quote cuts a word or number in two. Check that you meant "
+             "this.",
+             quoter->where);
+    /* The rest of a PDF's word may be painted over, unnoticed. */
+    if (!capture_quotable_is_pdf(page)) {
+        show_place("The page has:", page, text,
+                   &(struct fmt_match){exact, exact});
     }
 }
 
@@ -278,9 +310,11 @@ void cli_advice_if_across_rows(const struct cli_quoter *quoter,
 }
 
 enum cli_exit cli_advice_mixed_rows(const struct cli_quoter *quoter,
-                                    struct assay_bytes text,
+                                    const struct capture_quotable *page,
                                     struct fmt_range exact)
 {
+    const struct assay_bytes text = page->text->original;
+
     cli_report("%s: the quote joins a figure to words of another row of the "
                "PDF. Quote within one row, or whole rows.",
                quoter->where);
@@ -291,7 +325,7 @@ enum cli_exit cli_advice_mixed_rows(const struct cli_quoter *quoter,
             store_page_lines(text, (struct assay_text_span){begin, stop});
         const struct fmt_range part = {begin - line.begin, stop - line.begin};
 
-        show_place("Row:", assay_ascii_slice(text, line.begin, line.end),
+        show_place("Row:", page, assay_ascii_slice(text, line.begin, line.end),
                    &(struct fmt_match){part, part});
         begin = end + 1;
     }
@@ -307,7 +341,7 @@ const char *cli_advice_in_source(const struct cli_quoter *quoter)
 }
 
 enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
-                                struct assay_bytes text,
+                                const struct capture_quotable *page,
                                 const struct fmt_matches *matches,
                                 size_t *index_out)
 {
@@ -321,7 +355,7 @@ enum cli_exit cli_advice_choose(const struct cli_quoter *quoter,
     for (size_t i = 0; i < shown; i++) {
         const char label[] = {(char)('1' + i), '.', '\0'};
 
-        show_place(label, text, &matches->list[i]);
+        show_place(label, page, page->text->original, &matches->list[i]);
     }
     if (!quoter->is_manifest && cli_is_terminal(stdin) &&
         cli_is_terminal(stderr)) {

@@ -28,6 +28,7 @@
 
 struct finding {
     struct cli_posts *posts;
+    const struct capture_quotable *page;
     const struct cli_quoter *quoter;
     struct assay_place *place;
     struct fmt_folded typed;
@@ -225,8 +226,8 @@ static enum cli_exit refuse_absent(struct finding *finding)
             "%s: these words run across two posts. Quote each post by itself.",
             finding->quoter->where);
     } else {
-        (void)cli_advice_not_in_text(finding->quoter, &finding->scratch,
-                                     finding->place);
+        (void)cli_advice_not_in_text(finding->quoter, finding->page,
+                                     &finding->scratch, finding->place);
     }
     if (thread->missing_count + deleted_count > 0) {
         cli_note("The saved thread lacks some posts: %zu missing, %zu deleted.",
@@ -237,16 +238,26 @@ static enum cli_exit refuse_absent(struct finding *finding)
 }
 
 /* A copy has all of a word or number that its quote cuts, so that readers are
- * told. Gives the words as they were typed if the text lacks them. */
-static struct assay_bytes words_to_copy(const struct fmt_folded *folded,
-                                        const struct assay_place *quote)
+ * told. A PDF may cover that rest, so there such a quote is refused. Gives the
+ * words as they were typed if the text lacks them. */
+static enum cli_exit words_to_copy(const struct finding *finding,
+                                   const struct fmt_folded *folded,
+                                   const struct assay_place *quote,
+                                   struct assay_bytes *words_out)
 {
     const struct assay_bytes text = folded->original;
     struct fmt_matches matches = {.count = 0};
 
     if (fmt_matches_find(folded, quote, &matches) != ASSAY_OK ||
         matches.count == 0) {
-        return quote->exact;
+        *words_out = quote->exact;
+        return CLI_DONE;
+    }
+    if (matches.are_cut && capture_quotable_is_pdf(finding->page)) {
+        cli_report("%s: the quote cuts a word or number of the PDF in two, and "
+                   "readers would not see the rest. Quote whole words.",
+                   finding->quoter->where);
+        return CLI_REFUSED;
     }
     struct fmt_range range = matches.list[0].exact;
 
@@ -261,15 +272,20 @@ static struct assay_bytes words_to_copy(const struct fmt_folded *folded,
             fmt_quote_is_cut(text, (struct fmt_range){0, range.end}))) {
         range.end++;
     }
-    return assay_ascii_slice(text, range.begin, range.end);
+    *words_out = assay_ascii_slice(text, range.begin, range.end);
+    return CLI_DONE;
 }
 
-static void cut_to_quote(struct finding *finding, struct fmt_post *message)
+static enum cli_exit cut_to_quote(struct finding *finding,
+                                  struct fmt_post *message)
 {
     fmt_fold(&finding->scratch, message->text);
-    message->text = words_to_copy(&finding->scratch, finding->place);
+    const enum cli_exit code = words_to_copy(finding, &finding->scratch,
+                                             finding->place, &message->text);
+
     finding->place->prefix = ASSAY_BYTES_NONE;
     finding->place->suffix = ASSAY_BYTES_NONE;
+    return code;
 }
 
 /* Settles the quote in the capture that post describes. */
@@ -323,9 +339,10 @@ static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
                                struct cli_post *post)
 {
     /* A PDF may cover the rest of a turn. */
-    if (cli_posts_are_private(finding->posts) || from.is_for_signed_in ||
-        capture_pdf_is(finding->posts->file.media_type)) {
-        cut_to_quote(finding, &from);
+    if ((cli_posts_are_private(finding->posts) || from.is_for_signed_in ||
+         capture_pdf_is(finding->posts->file.media_type)) &&
+        cut_to_quote(finding, &from) != CLI_DONE) {
+        return CLI_REFUSED;
     }
     const enum cli_exit code = cli_post_describe(finding->posts, &from, post);
 
@@ -351,10 +368,13 @@ static enum cli_exit settle_in_excerpt(struct finding *finding,
     enum cli_exit code = cli_quote_settle(page, &quoter, &found, &found_words);
     const struct assay_place quote = {
         .exact = found.exact, .prefix = found.prefix, .suffix = found.suffix};
+    struct assay_bytes copied = ASSAY_BYTES_NONE;
 
+    if (code == CLI_DONE && is_checked) {
+        code = words_to_copy(finding, page->text, &quote, &copied);
+    }
     if (code == CLI_DONE) {
-        code = is_checked ? cli_post_of_excerpt(
-                                posts, words_to_copy(page->text, &quote), post)
+        code = is_checked ? cli_post_of_excerpt(posts, copied, post)
                           : cli_post_of_private(posts, post);
     }
     assay_buffer_clear(&found_words);
@@ -388,18 +408,6 @@ static bool is_in_file(struct finding *finding,
             finding->count == 0);
 }
 
-static bool is_covered(const struct capture_quotable *page,
-                       struct assay_bytes name)
-{
-    enum store_quote_flaw flaw = STORE_FLAW_NONE;
-    struct fmt_matches matches;
-
-    return capture_quotable_is_pdf(page) &&
-           (capture_quotable_find(page, &(struct assay_place){.exact = name},
-                                  &matches, &flaw) != ASSAY_OK ||
-            flaw == STORE_FLAW_COVERED);
-}
-
 static enum cli_exit settle_in_transcript(struct finding *finding,
                                           const struct capture_quotable *page,
                                           struct assay_buffer *words,
@@ -415,7 +423,7 @@ static enum cli_exit settle_in_transcript(struct finding *finding,
     }
     const struct fmt_post *turn = hit_at(finding, 0);
 
-    if (is_covered(page, turn->author)) {
+    if (capture_quotable_covers(page, turn->author)) {
         return CLI_DONE;
     }
     const bool needs_note = turn->author.len > 0 &&
@@ -467,8 +475,8 @@ static enum cli_exit settle_in_hit(struct finding *finding,
     }
     struct fmt_post from = *chosen;
 
-    from.author =
-        is_covered(page, from.author) ? ASSAY_BYTES_NONE : from.author;
+    from.author = capture_quotable_covers(page, from.author) ? ASSAY_BYTES_NONE
+                                                             : from.author;
     if (finding->posts->thread.is_chat && !is_of_one_day(finding)) {
         cli_note("Messages of several days have these words, so the quote gets "
                  "no date. Quote more, or give the date yourself.");
@@ -540,7 +548,8 @@ settle_anywhere(struct cli_posts *posts, const struct capture_quotable *page,
                 const struct cli_quoter *quoter, struct assay_place *place,
                 struct assay_buffer *words, struct cli_post *post)
 {
-    struct finding finding = {.posts = posts, .quoter = quoter, .place = place};
+    struct finding finding = {
+        .posts = posts, .page = page, .quoter = quoter, .place = place};
     const bool has_posts = posts->thread.post_count > 0;
 
     if (!cli_posts_are_private(posts) && (!has_posts || quoter->is_in_source)) {

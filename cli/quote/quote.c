@@ -109,6 +109,21 @@ static enum cli_exit move_to_rule(const struct store_page *saved,
     return CLI_DONE;
 }
 
+/* number is the PDF's page on which the words stand, or 0 if it is unknown. */
+static enum cli_exit set_page(const struct cli_quoter *quoter, uint32_t number,
+                              struct assay_place *place)
+{
+    if (place->page == 0) {
+        place->page = number;
+    } else if (number != 0 && number != place->page) {
+        cli_report("%s: the quote begins on page %u, counted from the PDF's "
+                   "first page. Give that page, or none.",
+                   quoter->where, (unsigned)number);
+        return CLI_REFUSED;
+    }
+    return CLI_DONE;
+}
+
 /* Replaces the typed words of a place by the page's. No rule gives the text of
  * a PDF or of a copy that is still to be made, so such a quote is a plain one.
  * The words around it are not signed, since a PDF may cover them. */
@@ -143,7 +158,7 @@ static enum cli_exit take_match(const struct capture_quotable *page,
                    quoter->where);
         return CLI_REFUSED;
     }
-    cli_advice_if_cut(quoter, page->text->original, shown);
+    cli_advice_if_cut(quoter, page, shown);
     cli_advice_if_struck(quoter, quote.exact);
     place->exact = is_plain ? quote.exact : ASSAY_BYTES_NONE;
     place->prefix = ASSAY_BYTES_NONE;
@@ -152,9 +167,8 @@ static enum cli_exit take_match(const struct capture_quotable *page,
         set_text_quote(&page->saved, match.whole, quote, place);
     } else if (capture_quotable_is_pdf(page)) {
         cli_advice_if_across_rows(quoter, quote.exact);
-        place->page = place->page != 0
-                          ? place->page
-                          : capture_pdf_page_at(&page->pdf, shown.begin);
+        return set_page(quoter, capture_pdf_page_at(&page->pdf, shown.begin),
+                        place);
     }
     return CLI_DONE;
 }
@@ -176,15 +190,16 @@ static enum cli_exit refuse(const struct capture_quotable *page,
     }
     if (is_known || capture_quotable_is_pdf(page) ||
         assay_quote_find(page->saved.page.bytes, typed, false).count == 0) {
-        (void)cli_advice_not_in_text(quoter, page->text, typed);
-        if (!is_known && capture_quotable_is_pdf(page)) {
+        if (cli_advice_not_in_text(quoter, page, page->text, typed) !=
+                STORE_FLAW_COVERED &&
+            !is_known && capture_quotable_is_pdf(page)) {
             cli_note(
                 "If %s misreads the PDF, add %s to sign the quote unchecked.",
                 page->pdf.reader, option);
         }
         return CLI_REFUSED;
     }
-    (void)cli_advice_if_near(quoter, page->text, typed);
+    (void)cli_advice_if_near(quoter, page, page->text, typed);
     cli_report(
         "%s: these words are only in the page's source, such as a comment, a "
         "script or an &amp;, where readers don't see them. Quote what the page "
@@ -213,19 +228,19 @@ static enum cli_exit report_unjudged(const struct capture_quotable *page,
 /* Several matches are no doubt if one alone is spelled as it was typed. */
 static bool find_as_typed(struct assay_bytes text,
                           const struct assay_place *typed,
-                          struct fmt_match *match_out)
+                          const struct fmt_matches *matches, size_t *index_out)
 {
     const struct assay_text_quote quote = fmt_signed_words(typed);
     const struct assay_quote_result found =
         assay_sighting_in_text(text, &quote);
-    const size_t end = found.offset + quote.exact.len;
 
-    if (found.count == 1) {
-        *match_out = (struct fmt_match){
-            .whole = {found.offset - quote.prefix.len, end + quote.suffix.len},
-            .exact = {found.offset, end}};
+    for (size_t i = 0; i < matches->count && i < FMT_MATCHES_MAX; i++) {
+        if (found.count == 1 && matches->list[i].exact.begin == found.offset) {
+            *index_out = i;
+            return true;
+        }
     }
-    return found.count == 1;
+    return false;
 }
 
 static enum cli_exit settle_in_text(const struct capture_quotable *page,
@@ -246,16 +261,14 @@ static enum cli_exit settle_in_text(const struct capture_quotable *page,
         return refuse(page, quoter, place);
     }
     if (difference.flaw == STORE_FLAW_ACROSS_ROWS) {
-        return cli_advice_mixed_rows(quoter, page->text->original,
-                                     matches.list[0].exact);
+        return cli_advice_mixed_rows(quoter, page, matches.list[0].exact);
     }
     if (difference.flaw != STORE_FLAW_NONE) {
         return cli_advice_if_flawed(quoter, &difference);
     }
     if (matches.count > 1 &&
-        !find_as_typed(page->text->original, place, &matches.list[0]) &&
-        cli_advice_choose(quoter, page->text->original, &matches, &index) !=
-            CLI_DONE) {
+        !find_as_typed(page->text->original, place, &matches, &index) &&
+        cli_advice_choose(quoter, page, &matches, &index) != CLI_DONE) {
         return CLI_REFUSED;
     }
     return take_match(page, quoter, matches.list[index], place, words);
@@ -278,6 +291,25 @@ static enum cli_exit settle_in_source(const struct assay_page *page,
         return CLI_REFUSED;
     }
     return CLI_DONE;
+}
+
+/* Poppler may misread a PDF, or fail to draw it. But words that it has drawn
+ * struck out or covered are not signed, even unchecked. */
+static enum cli_exit settle_unchecked(const struct capture_quotable *page,
+                                      const struct cli_quoter *quoter,
+                                      const struct assay_place *place)
+{
+    struct store_quote_difference difference = {};
+    struct fmt_matches matches;
+    const enum assay_err err =
+        capture_quotable_find(page, place, &matches, &difference.flaw);
+
+    if (err == ASSAY_E_STOPPED) {
+        return report_unjudged(page, quoter, err);
+    }
+    return difference.flaw == STORE_FLAW_COVERED
+               ? cli_advice_if_flawed(quoter, &difference)
+               : CLI_DONE;
 }
 
 enum cli_exit cli_quotable_open(struct capture_quotable *page,
@@ -303,7 +335,7 @@ enum cli_exit cli_quote_settle(const struct capture_quotable *page,
     }
     if (quoter->is_in_source) {
         return capture_quotable_is_pdf(page)
-                   ? CLI_DONE
+                   ? settle_unchecked(page, quoter, place)
                    : settle_in_source(&page->saved.page, quoter, place);
     }
     return settle_in_text(page, quoter, place, words);

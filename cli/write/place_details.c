@@ -46,8 +46,7 @@ static enum cli_exit read_details(const struct cli_args *args,
 {
     uint32_t show = ASSAY_SHOW_NOTHING;
 
-    if (!read_number(args, "page", FMT_BODY_NUMBER, &place->page) ||
-        !read_number(args, "moment", FMT_BODY_MOMENT, &place->moment_s) ||
+    if (!read_number(args, "moment", FMT_BODY_MOMENT, &place->moment_s) ||
         !read_number(args, "show", FMT_BODY_SHOW, &show)) {
         return CLI_USAGE;
     }
@@ -120,6 +119,13 @@ static enum cli_exit check_needs(const struct cli_args *args)
     return CLI_DONE;
 }
 
+enum cli_exit cli_statement_page(const struct cli_args *args,
+                                 struct assay_place *place)
+{
+    return read_number(args, "page", FMT_BODY_NUMBER, &place->page) ? CLI_DONE
+                                                                    : CLI_USAGE;
+}
+
 enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
                                         const struct assay_capture *capture)
 {
@@ -132,6 +138,9 @@ enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
     struct assay_place place = {.has_capture = true};
     enum cli_exit code = check_needs(statement->args);
 
+    if (code == CLI_DONE) {
+        code = cli_statement_page(statement->args, &place);
+    }
     if (code == CLI_DONE) {
         code = read_details(statement->args, &place);
     }

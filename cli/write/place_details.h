@@ -25,9 +25,13 @@
     {"interview-on", "DATE", "when it took place", false, false}
 /* clang-format on */
 
-/* The place of --url, --capture, --quote, --prefix and --suffix, with its quote
- * in the page's words; all zeros where none was given. It borrows from the
- * statement, whose post it fills in. */
+/* Reads --page, which says where to look for the quote in a PDF. */
+enum cli_exit cli_statement_page(const struct cli_args *args,
+                                 struct assay_place *place);
+
+/* The place of --url, --capture, --quote, --prefix, --suffix and --page, with
+ * its quote in the page's words; all zeros where none was given. It borrows
+ * from the statement, whose post it fills in. */
 enum cli_exit cli_statement_quote(struct cli_statement *statement,
                                   struct assay_place *place_out);
 

@@ -187,7 +187,7 @@ static enum cli_exit place_texts(const struct cli_args *args,
         exit_code =
             cli_builder_option(args, "suffix", FMT_TEXT_LONG, &place->suffix);
     }
-    return exit_code;
+    return exit_code == CLI_DONE ? cli_statement_page(args, place) : exit_code;
 }
 
 /* A copy has the address of the page itself. */

@@ -4,6 +4,7 @@
 #include "fold.h"
 
 #include "protocol/key.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 
 #include <stdio.h>
@@ -188,12 +189,15 @@ static void write_line(const char *label, const struct words *words,
     }
 }
 
-void fmt_difference_write(struct assay_bytes quote, struct assay_bytes passage,
-                          bool is_literal, struct assay_buffer *out)
+struct assay_bytes fmt_difference_write(struct assay_bytes quote,
+                                        struct assay_bytes passage,
+                                        bool is_literal,
+                                        struct assay_buffer *out)
 {
     struct words *sides = calloc(2, sizeof(*sides));
     uint16_t *table = NULL;
     struct fmt_range best = {0, 0};
+    struct assay_bytes shown = ASSAY_BYTES_NONE;
 
     if (sides != NULL) {
         split(&sides[0], quote, is_literal);
@@ -206,6 +210,8 @@ void fmt_difference_write(struct assay_bytes quote, struct assay_bytes passage,
         best = align(&sides[0], &sides[1], table);
     }
     if (best.end > best.begin) {
+        shown = assay_ascii_slice(passage, sides[1].list[best.begin].span.begin,
+                                  sides[1].list[best.end - 1].span.end);
         write_line("You gave:     ", &sides[0],
                    (struct fmt_range){0, sides[0].count}, out);
         write_line("\nThe page has: ", &sides[1], best, out);
@@ -215,4 +221,5 @@ void fmt_difference_write(struct assay_bytes quote, struct assay_bytes passage,
     }
     free(table);
     free(sides);
+    return shown;
 }

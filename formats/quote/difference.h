@@ -12,8 +12,10 @@
 
 /* Adds the two lines to out. passage may have more words at its ends. With
  * is_literal, what folding ignores is a difference, too. Adds nothing if the
- * two have little in common. */
-void fmt_difference_write(struct assay_bytes quote, struct assay_bytes passage,
-                          bool is_literal, struct assay_buffer *out);
+ * two have little in common. Returns the part of passage that is shown. */
+struct assay_bytes fmt_difference_write(struct assay_bytes quote,
+                                        struct assay_bytes passage,
+                                        bool is_literal,
+                                        struct assay_buffer *out);
 
 #endif

@@ -50,6 +50,19 @@ static enum assay_err find_matches(const struct fmt_folded *text,
                : err;
 }
 
+static void keep_page(const struct capture_pdf *pdf, uint64_t page,
+                      struct fmt_matches *matches)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < matches->count && i < FMT_MATCHES_MAX; i++) {
+        if (capture_pdf_page_at(pdf, matches->list[i].exact.begin) == page) {
+            matches->list[kept++] = matches->list[i];
+        }
+    }
+    matches->count = kept > 0 ? kept : matches->count;
+}
+
 /* For words that today's text of a PDF lacks. If they are in no single row,
  * they may follow each other as the cells are drawn. */
 static enum assay_err compare_in_pdf(const struct capture_quotable *file,
@@ -160,6 +173,9 @@ enum assay_err capture_quotable_find(const struct capture_quotable *file,
     size_t listed = 0;
     size_t kept = 0;
 
+    if (err == ASSAY_OK && typed->page != 0) {
+        keep_page(&file->pdf, typed->page, matches_out);
+    }
     *flaw_out = STORE_FLAW_NONE;
     for (; err == ASSAY_OK && listed < matches_out->count &&
            listed < FMT_MATCHES_MAX;
@@ -177,6 +193,18 @@ enum assay_err capture_quotable_find(const struct capture_quotable *file,
         *flaw_out = STORE_FLAW_NONE;
     }
     return err;
+}
+
+bool capture_quotable_covers(const struct capture_quotable *file,
+                             struct assay_bytes words)
+{
+    enum store_quote_flaw flaw = STORE_FLAW_NONE;
+    struct fmt_matches matches;
+
+    return capture_quotable_is_pdf(file) &&
+           (capture_quotable_find(file, &(struct assay_place){.exact = words},
+                                  &matches, &flaw) != ASSAY_OK ||
+            matches.count == 0 || flaw == STORE_FLAW_COVERED);
 }
 
 enum assay_err

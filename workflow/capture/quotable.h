@@ -46,12 +46,18 @@ static inline bool capture_quotable_is_pdf(const struct capture_quotable *file)
 
 /* Finds typed words in the shown text, and leaves out the places with a flaw.
  * If all have one, they stay, and the flaw is that of the first. Words that a
- * page strikes out count only if none stand, and then have their strokes. */
+ * page strikes out count only if none stand, and then have their strokes. If
+ * a PDF has them on the typed page, its other pages don't count. */
 ASSAY_MUST_CHECK
 enum assay_err capture_quotable_find(const struct capture_quotable *file,
                                      const struct assay_place *typed,
                                      struct fmt_matches *matches_out,
                                      enum store_quote_flaw *flaw_out);
+
+/* Whether the file is a PDF in which some of its own words are nowhere seen to
+ * stand. Ask before printing words that nobody has typed. */
+bool capture_quotable_covers(const struct capture_quotable *file,
+                             struct assay_bytes words);
 
 /* Notes a flaw if the file has some words, but nowhere as they are written. */
 ASSAY_MUST_CHECK

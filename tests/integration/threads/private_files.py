@@ -99,12 +99,14 @@ def readers_learn_that_typed_words_are_unchecked(folder, _):
 
 def readers_learn_that_a_quote_cuts_a_number(folder, _):
     desk, text = open_desk(folder), f"My {SECRET} cost 25 million Rübel."
-    files = {"a.txt": text.encode(), "a.pdf": pdf(text.replace("ü", "u")),
+    files = {"a.txt": text.encode(),
              "chat.txt": f"27/03/2026, 21:20 - Ann: {text}\n27/03/2026, 21:21 - Cy: No.\n".encode()}
     for name, data in files.items():
         claim = desk.add_claim("It was cheap.", "--capture", desk.write(name, data), "--quote", "5 million R")
         same(" ".join(desk.said.split()).count("cuts a word or number"), 1)
         check("cuts" in desk.run("chain", claim, "--full"), name)
+    desk.refuses("Quote whole words", "claim", "add", "--text", "It was cheap.", "--quote", "5 million R",
+                 "--capture", desk.write("a.pdf", pdf(text.replace("ü", "u"))), code=3)
     same(partner_gets(desk, SECRET, "cost", "25 million Rübel"), ["25 million Rübel"])
 
 
