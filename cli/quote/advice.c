@@ -129,9 +129,10 @@ static void show_place(const char *label, const struct capture_quotable *page,
     assay_buffer_clear(&line);
 }
 
-static bool is_digit_at(struct assay_bytes text, size_t pos)
+/* Any byte beyond ASCII counts as a part of a letter. */
+static bool is_letter_at(struct assay_bytes text, size_t pos)
 {
-    return pos < text.len && uc_is_digit(text.data[pos]);
+    return text.data[pos] >= 0x80 || uc_is_alpha(text.data[pos]);
 }
 
 /* Asks until the answer is a number up to count; 0 for no answer. */
@@ -160,8 +161,7 @@ static bool is_split_at(struct assay_bytes text, size_t pos,
                         struct assay_bytes typed)
 {
     if (pos == 0 || pos + 1 >= text.len || text.data[pos] != '-' ||
-        text.data[pos - 1] == ' ' || is_digit_at(text, pos - 1) ||
-        is_digit_at(text, pos + 1)) {
+        !is_letter_at(text, pos - 1) || !is_letter_at(text, pos + 1)) {
         return false;
     }
     const char around[] = {(char)assay_ascii_lower(text.data[pos - 1]), '-',

@@ -42,7 +42,10 @@ def tracked_changes_are_refused(folder, _):
 def advice_shows_only_words_that_stand(folder, _):
     desk = new_desk(folder)
     copy = save_pdf(desk, [(60, 700, "Nora Quill saw no rats. Tom Vane saw no rats.", 12),
-                           "58 696 58 15 re f", (60, 600, FINE, 12), "60 603.5 118 0.8 re f"])
+                           "58 696 58 15 re f", (60, 600, FINE, 12), "60 603.5 118 0.8 re f",
+                           (60, 500, "A 5-year plan for --all boats.", 12)])
+    check("[boats]" in refuses(desk, copy, "plan for --all ships."), desk.said)
+    check("[5]" in refuses(desk, copy, "A 6-year plan for"), desk.said)
     for words in "Ann Quill saw no rats", "The fine is 90 euros":
         said = flat(refuses(desk, copy, words))
         check(COVERED in said and not re.search("Nora|900|--in-source", said), said)
