@@ -100,12 +100,17 @@ static bool is_one_of(struct assay_bytes text, const char *const *words)
     return *words != NULL;
 }
 
-/* What a spreadsheet shows for a formula that has failed: "#REF!". */
+/* What a spreadsheet shows for a formula that has failed, "#REF!", or for a
+ * value that doesn't fit, "####". */
 static bool is_error_value(struct assay_bytes text)
 {
     const size_t len_max = 16;
+    size_t pos = 0;
 
-    return assay_ascii_has(text, 0, "err:5") ||
+    while (assay_ascii_at(text, pos) == '#') {
+        pos++;
+    }
+    return assay_ascii_has(text, 0, "err:5") || (pos >= 3 && pos == text.len) ||
            (text.len >= 3 && text.len <= len_max && text.data[0] == '#' &&
             assay_ascii_until(text, 0, " abcdefghijklmnopqrstuvwxyz") ==
                 text.len &&

@@ -4,9 +4,15 @@
 #include "fields.h"
 #include "known_checks.h"
 #include "last_signed.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/reading/charset.h"
 #include "protocol/text.h"
 #include "reasons.h"
+
+#include <limits.h>
+#include <unicase.h>
+#include <unictype.h>
+#include <unistr.h>
 
 static const char *const code_pages[] = {
     "windows-1250", "windows-1251", "windows-1252", "windows-1253",
@@ -15,6 +21,9 @@ static const char *const code_pages[] = {
 
 static constexpr size_t PAGE_COUNT = sizeof(code_pages) / sizeof(*code_pages);
 static constexpr uint32_t UPPER = 0x80;
+static constexpr uint32_t GREEK = 0x370;
+static constexpr uint32_t LATIN_ADDITIONAL = 0x1e00;
+static constexpr uint32_t GREEK_EXTENDED = 0x1f00;
 static constexpr uint32_t REPLACEMENT = 0xfffd;
 
 /* Those code pages have hardly a character from here on. */
@@ -34,11 +43,38 @@ struct sample {
     size_t count;
 };
 
+/* What may have happened to a text. Each alone can be an edit. */
+enum symptom {
+    LOST_CHARACTER = 1 << 0, /* Beyond ASCII, and no punctuation. */
+    NEW_CHARACTER = 1 << 1,  /* Likewise. */
+    NEW_MARK = 1 << 2,
+    LIKE_UTF8 = 1 << 3
+};
+
 struct signs {
     size_t letters;    /* Beyond ASCII. */
     size_t marks;      /* Question marks, and what a decoder puts for them. */
+    size_t blanks;     /* Excel on a Mac writes underscores instead. */
     bool has_odd_mark; /* No spelling explains it. */
+    bool is_like_utf8;
     bool is_encoded_twice;
+};
+
+/* A row's text, and the signed one, which is empty for a new row. */
+struct texts {
+    struct assay_bytes now;
+    struct assay_bytes before;
+};
+
+/* The characters of a text, in lower case. Planes share their bits. */
+struct alphabet {
+    uint8_t bits[(UINT16_MAX + 1) / CHAR_BIT];
+};
+
+struct finding {
+    bool is_all_garbled; /* None of the row's texts has kept its script. */
+    unsigned symptoms;
+    unsigned proven; /* Those of its damaged texts. */
 };
 
 static void read_code_pages(struct finder *finder)
@@ -65,10 +101,11 @@ static void read_code_pages(struct finder *finder)
     assay_buffer_clear(&text);
 }
 
-/* Whether the sample, in a code page, is mostly UTF-8. Some bytes may be lost.
- * A quotation mark beside a letter often is UTF-8 by chance. So a sequence must
- * stand for a Latin letter or a punctuation mark, or follow another one. */
-static bool is_utf8_in(const uint8_t *bytes, const struct sample *sample)
+/* Notes if the sample, in a code page, is mostly UTF-8. Some bytes may be lost.
+ * A quotation mark beside a letter often is UTF-8 by chance. So only a Latin
+ * letter, a punctuation mark, an emoji or two sequences in a row prove it. */
+static void look_for_utf8(const uint8_t *bytes, const struct sample *sample,
+                          struct signs *signs)
 {
     size_t count = 0;
     size_t fitting = 0;
@@ -87,17 +124,16 @@ static bool is_utf8_in(const uint8_t *bytes, const struct sample *sample)
             begin = i;
         } else if (lead >= 0xc2 && lead <= 0xf4 &&
                    i - begin == 1U + (lead >= 0xe0) + (lead >= 0xf0)) {
-            is_telling |= lead <= 0xc5 || lead == 0xe2 || begin == last_end;
+            is_telling |= lead <= 0xc5 || lead == 0xe2 || lead == 0xf0 ||
+                          begin == last_end;
             last_end = i + 1;
             fitting += last_end - begin;
         }
     }
-    return is_telling && 3 * fitting > 2 * count;
-}
-
-static bool is_mark(uint32_t c)
-{
-    return c == '?' || c == REPLACEMENT;
+    if (3 * fitting > 2 * count) {
+        signs->is_like_utf8 = true;
+        signs->is_encoded_twice |= is_telling;
+    }
 }
 
 /* A question mark ends a word, unless that is an address. */
@@ -107,105 +143,269 @@ static struct signs signs_of(const struct finder *finder,
     struct signs signs = {};
     struct sample sample = {};
     bool is_address = false;
-    uint32_t before = ' ';
     uint32_t last = ' ';
 
     for (size_t pos = 0; pos < text.len;) {
         const uint32_t c = assay_text_next(text, &pos);
+        const int next = assay_ascii_at(text, pos);
 
         is_address = c > ' ' && (is_address || c == '/');
-        signs.letters += c >= UPPER && !is_mark(c);
-        signs.marks += is_mark(c);
-        signs.has_odd_mark |=
-            is_mark(last) && !is_address &&
-            ((c >= 'a' && c <= 'z') || (is_mark(c) && before == ' '));
+        if (c == '?' && !is_address &&
+            assay_ascii_at(text, assay_ascii_until(text, pos, " \n?=")) !=
+                '=') {
+            signs.marks++;
+            signs.has_odd_mark |=
+                (next >= 'a' && next <= 'z') ||
+                (last == ' ' && (next == '?' || assay_ascii_is_letter(next) ||
+                                 (next >= '0' && next <= '9')));
+        }
+        signs.marks += c == REPLACEMENT;
+        signs.blanks += c == '_';
+        signs.has_odd_mark |= c == REPLACEMENT;
+        signs.letters += c >= UPPER && c != REPLACEMENT;
         if ((c >= UPPER || last >= UPPER) && sample.count < SAMPLE_MAX) {
             sample.characters[sample.count++] = c;
         }
-        before = last;
         last = c;
     }
     for (size_t i = 0; i < PAGE_COUNT; i++) {
-        signs.is_encoded_twice |= is_utf8_in(finder->bytes[i], &sample);
+        look_for_utf8(finder->bytes[i], &sample, &signs);
     }
     return signs;
 }
 
-/* Without a signed text, only the plain signs count. */
-static bool is_worse(const struct finder *finder, struct assay_bytes text,
-                     struct assay_bytes signed_text)
+static void read_alphabet(struct assay_bytes text, struct alphabet *alphabet)
 {
-    const struct signs now = signs_of(finder, text);
-    const struct signs before = signs_of(finder, signed_text);
+    for (size_t pos = 0; pos < text.len;) {
+        const uint16_t c = (uint16_t)uc_tolower(assay_text_next(text, &pos));
 
-    return (now.has_odd_mark && !before.has_odd_mark) ||
-           (now.is_encoded_twice && !before.is_encoded_twice) ||
-           (now.marks > before.marks && now.letters < before.letters &&
-            3 * (now.marks - before.marks) >=
-                2 * (before.letters - now.letters));
+        alphabet->bits[c / CHAR_BIT] |= (uint8_t)(1U << c % CHAR_BIT);
+    }
 }
 
-/* Compares some fields of a row with a check, which is empty for a new row. */
-static bool damages(const struct finder *finder, const struct fmt_check *row,
-                    const struct fmt_check *held, unsigned fields)
+static bool lacks(const struct alphabet *alphabet, uint32_t character)
 {
-    struct import_job *job = finder->job;
-    bool does = (fields & IMPORT_REASONS) != 0 &&
-                is_worse(finder, import_reasons_words(job, row),
-                         import_reasons_words(job, held));
+    const uint16_t c = (uint16_t)uc_tolower(character);
 
-    for (enum fmt_check_text text = 0; text < FMT_CHECK_RATIONALE; text++) {
-        does |= (fields & import_field_of(text)) != 0 &&
-                is_worse(finder, row->texts[text], held->texts[text]);
-    }
-    for (size_t i = 0; i < row->topics.count; i++) {
-        does |= !import_list_has(&held->topics, row->topics.items[i], false) &&
-                is_worse(finder, row->topics.items[i], ASSAY_BYTES_NONE);
+    return character >= UPPER &&
+           (alphabet->bits[c / CHAR_BIT] & 1U << c % CHAR_BIT) == 0;
+}
+
+/* People and programs exchange quotation marks, dashes and spaces freely. */
+static bool goes_beyond(struct assay_bytes text, const struct alphabet *other)
+{
+    constexpr uint32_t FREE_KINDS =
+        UC_CATEGORY_MASK_P | UC_CATEGORY_MASK_Z | UC_CATEGORY_MASK_Cf;
+    bool does = false;
+
+    for (size_t pos = 0; !does && pos < text.len;) {
+        const uint32_t c = assay_text_next(text, &pos);
+
+        does =
+            lacks(other, c) && !uc_is_general_category_withtable(c, FREE_KINDS);
     }
     return does;
 }
 
-static bool is_damaged(const struct finder *finder,
-                       const struct import_entry *entry)
+/* Whether it is a letter of a script whose words have no ASCII. */
+static bool is_of_other_script(uint32_t c)
+{
+    return c >= GREEK && (c < LATIN_ADDITIONAL || c >= GREEK_EXTENDED) &&
+           uc_is_property_alphabetic(c);
+}
+
+struct script_ends {
+    uint32_t first; /* 0 if the text has no letter of another script. */
+    uint32_t last;
+    size_t count; /* Of all characters. */
+};
+
+static struct script_ends script_ends_of(struct assay_bytes text)
+{
+    struct script_ends ends = {};
+
+    for (size_t pos = 0; pos < text.len; ends.count++) {
+        const uint32_t c = assay_text_next(text, &pos);
+
+        if (is_of_other_script(c)) {
+            ends.first = ends.first != 0 ? ends.first : c;
+            ends.last = c;
+        }
+    }
+    return ends;
+}
+
+/* An edit in Russian or Chinese leaves one end of a text alone, or another text
+ * of the row. A code page changes them all. The Mac's differs from that of
+ * Windows mainly in its capitals, but keeps the length. */
+static bool keeps_script(struct texts texts)
+{
+    const struct script_ends now = script_ends_of(texts.now);
+    const struct script_ends before = script_ends_of(texts.before);
+
+    return before.first != 0 &&
+           (now.first == before.first ||
+            (now.last == before.last &&
+             (now.count != before.count || !uc_is_upper(before.first))));
+}
+
+/*
+ * Whether the signed text is all kept, except that characters beyond ASCII have
+ * become something else: at most a character for each byte of a lost one.
+ * Shift-JIS and GBK also swallow the letter after a new character.
+ */
+static bool differs_only_beyond_ascii(struct texts texts,
+                                      const struct alphabet *alphabet,
+                                      unsigned symptoms, bool is_all_garbled)
+{
+    size_t room = 0;
+    size_t at = 0;
+    bool has_lost = false;
+    bool is_free = false;
+
+    for (size_t pos = 0, begin = 0; pos < texts.before.len; begin = pos) {
+        const uint32_t c = assay_text_next(texts.before, &pos);
+        const bool may_be_swallowed =
+            is_free && c >= '@' && c < UPPER && (symptoms & NEW_CHARACTER) != 0;
+
+        is_free = c >= UPPER && (is_all_garbled || !is_of_other_script(c));
+        has_lost |= is_free && lacks(alphabet, c);
+        room += is_free && lacks(alphabet, c) ? pos - begin : 1;
+        for (bool is_met = is_free || may_be_swallowed; !is_met;) {
+            if (at == texts.now.len) {
+                return false;
+            }
+            is_met = assay_text_next(texts.now, &at) == c;
+        }
+    }
+    return has_lost && texts.now.len > 0 &&
+           u8_mbsnlen(texts.now.data, texts.now.len) <= room;
+}
+
+/* This shows even beside an edit. */
+static bool has_marks_for_letters(const struct signs *now,
+                                  const struct signs *before)
+{
+    const size_t marks = now->marks + now->blanks;
+    const size_t old_marks = before->marks + before->blanks;
+
+    return marks > old_marks && now->letters < before->letters &&
+           3 * (marks - old_marks) >= 2 * (before->letters - now->letters);
+}
+
+static void examine(const struct finder *finder, struct texts texts,
+                    bool is_name, struct finding *finding)
+{
+    const struct signs now = signs_of(finder, texts.now);
+    const struct signs before = signs_of(finder, texts.before);
+    const bool has_new_mark = now.marks > before.marks;
+    unsigned symptoms =
+        (has_new_mark ? NEW_MARK : 0U) |
+        (now.is_like_utf8 && !before.is_like_utf8 ? LIKE_UTF8 : 0U);
+    unsigned proven =
+        (now.has_odd_mark && !before.has_odd_mark ? NEW_MARK : 0U) |
+        (now.is_encoded_twice && !before.is_encoded_twice ? LIKE_UTF8 : 0U);
+
+    if (is_name && has_new_mark) {
+        proven |= NEW_MARK;
+    }
+    if (now.letters + before.letters > 0) {
+        struct alphabet of_now = {};
+        struct alphabet of_before = {};
+
+        read_alphabet(texts.before, &of_before);
+        read_alphabet(before.letters > 0 ? texts.now : texts.before, &of_now);
+        symptoms |= goes_beyond(texts.before, &of_now) ? LOST_CHARACTER : 0U;
+        symptoms |= goes_beyond(texts.now, &of_before) ? NEW_CHARACTER : 0U;
+        if (has_marks_for_letters(&now, &before)) {
+            proven |= LOST_CHARACTER | (symptoms & NEW_MARK);
+        }
+        if (differs_only_beyond_ascii(texts, &of_now, symptoms,
+                                      finding->is_all_garbled)) {
+            proven |= symptoms;
+        }
+    }
+    finding->symptoms |= symptoms;
+    finding->proven |= proven;
+}
+
+/* Compares some fields of a row with a check, which is empty for a new row. */
+static struct finding compare(const struct finder *finder,
+                              const struct fmt_check *row,
+                              const struct fmt_check *held, unsigned fields)
+{
+    const struct texts reasons = {import_reasons_words(finder->job, row),
+                                  import_reasons_words(finder->job, held)};
+    struct finding finding = {.is_all_garbled = !keeps_script(reasons)};
+
+    for (enum fmt_check_text text = 0; text < FMT_CHECK_RATIONALE; text++) {
+        finding.is_all_garbled &=
+            !keeps_script((struct texts){row->texts[text], held->texts[text]});
+    }
+    if ((fields & IMPORT_REASONS) != 0) {
+        examine(finder, reasons, false, &finding);
+    }
+    for (enum fmt_check_text text = 0; text < FMT_CHECK_RATIONALE; text++) {
+        const bool is_other_word =
+            text == FMT_CHECK_WORD && row->rating != held->rating;
+        const struct texts texts = {row->texts[text], is_other_word
+                                                          ? ASSAY_BYTES_NONE
+                                                          : held->texts[text]};
+
+        if ((fields & import_field_of(text)) != 0) {
+            examine(finder, texts, text == FMT_CHECK_SPEAKER, &finding);
+        }
+    }
+    for (size_t i = 0; i < row->topics.count; i++) {
+        if (!import_list_has(&held->topics, row->topics.items[i], false)) {
+            examine(finder, (struct texts){.now = row->topics.items[i]}, false,
+                    &finding);
+        }
+    }
+    return finding;
+}
+
+static struct finding examine_row(const struct finder *finder,
+                                  const struct import_entry *entry)
 {
     struct import_job *job = finder->job;
 
-    if (entry->known == nullptr) {
-        return damages(finder, &entry->check, &(struct fmt_check){},
+    if (entry->status == IMPORT_ROW_STATUS_NEW && entry->known == nullptr) {
+        return compare(finder, &entry->check, &(struct fmt_check){},
                        IMPORT_WORDING | IMPORT_REASONS);
     }
-    return entry->change->changed != 0 &&
-           import_known_read(job, entry->known) &&
-           damages(finder, &entry->check, &job->held.check,
+    if (entry->status != IMPORT_ROW_STATUS_NEW || entry->change->changed == 0 ||
+        !import_known_read(job, entry->known)) {
+        return (struct finding){};
+    }
+    return compare(finder, &entry->check, &job->held.check,
                    entry->change->changed);
 }
 
 void import_damage_find(struct import_job *job)
 {
+    struct fmt_table *table = &job->table;
     struct finder finder = {
-        job, fmt_table_alloc(&job->table, PAGE_COUNT, sizeof(*finder.bytes))};
-    bool damages_check = false;
+        job, fmt_table_alloc(table, PAGE_COUNT, sizeof(*finder.bytes))};
+    unsigned *symptoms =
+        fmt_table_alloc(table, table->row_count, sizeof(*symptoms));
+    unsigned *proven =
+        fmt_table_alloc(table, table->file_count + 1, sizeof(*proven));
 
-    if (finder.bytes == nullptr) {
+    if (table->err != ASSAY_OK) {
         return;
     }
     read_code_pages(&finder);
-    for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
-         i++) {
-        struct import_entry *entry = &job->entries[i];
+    for (size_t i = 0; i < table->row_count && import_job_goes_on(job); i++) {
+        const struct finding finding = examine_row(&finder, &job->entries[i]);
 
-        entry->is_damaged = entry->status == IMPORT_ROW_STATUS_NEW &&
-                            is_damaged(&finder, entry);
-        damages_check |= entry->is_damaged && entry->known != nullptr;
+        job->entries[i].is_damaged = finding.proven != 0;
+        symptoms[i] = finding.symptoms;
+        proven[table->rows[i].file] |= finding.proven;
     }
-    /* In such a file, any question mark may stand for a letter. */
-    for (size_t i = 0; damages_check && i < job->table.row_count; i++) {
-        struct import_entry *entry = &job->entries[i];
-        const struct assay_bytes *texts = entry->check.texts;
-
-        entry->is_damaged |=
-            entry->known == nullptr &&
-            (signs_of(&finder, texts[FMT_CHECK_CLAIM]).marks > 0 ||
-             signs_of(&finder, texts[FMT_CHECK_SPEAKER]).marks > 0);
+    /* What has damaged one row has passed over its whole file. */
+    for (size_t i = 0; i < table->row_count; i++) {
+        job->entries[i].is_damaged |=
+            (symptoms[i] & proven[table->rows[i].file]) != 0;
     }
 }

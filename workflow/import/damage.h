@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * damage.h - rows whose letters were damaged on the way. A program has saved
- * them in a code page that lacks them, so they are question marks. Or it has
- * read UTF-8 as a code page, so they are encoded twice.
+ * damage.h - rows whose letters were damaged on the way: by a wrong code page,
+ * or by one that lacks them. In a known row, only characters beyond ASCII have
+ * changed. A new row shows it by odd question marks, or by UTF-8 that is
+ * encoded twice. Weaker signs count if another row of the file is damaged in
+ * that way.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_DAMAGE_H
 #define ASSAY_WORKFLOW_IMPORT_DAMAGE_H

@@ -233,6 +233,65 @@ def damaged_letters_are_no_change(folder, _):
         takes(desk, sheet(rows), "--own", changed=1, unchanged=3)
 
 
+def misread(saved, read):
+    return lambda text: text.encode(saved).decode(read, "replace")
+
+
+def a_change_only_beyond_ascii_waits(folder, _):
+    desk = desk_with_site(folder)
+    cases = [("Speaker", "José Muñoz", misread("mac-roman", "cp1252")),
+             ("Speaker", "Jiří Dvořák", misread("cp1250", "cp1252")),
+             ("Speaker", "Lech Wałęsa", misread("utf-8", "cp932")),
+             ("Speaker", "Ali Taş", lambda _: "Ali Ta_"),
+             ("Speaker", "Lech Wałęsa", lambda _: "Lech Walesa"),
+             ("Explanation", "It holds 10⁶ tons.", lambda _: "It holds 106 tons."),
+             ("Explanation", "It has 50 μg of lead.", misread("utf-8", "cp1252")),
+             ("Explanation", "Школа открыта.", misread("cp1251", "cp1252")),
+             ("Explanation", "Школа открыта.", misread("cp1251", "koi8-r")),
+             ("Explanation", "Школа открыта.", misread("mac-cyrillic", "cp1251")),
+             ("Explanation", "المدرسة مفتوحة", misread("cp1256", "cp1251")),
+             ("Explanation", "学校没有关闭。", misread("gbk", "cp1252"))]
+    for n, (column, text, damage) in enumerate(cases):
+        cells = row(n, **{"Speaker": "Ida Roth", column: text})
+        takes(desk, sheet([cells]), new=1)
+        damaged = sheet([{**cells, column: damage(text)}])
+        report = takes(desk, damaged, waiting=1)
+    takes(desk, damaged, *answers(report, "import", "conflict"), changed=1)
+
+
+def edits_beyond_ascii_are_signed(folder, _):
+    desk = desk_with_site(folder)
+    edits = [("Мэр закрыл школу.", "Мэр открыл школу."),
+             ("Мэр закрыл пять школ.", "Губернатор закрыл пять школ."),
+             ("市长关闭了学校。", "省长关闭了学校。"), ("学校没有关闭", "学校没有开放"),
+             ("المدرسة مفتوحة اليوم", "المدرسة مغلقة اليوم"), ("Jose said so.", "José said so."),
+             ("The mayor’s “plan” — no.", "The mayor's \"plan\" - not."),
+             ("It costs €5.", "It costs €6."),
+             ("El puerto está cerrado.", "El puerto estuvo cerrado.")]
+    for n, (before, after) in enumerate(edits):
+        takes(desk, sheet([row(n, Explanation=before)]), new=1)
+        takes(desk, sheet([row(n, Explanation=after)]), changed=1)
+
+
+def damage_in_one_row_puts_others_in_doubt(folder, _):
+    desk = desk_with_site(folder)
+    rows = [row(1, Speaker="Jiří"), row(2, Speaker="Al", Explanation="Dvořák paid 5.")]
+    takes(desk, sheet(rows), new=2)
+    rows[1]["Explanation"] = "Dvořák has only paid 6."
+    rows += row(3, Speaker="Věra"), row(4, Speaker="Al")
+    takes(desk, misread("cp1250", "cp1252")(sheet(rows)), waiting=3, new=1)
+    rows = [row(5, Claim="Vl?da padla."), row(6, Claim="Dan? rostou."), row(7)]
+    takes(desk, sheet(rows), waiting=2, new=1)
+
+
+def a_lost_sign_in_a_new_row_waits(folder, _):
+    desk = desk_with_site(folder)
+    for cells in ({"Claim": "It pays ?500."}, {"Speaker": "Ali Ta?"}, {"Claim": "?ESKO padlo."},
+                  {"Speaker": "Ana Brnabi\ufffd"}, {"Claim": "It is gone ðŸ˜± today."}):
+        only_question(takes(desk, sheet([row(1, **cells)]), waiting=1), "conflict")
+    takes(desk, sheet([row(1, Explanation="Why? See example.org/page?id=3 and watch?v=abc.")]), new=1)
+
+
 def good_letters_are_not_taken_for_damage(folder, _):
     desk = desk_with_site(folder)
     claims = ["L’école ferme", "Das Loch ist „groß“", "Le «\u00a0café\u00a0» est gratuit",
@@ -258,6 +317,12 @@ def a_damaged_new_row_waits_until_somebody_says_it_is_right(folder, _):
     takes(desk, sheet(rows), unchanged=4)
     rows[2]["Speaker"] = "?ukasz WaÅ‚Ä™sik"
     only_question(takes(desk, sheet(rows), waiting=1, unchanged=3), "conflict")
+
+
+def reasons_that_dont_fit_their_cell_are_no_change(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1)]), new=1)
+    only_question(takes(desk, sheet([row(1, Explanation="#" * 40)]), waiting=1), "conflict")
 
 
 def a_partial_file_asks_before_it_ends_the_reasons(folder, _):
@@ -590,6 +655,9 @@ main([no_other_file_ends_the_reasons_unasked, an_approval_names_a_row_that_is_re
       a_changed_row_updates_the_report_of_a_partner, short_rows_and_quoted_tabs_are_told_apart,
       a_renamed_file_asks_before_it_moves_or_goes_back, emptied_reasons_go_only_with_an_answer,
       a_renamed_file_asks_before_it_adds_a_speaker, force_brings_back_no_blacked_out_words,
+      a_change_only_beyond_ascii_waits, edits_beyond_ascii_are_signed,
+      damage_in_one_row_puts_others_in_doubt, a_lost_sign_in_a_new_row_waits,
+      reasons_that_dont_fit_their_cell_are_no_change,
       damaged_letters_are_no_change, good_letters_are_not_taken_for_damage,
       a_damaged_new_row_waits_until_somebody_says_it_is_right,
       a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
