@@ -267,15 +267,20 @@ static void close_answered(struct cli_map_file *file, struct import_job *job)
 }
 
 /* A guess that is in question would count as a person's word in the map. */
-static bool are_columns_in_doubt(const struct import_job *job)
+static bool is_column_in_doubt(const struct import_job *job, size_t index)
 {
+    const bool is_rating = index + 1 == job->table.columns[FMT_FIELD_WORD];
+
     for (size_t i = 0; i < job->question_count; i++) {
-        if (job->questions[i].doubt == IMPORT_DOUBT_COLUMNS &&
-            job->questions[i].answer != IMPORT_ANSWER_IMPORT) {
+        const struct import_question *question = &job->questions[i];
+
+        if (question->doubt == IMPORT_DOUBT_COLUMNS &&
+            question->answer != IMPORT_ANSWER_IMPORT &&
+            (is_rating || question->detail[0] != '\0')) {
             return true;
         }
     }
-    return job->entries == NULL;
+    return job->entries == NULL && (is_rating || job->map.keeps_sheet);
 }
 
 static enum cli_exit follow_text(struct cli_map_file *file,
@@ -305,6 +310,7 @@ static enum cli_exit follow_text(struct cli_map_file *file,
     const bool lacks_mark = assay_ascii_find(rest, 0, FIRST_MARK) == rest.len;
     map->is_from_before = lacks_mark && (map->columns.entries != NULL ||
                                          map->words.entries != NULL);
+    map->keeps_sheet = assay_ascii_find(rest, 0, "answer sheet ") < rest.len;
     if (lacks_mark && !map->is_from_before) {
         assay_buffer_add(&file->text, assay_bytes_of(MARK "\n"));
     }
@@ -440,11 +446,9 @@ enum cli_exit cli_map_file_save(struct cli_map_file *file,
     for (size_t i = 0; table->separator != 0 && i < table->header.count; i++) {
         const struct assay_bytes name = assay_bytes_of(table->header.cells[i]);
         const char *field = import_tally_field(table, i);
-        const bool is_open = i + 1 == table->columns[FMT_FIELD_WORD] &&
-                             are_columns_in_doubt(job);
 
         /* Only a person says "skip": the column may get long texts later. */
-        if (name.len > 0 && field != NULL && !is_open &&
+        if (name.len > 0 && field != NULL && !is_column_in_doubt(job, i) &&
             fmt_dictionary_find(&job->map.columns, name) == 0 &&
             fmt_dictionary_find(&listed, name) == 0) {
             add_line(&file->text, "column", name, assay_bytes_of(field));

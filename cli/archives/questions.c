@@ -20,10 +20,11 @@ static const struct {
     const char *after;
     const char *if_imported;
 } texts[IMPORT_DOUBT_COUNT] = {
-    [IMPORT_DOUBT_COLUMNS] = {"The columns were guessed by their cells, not by "
-                              "their names. Are the claims and ratings read "
-                              "correctly?",
-                              NULL, "yes, import them so"},
+    [IMPORT_DOUBT_COLUMNS] =
+        {"Assay has guessed what ",
+         " holds, and would sign it. To leave a column out, import with "
+         "--column skip=NAME. Are all columns read correctly?",
+         "yes, import them so"},
     [IMPORT_DOUBT_UNREAD] = {"The long texts in ",
                              " would be left out. If they are your reasons, "
                              "import with --column rationale=NAME. Are the "

@@ -35,6 +35,7 @@ struct fmt_map {
     bool has_failed;
     size_t column_lines;
     bool is_from_before; /* A person kept it before imports asked questions. */
+    bool keeps_sheet; /* Its file has the answer on a sheet, and its columns. */
     bool is_own;
     enum fmt_date_order dates;
     const struct assay_charset *charset; /* Of files that need one; or NULL. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "imports.h"
 
+#include "../chain/item.h"
 #include "../local.h"
 #include "protocol/kinds/source.h"
 
@@ -25,6 +26,17 @@ static enum assay_err step_back(struct store_view *view, struct store_row *row)
         }
     }
     return ASSAY_E_NOT_FOUND;
+}
+
+static bool is_by(struct store_view *view, const struct assay_id *record,
+                  const struct assay_id *team)
+{
+    struct store_row row;
+    struct store_item item;
+
+    return store_view_by_id(view, record, &row) == ASSAY_OK &&
+           store_item_fill(view, &row, false, &item) == ASSAY_OK &&
+           store_item_is_by(&item, team);
 }
 
 enum assay_err store_import_step(struct store_view *view,
@@ -120,7 +132,7 @@ enum assay_err store_import_next_mark(struct store_view *view,
 }
 
 enum assay_err
-store_import_find_origin(struct store_view *view,
+store_import_find_origin(struct store_view *view, const struct assay_id *team,
                          const uint8_t origin[STORE_MARK_ORIGIN_SIZE])
 {
     struct assay_id key = {};
@@ -130,6 +142,7 @@ store_import_find_origin(struct store_view *view,
     do {
         err = store_import_next_mark(view, &key, &mark);
     } while (err == ASSAY_OK &&
-             memcmp(mark.origin, origin, sizeof(mark.origin)) != 0);
+             (memcmp(mark.origin, origin, sizeof(mark.origin)) != 0 ||
+              !is_by(view, &mark.record, team)));
     return err;
 }

@@ -49,10 +49,11 @@ enum assay_err store_import_find_mark(struct store_view *view,
                                       const struct assay_id *key,
                                       struct store_mark_value *value_out);
 
-/* ASSAY_E_NOT_FOUND unless some mark has this origin. Reads them all. */
+/* ASSAY_E_NOT_FOUND unless a mark of the team has this origin. Reads them all.
+ */
 ASSAY_MUST_CHECK
 enum assay_err
-store_import_find_origin(struct store_view *view,
+store_import_find_origin(struct store_view *view, const struct assay_id *team,
                          const uint8_t origin[STORE_MARK_ORIGIN_SIZE]);
 
 /* Moves to the mark with the next key. Begin with zeros. ASSAY_E_NOT_FOUND. */

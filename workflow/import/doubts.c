@@ -47,11 +47,8 @@ static void doubt_columns(const struct doubter *doubter)
 {
     for (size_t i = 0; i < doubter->count; i++) {
         if (doubter->entries[i]->row->is_guessed) {
-            (void)import_question_ask(doubter->job,
-                                      import_question_get(doubter->job,
-                                                          IMPORT_DOUBT_COLUMNS,
-                                                          NULL, NULL),
-                                      doubter->entries[i]);
+            (void)ask(doubter, IMPORT_DOUBT_COLUMNS, FMT_FIELD_WORD,
+                      doubter->entries[i]);
         }
     }
 }

@@ -109,6 +109,7 @@ struct import_input {
     bool is_old_copy;   /* Of a file at an address, by the server's answer. */
     bool is_piped;      /* So its origin stands only for its header. */
     const char *confirmed; /* The code of its columns (sheets.h); or NULL. */
+    bool has_added_column; /* That is not confirmed. */
 };
 
 /* An article that the website did not give when it was last asked. */

@@ -25,14 +25,14 @@
 #define IMPORT_STATUSES_MAX 21
 #define IMPORT_SHEETS_MAX 100
 #define IMPORT_QUESTIONS_MAX                                                   \
-    (IMPORT_DOUBT_COUNT + IMPORT_STATUSES_MAX + IMPORT_SHEETS_MAX)
+    (IMPORT_DOUBT_COUNT + IMPORT_STATUSES_MAX + 2 * IMPORT_SHEETS_MAX)
 /* Rows that stand for a whole column in a question. */
 #define IMPORT_EXAMPLES_MAX 3
 /* In place of a code: the answer also holds for later rows. */
 #define IMPORT_ALWAYS "always"
 
 enum import_doubt {
-    IMPORT_DOUBT_COLUMNS,   /* They were guessed by their cells. */
+    IMPORT_DOUBT_COLUMNS,   /* Guessed by their cells, or new. */
     IMPORT_DOUBT_HIDDEN,    /* The workbook hides the rows. */
     IMPORT_DOUBT_STRUCK,    /* Words in them are struck out. */
     IMPORT_DOUBT_HEADLINES, /* The claims read like debunking headlines. */

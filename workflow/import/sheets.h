@@ -7,6 +7,10 @@
  * choosing another column asks again. Marks (store/desk/imports.h) remember the
  * confirmation for a file, but not for a pipe. Releases up to 0.6.0 left none,
  * so a file that they have imported counts as confirmed.
+ *
+ * A column that is added later has a question of its own, so the answer on the
+ * claims and speakers stays. The map's lines and marks name the earlier
+ * columns.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_SHEETS_H
 #define ASSAY_WORKFLOW_IMPORT_SHEETS_H

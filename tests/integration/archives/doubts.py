@@ -477,6 +477,37 @@ def a_confirmation_is_for_one_file_or_one_map(folder, _):
     same(desk.json("import", other, "--map", f"{folder}/map")["new"], 1)
 
 
+def a_column_that_is_added_later_waits(folder, _):
+    header = ["Claim", "Rating", "URL"]
+    rows = [{**{name: row(n)[name] for name in header}, "Why": why}
+            for n, why in enumerate(["Ann told us so.", ""])]
+    before = sheet([{name: rows[0][name] for name in header}], header)
+    after = sheet(rows, [*header, "Why"])
+    for name, words in ("marks", []), ("map", ["--map", f"{folder}/kept.map"]):
+        desk = desk_with_site(folder, name)
+        desk.run("import", save_file(desk, before), "--yes", *words)
+        path = save_file(desk, after, "other" if words else "checks")
+        for new in 1, 0:
+            report = desk.json("import", path, *words, code=5)
+            asked = [each for each in report["questions"] if not each["answer"]]
+            same([(each["doubt"], each["subject"], each["count"]) for each in asked], [("columns", "Why", 1)])
+            same(report["new"], new)
+        check("Ann" not in str(exported_rows(desk)), "the column is published")
+        same(desk.json("import", path, *words, f"--answer={asked[0]['key']}=import")["changed"], 1)
+        save_file(desk, after.replace("Ann", "Bo"), "other" if words else "checks")
+        same(desk.json("import", path, *words)["changed"], 1)
+
+
+def a_confirmation_is_for_one_desk(folder, _):
+    desk = desk_with_site(folder)
+    path = save_file(desk, sheet([row(1)]))
+    desk.run("import", path, "--yes")
+    desk.run("key", "new", "--name", "eve", "--no-passphrase")
+    other = desk.run("team", "found", "--name", "Marsh", "--no-passphrase", by="eve")
+    save_file(desk, sheet([row(2)]))
+    same(asks(desk.json("--team", other, "import", path, by="eve", code=5)), {"sheet": 1})
+
+
 def a_guess_leaves_no_sure_check_to_its_twin(folder, _):
     """The rows have addresses, which the two checks of the same words lack."""
     desk = desk_with_site(folder)
@@ -574,6 +605,8 @@ if __name__ == "__main__":
         each_row_of_a_mixed_sheet_is_asked_about,
         a_new_sheet_waits_in_a_script,
         a_confirmation_is_for_one_file_or_one_map,
+        a_column_that_is_added_later_waits,
+        a_confirmation_is_for_one_desk,
         a_guess_leaves_no_sure_check_to_its_twin,
         only_a_map_keeps_the_confirmation_of_a_pipe,
         filler_and_sentences_are_read_as_people_mean_them,
