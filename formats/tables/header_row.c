@@ -62,21 +62,22 @@ bool fmt_header_is_missing(const struct fmt_header_search *search,
            (search->begins_with_check || map_has_letter_for_claim(map));
 }
 
-void fmt_header_invent(struct fmt_table *table)
+void fmt_header_complete(struct fmt_table *table)
 {
     size_t width = 0;
 
+    table->has_no_header = table->header.count == 0;
     for (size_t i = 0; i < table->row_count; i++) {
-        if (table->rows[i].count > width) {
+        if (table->rows[i].count > width &&
+            (table->has_no_header || table->rows[i].problem == nullptr)) {
             width = table->rows[i].count;
         }
     }
-    table->has_no_header = true;
-    for (size_t column = 1; column <= width; column++) {
+    for (size_t column = table->header.count + 1; column <= width; column++) {
         char name[sizeof("XFDA")] = "";
         size_t pos = sizeof(name) - 1;
 
-        for (size_t rest = column; rest > 0 && pos > 0;
+        for (size_t rest = column; table->has_no_header && rest > 0 && pos > 0;
              rest = (rest - 1) / LETTERS) {
             name[--pos] = (char)('A' + (rest - 1) % LETTERS);
         }

@@ -28,8 +28,9 @@ void fmt_header_consider(struct fmt_header_search *search,
 bool fmt_header_is_missing(const struct fmt_header_search *search,
                            const struct fmt_map *map);
 
-/* Names the columns of a table that has its rows "A", "B" and so on. */
-void fmt_header_invent(struct fmt_table *table);
+/* Adds the columns that only the rows have. They have no name, or are "A", "B"
+ * and so on if there is no header. */
+void fmt_header_complete(struct fmt_table *table);
 
 /* Sheets that were joined have their header several times. */
 bool fmt_header_is_repeated(const struct fmt_table *table,

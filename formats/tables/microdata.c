@@ -17,6 +17,7 @@ struct element {
     struct assay_html_token start;
     json_t *item; /* NULL: its value is its text. */
     size_t text_begin;
+    size_t shown_begin;
     unsigned marks; /* With those of the elements around it. */
     bool only_marks;
 };
@@ -25,7 +26,8 @@ struct reader {
     struct fmt_markup *markup;
     struct element open[FMT_LENIENT_JSON_DEPTH_MAX];
     size_t depth;
-    struct assay_buffer text; /* Of the page so far. */
+    struct assay_buffer text;  /* Of the page so far. */
+    struct assay_buffer shown; /* The same without what is hidden. */
     struct assay_buffer value;
     struct store_sheet sheet;
     bool drops_struck;
@@ -78,10 +80,15 @@ static void close_element(struct reader *reader)
         return;
     }
     if (element->item == NULL) {
-        const struct assay_bytes text =
-            assay_ascii_slice(assay_buffer_bytes(&reader->text),
-                              element->text_begin, reader->text.len);
+        struct assay_bytes text =
+            assay_ascii_slice(assay_buffer_bytes(&reader->shown),
+                              element->shown_begin, reader->shown.len);
 
+        /* Sites hide whole values on purpose. */
+        if (assay_ascii_trim(text).len == 0) {
+            text = assay_ascii_slice(assay_buffer_bytes(&reader->text),
+                                     element->text_begin, reader->text.len);
+        }
         add_property(reader, &element->start,
                      string_of(assay_utf8_prefix(text, ASSAY_RECORD_MAX)));
     } else if (fmt_lenient_json_is_review(element->item)) {
@@ -143,8 +150,7 @@ static unsigned open_marks(const struct reader *reader)
     return reader->depth > 0 ? reader->open[reader->depth - 1].marks : 0;
 }
 
-/* Of raised and lowered, the inner one counts. Hidden words stay, since sites
- * hide this markup on purpose. */
+/* Of raised and lowered, the inner one counts. */
 static unsigned marks_inside(struct reader *reader,
                              const struct assay_html_token *tag,
                              unsigned groups)
@@ -154,6 +160,10 @@ static unsigned marks_inside(struct reader *reader,
         (groups & (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) == 0 ? effects : 0;
     unsigned marks = open_marks(reader);
 
+    if (assay_html_attribute(tag, "hidden", nullptr) ||
+        (effects & (STORE_EFFECT_GONE | STORE_EFFECT_INVISIBLE)) != 0) {
+        marks |= ASSAY_MARK_AID;
+    }
     if (assay_ascii_is(tag->data, "del") || assay_ascii_is(tag->data, "s") ||
         assay_ascii_is(tag->data, "strike") ||
         (effects & STORE_EFFECT_STRUCK) != 0) {
@@ -174,7 +184,9 @@ static void read_start(struct reader *reader,
 {
     const unsigned groups = assay_element_find(tag->data)->groups;
     const bool is_item = assay_html_attribute(tag, "itemscope", NULL);
-    struct element element = {.start = *tag, .text_begin = reader->text.len};
+    struct element element = {.start = *tag,
+                              .text_begin = reader->text.len,
+                              .shown_begin = reader->shown.len};
     const struct element *paragraph = find_open(reader, "p");
 
     if ((groups & ASSAY_EL_BLOCK) != 0 && paragraph != NULL) {
@@ -216,11 +228,11 @@ static void read_end(struct reader *reader, const struct assay_html_token *tag)
 
 /* Adds text as a browser shows it: with its white space collapsed, and its
  * digits at their height. */
-static void add_text(struct reader *reader, struct assay_bytes piece)
+static void add_text_to(struct reader *reader, struct assay_bytes piece,
+                        struct assay_buffer *text)
 {
     const unsigned marks = open_marks(reader);
     const bool is_struck = (marks & ASSAY_MARK_STRUCK) != 0;
-    struct assay_buffer *text = &reader->text;
 
     reader->value.len = 0;
     assay_html_decode(piece, ASSAY_HTML_DATA, &reader->value);
@@ -239,6 +251,14 @@ static void add_text(struct reader *reader, struct assay_bytes piece)
             assay_buffer_add_byte(text, ' ');
         }
         pos = end;
+    }
+}
+
+static void add_text(struct reader *reader, struct assay_bytes piece)
+{
+    add_text_to(reader, piece, &reader->text);
+    if ((open_marks(reader) & ASSAY_MARK_AID) == 0) {
+        add_text_to(reader, piece, &reader->shown);
     }
 }
 
@@ -298,10 +318,12 @@ static bool read_page(struct reader *reader, struct assay_bytes page)
     const size_t whole_count = table->row_count;
     close_up_to(reader, reader->open);
     if (reader->has_failed || reader->text.has_failed ||
-        reader->value.has_failed || reader->sheet.rules.has_failed) {
+        reader->shown.has_failed || reader->value.has_failed ||
+        reader->sheet.rules.has_failed) {
         fmt_table_fail(table, ASSAY_E_NOMEM);
     }
     assay_buffer_clear(&reader->text);
+    assay_buffer_clear(&reader->shown);
     assay_buffer_clear(&reader->value);
     return table->row_count == whole_count;
 }

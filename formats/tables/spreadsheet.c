@@ -124,12 +124,11 @@ void fmt_sheet_read(struct fmt_table *table, struct assay_bytes text,
     }
     if (is_missing) {
         fmt_table_add(table, &first);
-        read_rows(&csv, &first);
-        fmt_header_invent(table);
     } else {
         table->header = first;
-        read_rows(&csv, &first);
     }
+    read_rows(&csv, &first);
+    fmt_header_complete(table);
     fmt_continued_join(table);
     fmt_guess_by_names(map, table);
     fmt_guess_by_cells(map, table);

@@ -21,6 +21,9 @@
 #define FIRST_DAY 20000
 #define LAST_DAY 80000
 
+/* Columns beyond the header. A stray cell far out would widen every row. */
+#define UNNAMED_MAX 16
+
 struct reader {
     struct fmt_table *table;
     const struct fmt_map *map;
@@ -294,15 +297,14 @@ static void read_rows(struct fmt_table *table, struct cursor *cursor,
     for (rewind_to(cursor, first);
          table->err == ASSAY_OK && next_row(cursor);) {
         const struct fmt_row row =
-            row_of(table, cursor, is_missing ? SIZE_MAX : table->header.count);
+            row_of(table, cursor,
+                   is_missing ? SIZE_MAX : table->header.count + UNNAMED_MAX);
 
         if (row.count > 0 && !fmt_header_is_repeated(table, &row)) {
             fmt_table_add(table, &row);
         }
     }
-    if (is_missing) {
-        fmt_header_invent(table);
-    }
+    fmt_header_complete(table);
     fmt_continued_join(table);
     /* Links bear on the guess by cells, and that guess finds more fields. */
     fmt_guess_by_names(map, table);

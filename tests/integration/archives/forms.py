@@ -211,6 +211,19 @@ def microdata_follows_the_pages_style_sheet(folder, _):
     same(exported_column(desk, "claim"), ["Fee is 60 and 10⁶ germs"])
 
 
+def microdata_leaves_out_a_hidden_part_of_a_value(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, microdata(row(1, Claim='The wage is <i style="display:none">20</i>30<b hidden>0</b> euros.',
+                              Explanation="<i hidden>It is less.</i>")), new=1)
+    same([(cells["claim"], cells["rationale"]) for cells in exported_rows(desk)],
+         [("The wage is 30 euros.", "It is less.")])
+
+
+def a_last_column_without_a_name_is_asked_about(folder, _):
+    text = "Claim,Rating,URL,\n{Claim},False,{URL},We read the budget and it is less.\n".format(**row(1))
+    same(asks(takes(desk_with_site(folder), text, waiting=1)), {"unread": 1})
+
+
 def a_column_that_gets_a_long_text_later_is_asked_about(folder, _):
     desk = desk_with_site(folder)
     header = [*HEADER, "Thinking"]
@@ -264,6 +277,8 @@ if __name__ == "__main__":
         an_encoding_is_asked_once_and_never_garbles_utf8,
         microdata_keeps_heights_and_asks_about_strokes,
         microdata_follows_the_pages_style_sheet,
+        microdata_leaves_out_a_hidden_part_of_a_value,
+        a_last_column_without_a_name_is_asked_about,
         a_column_that_gets_a_long_text_later_is_asked_about,
         the_apps_words_for_fields_are_known_as_columns,
         long_texts_are_left_out_only_after_a_question,
