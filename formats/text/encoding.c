@@ -6,6 +6,7 @@
 #include <unistr.h>
 
 #define ASCII_END 0x80
+#define LONG_LEAD 0xe0
 #define SAMPLE_LEN 200
 
 /* In no code page do as many letters look like UTF-8 for each that doesn't. */
@@ -32,6 +33,43 @@ static bool is_mostly_utf8(struct assay_bytes bytes)
         pos += len > 0 ? (size_t)len : 1;
     }
     return whole > WHOLE_PER_DAMAGED * damaged;
+}
+
+static size_t variety_of(struct assay_bytes bytes)
+{
+    bool is_seen[UINT8_MAX + 1] = {};
+    size_t count = 0;
+
+    for (size_t i = 0; i < bytes.len; i++) {
+        count += bytes.data[i] >= ASCII_END && !is_seen[bytes.data[i]];
+        is_seen[bytes.data[i]] = true;
+    }
+    return count;
+}
+
+/* Whether the bytes are also whole characters of several bytes in the encoding.
+ * A few words in GBK can be UTF-8 by chance, but hardly with a character of
+ * three bytes, which Chinese, Japanese and Korean have in UTF-8. */
+static bool may_be_in(const struct assay_charset *named,
+                      struct assay_bytes bytes)
+{
+    struct assay_buffer decoded = {};
+    bool has_long = false;
+
+    for (size_t i = 0; i < bytes.len; i++) {
+        has_long |= bytes.data[i] >= LONG_LEAD;
+    }
+    if (named == utf8() || variety_of(bytes) == 0 ||
+        (has_long && assay_charset_is_utf8(bytes))) {
+        return false;
+    }
+    (void)assay_charset_decode(named, bytes, &decoded);
+    const struct assay_bytes text = assay_buffer_bytes(&decoded);
+    const bool may = assay_ascii_find(text, 0, "\ufffd") == text.len &&
+                     u8_mbsnlen(text.data, text.len) < bytes.len;
+
+    assay_buffer_clear(&decoded);
+    return may;
 }
 
 static size_t line_at(struct assay_bytes text, size_t pos)
@@ -66,18 +104,6 @@ static bool is_whole(struct assay_bytes bytes, struct assay_bytes text,
                           line_at(text, lost));
 }
 
-static size_t variety_of(struct assay_bytes bytes)
-{
-    bool is_seen[UINT8_MAX + 1] = {};
-    size_t count = 0;
-
-    for (size_t i = 0; i < bytes.len; i++) {
-        count += bytes.data[i] >= ASCII_END && !is_seen[bytes.data[i]];
-        is_seen[bytes.data[i]] = true;
-    }
-    return count;
-}
-
 bool fmt_encoding_has_mark(struct assay_bytes bytes)
 {
     return assay_ascii_has(bytes, 0, "\xef\xbb\xbf") ||
@@ -100,10 +126,22 @@ enum assay_err fmt_encoding_decode(struct assay_bytes bytes,
                                    const struct assay_charset *named,
                                    char **text_out, struct fmt_remark *remark)
 {
+    const bool needs_name = named != nullptr && fmt_encoding_needs_name(bytes);
+    const bool fits_name = named != nullptr && !needs_name &&
+                           !fmt_encoding_has_mark(bytes) &&
+                           may_be_in(named, bytes);
     struct assay_buffer buffer = {0};
+
+    if (fits_name && assay_charset_is_utf8(bytes)) {
+        (void)fmt_remark_set(
+            remark,
+            "may be %s or UTF-8. Save it as UTF-8 with a byte-order mark, "
+            "which Excel calls \"CSV UTF-8\".",
+            assay_charset_name(named));
+        return ASSAY_E_MALFORMED;
+    }
     const struct assay_charset *used = assay_charset_decode(
-        named != nullptr && fmt_encoding_needs_name(bytes) ? named : utf8(),
-        bytes, &buffer);
+        needs_name || fits_name ? named : utf8(), bytes, &buffer);
 
     if (buffer.len > 0 && buffer.data[buffer.len - 1] == END_OF_FILE) {
         buffer.len--;

@@ -20,8 +20,8 @@ bool fmt_encoding_needs_name(struct assay_bytes bytes);
 /*
  * The text of a file in UTF-8; the caller frees it. named may be NULL, and only
  * counts for bytes that need it, so it can't garble a file that was converted.
- * ASSAY_E_MALFORMED, with the reason in remark, for text that is not valid or
- * has a zero character; ASSAY_E_NOMEM.
+ * ASSAY_E_MALFORMED, with the reason in remark, for text that is not valid, has
+ * a zero character, or may be in either encoding; ASSAY_E_NOMEM.
  */
 ASSAY_MUST_CHECK
 enum assay_err fmt_encoding_decode(struct assay_bytes bytes,

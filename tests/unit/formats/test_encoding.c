@@ -60,6 +60,22 @@ static void a_name_never_garbles_utf8(void **state)
     assert_false(fmt_encoding_needs_name(SAVED("мост \xe9")));
 }
 
+static void a_few_words_in_gbk_are_not_taken_for_utf8(void **state)
+{
+    char *text = NULL;
+
+    (void)state;
+    gives("gbk", SAVED("\xd2\xbd\xd4\xba\xd1\xa7\xd0\xa3\xd1\xa7\xc9\xfa"),
+          "医院学校学生");
+    gives("gbk", SAVED("医院"), "医院");
+    assert_int_equal(
+        fmt_encoding_decode(SAVED("\xce\xaa\xca\xb2\xc3\xb4"),
+                            assay_charset_find(assay_bytes_of("gbk")), &text,
+                            &remark),
+        ASSAY_E_MALFORMED);
+    assert_non_null(strstr(remark.words, "may be gbk or UTF-8"));
+}
+
 static void damaged_text_is_refused(void **state)
 {
     (void)state;
@@ -82,6 +98,7 @@ int main(void)
         cmocka_unit_test(unicode_needs_no_name),
         cmocka_unit_test(other_encodings_must_be_named),
         cmocka_unit_test(a_name_never_garbles_utf8),
+        cmocka_unit_test(a_few_words_in_gbk_are_not_taken_for_utf8),
         cmocka_unit_test(damaged_text_is_refused),
         cmocka_unit_test(the_sample_has_the_most_different_letters),
     };
