@@ -148,10 +148,17 @@ bool workflow_article_read(struct store_view *view,
 struct workflow_age workflow_age_of_head(struct assay_bytes head,
                                          uint64_t fetched_s)
 {
+    constexpr uint64_t SLACK_S = 600;
+    const uint64_t date_s = fmt_listing_time(fmt_http_field(head, "date"));
     uint64_t age_s = 0;
 
     if (!fmt_http_number(fmt_http_field(head, "age"), &age_s)) {
         age_s = 0;
+    }
+    /* Not every cache adds Age. A clock may be wrong by some minutes. */
+    if (date_s != 0 && date_s + SLACK_S < fetched_s &&
+        fetched_s - date_s > age_s) {
+        age_s = fetched_s - date_s;
     }
     return (struct workflow_age){
         .modified_s = fmt_listing_time(fmt_http_field(head, "last-modified")),

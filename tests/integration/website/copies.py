@@ -50,6 +50,7 @@ def an_old_copy_is_known_by_its_headers_or_microdata(desk):
     item = '<time itemprop="dateModified" datetime="2025-04-0{}T10:00:00Z"></time>'.format
     for word, new, old in (
             ("True", {}, {"headers": {"Age": "7200"}}),
+            ("Misleading", {}, {"headers": {"Date": modified(1)}}),
             ("Mixed", *({"headers": {"Last-Modified": modified(day)}} for day in (8, 1))),
             ("Unproven", {"head": item(8)}, {"head": item(1)})):
         serve(word, **new)

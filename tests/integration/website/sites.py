@@ -66,8 +66,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if self.headers["If-None-Match"] == head["ETag"]:
                 status, body = 304, b""
         site.statuses.append(status)
-        self.send_response(status)
-        for name, value in {**head, "Content-Length": len(body)}.items():
+        self.send_response_only(status)
+        for name, value in {"Date": self.date_time_string(), **head, "Content-Length": len(body)}.items():
             self.send_header(name, value)
         self.end_headers()
         self.wfile.write(body)
