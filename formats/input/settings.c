@@ -63,6 +63,7 @@ static void read_bare(struct assay_bytes text, struct assay_buffer *value,
                       struct fmt_setting *setting)
 {
     bool is_after_blank = true;
+    uint32_t last = 0;
 
     for (size_t pos = 0; pos < text.len;) {
         const uint32_t code = assay_text_next(text, &pos);
@@ -72,10 +73,18 @@ static void read_bare(struct assay_bytes text, struct assay_buffer *value,
 
         if (is_after_blank &&
             (code == ';' || (code == '#' && !uc_is_digit(next)))) {
-            setting->may_be_cut =
+            setting->may_be_cut |=
                 code == '#' && next != '#' && !uc_is_property_white_space(next);
             break;
         }
+        /* In other programs, these begin a comment wherever they stand. */
+        if (((code == ';' || code == '#') && !uc_is_digit(next)) ||
+            (code == '/' && next == '/' && last != ':')) {
+            setting->may_be_cut |=
+                is_after_blank ||
+                assay_ascii_until(text, pos, " \t") < text.len;
+        }
+        last = code;
         is_after_blank = uc_is_property_white_space(code);
         assay_buffer_add_char(value, is_after_blank ? ' ' : code);
     }

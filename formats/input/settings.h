@@ -21,7 +21,7 @@ struct fmt_setting {
     char section[FMT_SETTING_NAME_MAX]; /* In lower case, like the key. */
     char key[FMT_SETTING_NAME_MAX];
     struct assay_bytes value; /* Without its quotation marks and comment. */
-    bool may_be_cut;          /* The comment begins like a hashtag. */
+    bool may_be_cut;          /* A sign may begin a comment, or not. */
 };
 
 /* The setting is valid during the call. Returns false to stop. */

@@ -90,7 +90,8 @@ static bool take_setting(void *context, const struct fmt_setting *setting)
         refuse(reading, "\"%s\" is set twice", name);
     } else if (setting->may_be_cut && is_free_text(key)) {
         refuse(reading,
-               "the # may begin a comment or belong to \"%s\". Put the value "
+               "the #, ; or // may begin a comment or belong to \"%s\". Put "
+               "the value "
                "in quotation marks",
                name);
     } else {

@@ -227,8 +227,10 @@ static void marks_and_comments_are_no_part_of_a_title(void **state)
 static void a_title_keeps_its_own_signs(void **state)
 {
     (void)state;
-    has_title(" Ann's C# desk; the #1 in \"facts\"",
-              "Ann's C# desk; the #1 in \"facts\"");
+    has_title(" Ann's #1 in \"facts\"", "Ann's #1 in \"facts\"");
+    has_title(" \"C# desk; a // b\"", "C# desk; a // b");
+    has_title(" At https://harbor.example/ now",
+              "At https://harbor.example/ now");
     has_title(" \"#Facts ; Ann's # desk\" # ours", "#Facts ; Ann's # desk");
     has_title(" '\"Fact\" or \"fake\"'", "\"Fact\" or \"fake\"");
     has_title(" \"Vrai\u00a0?\"", "Vrai\u00a0?");
@@ -240,6 +242,9 @@ static void a_doubtful_title_is_refused(void **state)
     refuses("[http]\ntitle = \"Harbor\n", 2, "no closing quotation mark");
     refuses("[http]\ntitle = \"Fact\" or \"fake\"\n", 2, "goes on");
     refuses("[http]\ntitle = Harbor #facts\n", 2, "quotation marks");
+    refuses("[http]\ntitle = Harbor# our name\n", 2, "quotation marks");
+    refuses("[http]\ntitle = Harbor;our name\n", 2, "quotation marks");
+    refuses("[http]\ntitle = Harbor // ours\n", 2, "quotation marks");
     refuses("[node]\nledger = /srv/a #b\n", 2, "quotation marks");
     refuses("[http] title = Harbor\n", 1, "neither");
 }
