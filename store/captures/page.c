@@ -390,15 +390,12 @@ enum assay_err store_page_add_difference(
     const struct assay_capture *capture, struct assay_bytes bytes,
     const struct assay_place *place, struct store_quote_difference *difference)
 {
-    struct store_page open = {
-        .page = {.media_type = capture->media_type, .bytes = bytes}};
-    enum assay_err err = make_text(NULL, &open);
+    struct store_page open = {};
+    enum assay_err err = store_page_of_bytes(capture->media_type, bytes, &open);
 
     if (err == ASSAY_OK) {
-        set_texts(&open);
         err = store_page_find_difference(&open, place, difference);
     }
-    open.page.bytes = ASSAY_BYTES_NONE;
     store_page_close(&open);
     return err;
 }
