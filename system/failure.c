@@ -41,7 +41,7 @@ static const struct {
 enum system_failure system_failure_said(struct assay_bytes printed)
 {
     for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++) {
-        if (assay_ascii_find(printed, 0, signs[i].text) < printed.len) {
+        if (assay_ascii_contains(printed, signs[i].text)) {
             return signs[i].failure;
         }
     }

@@ -307,10 +307,10 @@ static enum cli_exit follow_text(struct cli_map_file *file,
         }
     }
     rest = assay_bytes_of(text);
-    const bool lacks_mark = assay_ascii_find(rest, 0, FIRST_MARK) == rest.len;
+    const bool lacks_mark = !assay_ascii_contains(rest, FIRST_MARK);
     map->is_from_before = lacks_mark && (map->columns.entries != NULL ||
                                          map->words.entries != NULL);
-    map->keeps_sheet = assay_ascii_find(rest, 0, "answer sheet ") < rest.len;
+    map->keeps_sheet = assay_ascii_contains(rest, "answer sheet ");
     if (lacks_mark && !map->is_from_before) {
         assay_buffer_add(&file->text, assay_bytes_of(MARK "\n"));
     }

@@ -166,7 +166,7 @@ static bool is_split_at(struct assay_bytes text, size_t pos,
     }
     const char around[] = {(char)assay_ascii_lower(text.data[pos - 1]), '-',
                            (char)assay_ascii_lower(text.data[pos + 1]), '\0'};
-    return assay_ascii_find(typed, 0, around) == typed.len;
+    return !assay_ascii_contains(typed, around);
 }
 
 /* The passage around a span, with the words joined that line ends split, so

@@ -268,8 +268,7 @@ static bool on_end(void *context, const char *name)
     } else if (reader->field == LANGUAGE) {
         set_text(&reader->language, text);
     } else if (reader->field == GENERATOR) {
-        reader->listing->is_wordpress =
-            assay_ascii_find(text, 0, "wordpress") < text.len;
+        reader->listing->is_wordpress = assay_ascii_contains(text, "wordpress");
     }
     reader->field = NO_FIELD;
     if (reader->depth-- == reader->entry_depth) {

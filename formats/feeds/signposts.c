@@ -8,16 +8,11 @@
 
 #define WORDPRESS "https://api.w.org/"
 
-static bool has(struct assay_bytes text, const char *word)
-{
-    return assay_ascii_find(text, 0, word) < text.len;
-}
-
 static bool has_value(const struct assay_html_token *tag, const char *name,
                       const char *word, struct assay_buffer *value)
 {
     return assay_html_attribute(tag, name, value) &&
-           has(assay_buffer_bytes(value), word);
+           assay_ascii_contains(assay_buffer_bytes(value), word);
 }
 
 static void add(struct assay_buffer *list, struct assay_bytes url)
@@ -38,7 +33,7 @@ static void read_head(struct fmt_signposts *signposts, struct assay_bytes head)
         while (is_link && line.len > 0) {
             (void)store_url_cut(&line, "<");
             const struct assay_bytes url = store_url_cut(&line, ">");
-            if (has(store_url_cut(&line, ","), WORDPRESS)) {
+            if (assay_ascii_contains(store_url_cut(&line, ","), WORDPRESS)) {
                 add(&signposts->wordpress, url);
             }
         }
@@ -61,13 +56,15 @@ static void read_link(struct fmt_signposts *signposts,
     const struct assay_bytes url = assay_buffer_bytes(value);
     if (is_api) {
         add(&signposts->wordpress, url);
-    } else if (is_alternate && is_feed && !has(url, "/comments/") &&
-               !has(url, "=comments-")) {
+    } else if (is_alternate && is_feed &&
+               !assay_ascii_contains(url, "/comments/") &&
+               !assay_ascii_contains(url, "=comments-")) {
         add(&signposts->feeds, url);
-    } else if (is_alternate && has(url, "/wp/v2/posts/")) {
+    } else if (is_alternate && assay_ascii_contains(url, "/wp/v2/posts/")) {
         signposts->is_article = true;
     } else if (is_alternate &&
-               (has(url, "/wp/v2/categories/") || has(url, "/wp/v2/tags/"))) {
+               (assay_ascii_contains(url, "/wp/v2/categories/") ||
+                assay_ascii_contains(url, "/wp/v2/tags/"))) {
         signposts->is_listing = true;
     }
 }

@@ -160,7 +160,7 @@ enum assay_err fmt_settings_read(struct assay_bytes file, fmt_setting_fn take,
     struct assay_bytes rest = assay_buffer_bytes(&decoded);
     /* No code page is guessed, since a path would name another folder. The
      * bytes as they are get the message with their line. */
-    if (assay_ascii_find(rest, 0, "\ufffd") < rest.len) {
+    if (assay_ascii_contains(rest, "\ufffd")) {
         rest = file;
     }
     while (goes_on && rest.len > 0) {

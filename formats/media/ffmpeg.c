@@ -54,9 +54,8 @@ static bool is_shut_out(const struct system_output *result)
 {
     const struct assay_bytes errors = assay_buffer_bytes(&result->errors);
 
-    return assay_ascii_find(errors, 0, "stdin: permission denied") <
-               errors.len ||
-           assay_ascii_find(errors, 0, "stdin: no such file") < errors.len;
+    return assay_ascii_contains(errors, "stdin: permission denied") ||
+           assay_ascii_contains(errors, "stdin: no such file");
 }
 
 static enum assay_err run(const char *const *argv, int fd, unsigned time_max_s,
@@ -273,8 +272,7 @@ static enum assay_err read_facts(int fd, const struct system_output *result,
     size_t sound_index = 0;
     const json_t *sound = default_sound(said, &sound_index);
     const bool has_track = video != NULL || sound != NULL;
-    const bool is_guessed =
-        assay_ascii_find(errors, 0, "estimating duration") < errors.len;
+    const bool is_guessed = assay_ascii_contains(errors, "estimating duration");
 
     if (has_track) {
         *facts_out = (struct fmt_media_facts){
@@ -283,7 +281,7 @@ static enum assay_err read_facts(int fd, const struct system_output *result,
             .has_video = video != NULL,
             /* ffprobe says so of an MP3 file whose header states more. */
             .is_cut = fmt_media_is_cut(fd) ||
-                      assay_ascii_find(errors, 0, "growing file") < errors.len,
+                      assay_ascii_contains(errors, "growing file"),
             .plays = kind != NULL && kind->is_playable && is_played(video) &&
                      is_played(first_track(said, "audio")),
             .colours = colours_of(video),

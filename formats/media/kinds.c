@@ -147,7 +147,7 @@ static const char *refine(const char *type, struct assay_bytes head)
         return "video/webm";
     }
     return strcmp(type, "audio/ogg") == 0 &&
-                   assay_ascii_find(head, 0, "\x80theora") < head.len
+                   assay_ascii_contains(head, "\x80theora")
                ? "video/ogg"
                : type;
 }
@@ -158,7 +158,7 @@ static bool lists_mp4_brand(struct assay_bytes head)
     const struct assay_bytes brands = assay_ascii_slice(
         head, 0, begins_with(head, "___?ftyp") ? head.data[3] : 0);
 
-    return assay_ascii_find(brands, 0, "mp4") < brands.len &&
+    return assay_ascii_contains(brands, "mp4") &&
            assay_ascii_find(brands, 0, "mif1") >= brands.len;
 }
 

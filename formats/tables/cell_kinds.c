@@ -46,7 +46,7 @@ static size_t word_count(struct assay_bytes text)
     while (text.len > 0) {
         const struct assay_bytes word = store_url_cut(&text, " \n");
 
-        if (word.len > 0 && assay_ascii_find(word, 0, "://") == word.len) {
+        if (word.len > 0 && !assay_ascii_contains(word, "://")) {
             count += word.data[0] >= 0xe0 ? 1 + word.len / BYTES_OF_WORD : 1;
         }
     }

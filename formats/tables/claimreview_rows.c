@@ -299,7 +299,7 @@ static void fill_author(struct fmt_markup *markup, const json_t *review,
             store_url_begins(url, 0) && url.len <= ASSAY_NAME_MAX;
 
         if (name.len <= ASSAY_NAME_MAX &&
-            (assay_ascii_find(type, 0, "organization") < type.len ||
+            (assay_ascii_contains(type, "organization") ||
              (type.len == 0 && has_url))) {
             row->author_name = fmt_table_keep(markup->table, name);
             row->author_url =
@@ -390,7 +390,7 @@ void fmt_markup_read_nodes(struct fmt_markup *markup, struct assay_bytes json)
 {
     const struct fmt_lenient_json_hooks hooks = {.nodes = &markup->nodes};
 
-    if (assay_ascii_find(json, 0, "\"@id\"") < json.len &&
+    if (assay_ascii_contains(json, "\"@id\"") &&
         fmt_lenient_json_read(json, &hooks) == ASSAY_E_NOMEM) {
         fmt_table_fail(markup->table, ASSAY_E_NOMEM);
     }

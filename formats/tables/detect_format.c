@@ -40,11 +40,6 @@ static const struct {
     {"{\\rtf", "is rich text. Save it as plain text in UTF-8."},
 };
 
-static bool has(struct assay_bytes text, const char *word)
-{
-    return assay_ascii_find(text, 0, word) < text.len;
-}
-
 /* The title of a sheet may begin with a bracket, too: "[Draft] Checks". */
 static bool is_json(struct assay_bytes head)
 {
@@ -84,8 +79,9 @@ static void try_list(struct fmt_table *table, struct assay_bytes text,
 
     fmt_table_init(&list);
     fmt_json_list_read(&list, text, map);
-    if (table->row_count == 0 ? list.row_count > 0 || list.err != ASSAY_OK
-                              : has_word(&list) && !has(text, "\"@type\"")) {
+    if (table->row_count == 0
+            ? list.row_count > 0 || list.err != ASSAY_OK
+            : has_word(&list) && !assay_ascii_contains(text, "\"@type\"")) {
         fmt_table_clear(table);
         *table = list;
     } else {
@@ -98,9 +94,10 @@ static void read_json(struct fmt_table *table, struct assay_bytes text,
 {
     struct fmt_markup markup;
 
-    table->format = has(assay_ascii_slice(text, 0, HEAD_LEN), "\"datafeed")
-                        ? "DataFeed"
-                        : "ClaimReview";
+    table->format =
+        assay_ascii_contains(assay_ascii_slice(text, 0, HEAD_LEN), "\"datafeed")
+            ? "DataFeed"
+            : "ClaimReview";
     fmt_markup_init(&markup, table, text);
     fmt_markup_read_nodes(&markup, text);
     if (!fmt_markup_read(&markup, text)) {
@@ -111,13 +108,13 @@ static void read_json(struct fmt_table *table, struct assay_bytes text,
         return;
     }
     const bool is_empty = table->row_count == 0;
-    if (is_empty && has(text, "claimreviewed") &&
-        !has(text, "claimreviewed\"")) {
+    if (is_empty && assay_ascii_contains(text, "claimreviewed") &&
+        !assay_ascii_contains(text, "claimreviewed\"")) {
         fmt_table_refuse(table,
                          "is not JSON that can be read. Put straight double "
                          "quotation marks around its names and texts.");
-    } else if (!has(text, "\"datafeedelement\"")) {
-        if (!has(text, "\"assay-manifest/")) {
+    } else if (!assay_ascii_contains(text, "\"datafeedelement\"")) {
+        if (!assay_ascii_contains(text, "\"assay-manifest/")) {
             try_list(table, text, map);
         }
         if (is_empty && (table->row_count == 0 || table->header.count < 2)) {
@@ -141,11 +138,12 @@ static void read_text(struct fmt_table *table, struct assay_bytes text,
         fmt_sheet_read(table, text, map);
     }
     /* A sheet's title may have a tag, and JSON may follow a comment. */
-    const bool is_sheet = table->columns[FMT_FIELD_CLAIM] != 0 &&
-                          !table->has_no_header &&
-                          !(is_page && has(text, "schema.org"));
+    const bool is_sheet =
+        table->columns[FMT_FIELD_CLAIM] != 0 && !table->has_no_header &&
+        !(is_page && assay_ascii_contains(text, "schema.org"));
     if (table->err != ASSAY_E_NOMEM && !is_sheet &&
-        (is_page || is_json(head) || has(head, "\"@type\":"))) {
+        (is_page || is_json(head) ||
+         assay_ascii_contains(head, "\"@type\":"))) {
         start_again(table);
         if (is_page) {
             fmt_page_read_saved(table, text);

@@ -62,7 +62,7 @@ static bool is_appearance(struct assay_bytes name)
            ((assay_ascii_has(name, 0, "itemreviewed.firstappearance.") ||
              assay_ascii_has(name, 0, "itemreviewed.appearance.")) &&
             assay_ascii_has(name, name.len - strlen(".url"), ".url") &&
-            assay_ascii_find(name, 0, ".author") == name.len);
+            !assay_ascii_contains(name, ".author"));
 }
 
 static bool has_appearances(const struct fmt_table *table)

@@ -350,7 +350,7 @@ bool fmt_microdata_read(struct fmt_markup *markup, struct assay_bytes page)
     struct reader reader = {.markup = markup};
     const size_t first = table->row_count;
 
-    if (assay_ascii_find(page, 0, "itemscope") == page.len) {
+    if (!assay_ascii_contains(page, "itemscope")) {
         return true;
     }
     store_styles_collect(page, false, &(struct assay_buffer){}, &reader.sheet);

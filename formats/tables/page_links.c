@@ -189,7 +189,7 @@ static bool is_source(const struct links *links,
         return false;
     }
     if (is_post(url)) {
-        return assay_ascii_find(url, 0, "/share/") == url.len ||
+        return !assay_ascii_contains(url, "/share/") ||
                carried_address(url).len == 0;
     }
     if (link->is_embed) {

@@ -47,9 +47,8 @@ static bool is_relative(struct assay_bytes url)
 
     return assay_ascii_until(first, 0, ": {") == first.len &&
            (assay_ascii_until(first, 1, ".") >= first.len ||
-            first.data[0] == '.' ||
-            assay_ascii_find(first, 0, ".htm") < first.len ||
-            assay_ascii_find(first, 0, ".php") < first.len);
+            first.data[0] == '.' || assay_ascii_contains(first, ".htm") ||
+            assay_ascii_contains(first, ".php"));
 }
 
 /* A list of checks, or a box beside an article, has other pages' reviews. */

@@ -121,9 +121,8 @@ static bool shows_address(const char *text)
     const struct assay_bytes address =
         assay_ascii_slice(shown, begin, assay_ascii_until(shown, begin, " \n"));
 
-    return address.len > 0 &&
-           assay_ascii_find(address, 0, "\u2026") == address.len &&
-           assay_ascii_find(address, 0, "...") == address.len;
+    return address.len > 0 && !assay_ascii_contains(address, "\u2026") &&
+           !assay_ascii_contains(address, "...");
 }
 
 /* The text that a cell has for a field. An address that is shown counts before

@@ -65,7 +65,7 @@ static bool may_be_in(const struct assay_charset *named,
     }
     (void)assay_charset_decode(named, bytes, &decoded);
     const struct assay_bytes text = assay_buffer_bytes(&decoded);
-    const bool may = assay_ascii_find(text, 0, "\ufffd") == text.len &&
+    const bool may = !assay_ascii_contains(text, "\ufffd") &&
                      u8_mbsnlen(text.data, text.len) < bytes.len;
 
     assay_buffer_clear(&decoded);
@@ -118,7 +118,7 @@ bool fmt_encoding_needs_name(struct assay_bytes bytes)
     }
     /* UTF-16 and ISO-2022-JP can be valid UTF-8, too. */
     return memchr(bytes.data, 0, bytes.len) != nullptr ||
-           assay_ascii_find(bytes, 0, "\x1b$") < bytes.len ||
+           assay_ascii_contains(bytes, "\x1b$") ||
            (!assay_charset_is_utf8(bytes) && !is_mostly_utf8(bytes));
 }
 

@@ -65,8 +65,8 @@ void fmt_thread_read_zip(struct fmt_collector *collector,
         }
     }
     /* An export that can't be read is private all the same. */
-    if (err != ASSAY_OK && (assay_ascii_find(zip, 0, "_chat.txt") < zip.len ||
-                            assay_ascii_find(zip, 0, "whatsapp") < zip.len)) {
+    if (err != ASSAY_OK && (assay_ascii_contains(zip, "_chat.txt") ||
+                            assay_ascii_contains(zip, "whatsapp"))) {
         collector->thread.service = fmt_whatsapp.name;
         collector->thread.is_chat = true;
     }

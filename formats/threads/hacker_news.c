@@ -190,7 +190,7 @@ static const char *read_story(struct fmt_collector *collector,
     }
     for (at = NULL; (at = fmt_tree_find_after(head, at, "a")) != NULL;) {
         if (fmt_tree_is(at, "href=item?id=") &&
-            assay_ascii_find(at->content, 0, "comment") < at->content.len) {
+            assay_ascii_contains(at->content, "comment")) {
             collector->stated_count = 1 + fmt_value_number(at->content);
         }
     }

@@ -96,8 +96,7 @@ static bool is_page(struct assay_bytes text)
     const struct assay_bytes head = assay_ascii_slice(text, 0, PAGE_HEAD_LEN);
 
     return assay_ascii_at(head, 0) == '<' &&
-           (assay_ascii_at(head, 1) == '!' ||
-            assay_ascii_find(head, 0, "</") < head.len);
+           (assay_ascii_at(head, 1) == '!' || assay_ascii_contains(head, "</"));
 }
 
 static void try_service(struct fmt_collector *collector,

@@ -342,7 +342,7 @@ static bool read_garbled(struct assay_bytes text, struct fmt_turn_head *head)
     head->name = ASSAY_BYTES_NONE;
     head->words = text;
     /* In Spanish, "¡G" begins a word. */
-    return assay_ascii_find(start, 0, "£º") < start.len ||
+    return assay_ascii_contains(start, "£º") ||
            (big5 < start.len && start.data[big5 - 1] > '(');
 }
 

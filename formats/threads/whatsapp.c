@@ -143,7 +143,7 @@ static bool has_attachment(struct assay_bytes line, struct assay_bytes words)
     const size_t name_end = assay_ascii_until(words, 0, " ");
 
     return (assay_ascii_has(line, 0, MARK "[") &&
-            assay_ascii_find(words, 0, MARK) < words.len) ||
+            assay_ascii_contains(words, MARK)) ||
            (assay_ascii_at(words, 0) == '<' && last == '>') ||
            (assay_ascii_find(words, 0, "-wa") < name_end && last == ')' &&
             assay_ascii_has(words, name_end, " ("));

@@ -171,7 +171,7 @@ static void read_text(struct fmt_collector *collector, struct assay_bytes text)
     collector->thread.is_chat = true;
     while (text.len > 0) {
         const struct assay_bytes line = assay_ascii_line(&text);
-        const bool has_year = assay_ascii_find(line, 0, " 20") < line.len;
+        const bool has_year = assay_ascii_contains(line, " 20");
 
         if (assay_ascii_has(line, 0, "## ") && has_year) {
             end_message(collector, &reading.facts);

@@ -64,7 +64,7 @@ static bool is_packing(struct assay_bytes coding)
                                         "dcz",      "exi",  "aes128gcm"};
 
     for (size_t i = 0; i < sizeof(names) / sizeof(names[0]); i++) {
-        if (assay_ascii_find(coding, 0, names[i]) < coding.len) {
+        if (assay_ascii_contains(coding, names[i])) {
             return true;
         }
     }

@@ -41,7 +41,7 @@ void fmt_cell_text_add(struct fmt_book *book, struct fmt_cell_text *text,
     struct assay_buffer shifted = {};
 
     /* An address is the same at any height. */
-    if (height != 0 && assay_ascii_find(piece, 0, "://") == piece.len) {
+    if (height != 0 && !assay_ascii_contains(piece, "://")) {
         assay_markup_write_run(piece, (struct assay_run){0, piece.len, height},
                                piece.len, &shifted);
         fmt_package_fail(&book->package, assay_buffer_err(&shifted));

@@ -38,7 +38,7 @@ bool node_target_path(char *path)
 {
     const struct assay_bytes encoded = assay_bytes_of(path);
 
-    if (path[0] != '/' || assay_ascii_find(encoded, 0, "%2f") < encoded.len ||
+    if (path[0] != '/' || assay_ascii_contains(encoded, "%2f") ||
         !decode(path, '+')) {
         return false;
     }

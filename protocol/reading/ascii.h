@@ -51,6 +51,12 @@ size_t assay_ascii_until(struct assay_bytes text, size_t pos,
                          const char *stops);
 size_t assay_ascii_skip_space(struct assay_bytes text, size_t pos);
 
+static inline bool assay_ascii_contains(struct assay_bytes text,
+                                        const char *word)
+{
+    return assay_ascii_find(text, 0, word) < text.len;
+}
+
 struct assay_bytes assay_ascii_trim(struct assay_bytes text);
 
 /* Takes a line off rest, and returns it without its CR LF, LF or CR. */

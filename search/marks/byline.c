@@ -57,10 +57,9 @@ static bool has_any(struct assay_bytes text, const char *bytes)
 
 static bool has_separator(struct assay_bytes gap)
 {
-    return has_any(gap, ",|-\t\n") || assay_ascii_find(gap, 0, "·") < gap.len ||
-           assay_ascii_find(gap, 0, "•") < gap.len ||
-           assay_ascii_find(gap, 0, "–") < gap.len ||
-           assay_ascii_find(gap, 0, "—") < gap.len;
+    return has_any(gap, ",|-\t\n") || assay_ascii_contains(gap, "·") ||
+           assay_ascii_contains(gap, "•") || assay_ascii_contains(gap, "–") ||
+           assay_ascii_contains(gap, "—");
 }
 
 /* An emoji may deny what follows. */

@@ -67,8 +67,8 @@ static bool is_small_word_at(struct assay_bytes text, size_t pos)
 /* The Italian title, which is a common word in English. */
 static bool is_elided_on(struct assay_bytes run)
 {
-    return assay_ascii_find(run, 0, "l'on.") < run.len ||
-           assay_ascii_find(run, 0, "l\u2019on.") < run.len;
+    return assay_ascii_contains(run, "l'on.") ||
+           assay_ascii_contains(run, "l\u2019on.");
 }
 
 /* An initial, or a title that always has a name behind it, also as the end of

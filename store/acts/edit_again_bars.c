@@ -33,20 +33,16 @@ static bool has_words(struct store_act *act, struct store_again *again,
     return !assay_bytes_equal(store_again_barred(act, again, text), text);
 }
 
-static bool has(struct assay_bytes text, const char *part)
-{
-    return assay_ascii_find(text, 0, part) < text.len;
-}
-
 /* Bars a text of the draft. If the desk's note of the words hasn't come, they
  * would be back where the published copy has a bar. */
 static void bar(struct store_act *act, struct store_again *again,
                 struct assay_bytes *text, struct assay_bytes copy)
 {
     *text = store_again_barred(act, again, *text);
-    (void)store_act_need(
-        act, again->knows_words || text->len == 0 || !has(copy, STORE_BAR),
-        STORE_REFUSAL_BLACKED_OUT, &again->id);
+    (void)store_act_need(act,
+                         again->knows_words || text->len == 0 ||
+                             !assay_ascii_contains(copy, STORE_BAR),
+                         STORE_REFUSAL_BLACKED_OUT, &again->id);
 }
 
 static void bar_verdict(struct store_act *act, struct store_again *again)
@@ -80,8 +76,8 @@ static void bar_place(struct store_act *act, struct store_again *again,
         has_words(act, again, draft->url) ||
         has_words(act, again, assay_trace_quote(draft)) ||
         (copy != NULL && !again->knows_words &&
-         (has(copy->url, STORE_BARRED_PATH) ||
-          has(copy->url, OLD_BARRED_PATH))) ||
+         (assay_ascii_contains(copy->url, STORE_BARRED_PATH) ||
+          assay_ascii_contains(copy->url, OLD_BARRED_PATH))) ||
         (draft->has_capture &&
          store_act_found(act,
                          store_item_find(store_act_view(act), &draft->capture,

@@ -70,7 +70,7 @@ static size_t skip_address(struct assay_bytes text, size_t at)
     }
     const struct assay_bytes word = assay_ascii_slice(text, begin, end);
 
-    return assay_ascii_find(word, 0, "://") < word.len ? end : at;
+    return assay_ascii_contains(word, "://") ? end : at;
 }
 
 /* Two desks may well cite the same address, or both say "No." */

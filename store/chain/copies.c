@@ -364,7 +364,7 @@ enum assay_err store_copies_doubt(struct store_chain_walk *walk,
     if (walk->captures_of == NULL || quote.len == 0 ||
         (assay_record_about(&place->capture->row->record,
                             ASSAY_REL_EDITED_FROM) != NULL &&
-         assay_ascii_find(quote, 0, STORE_BAR) < quote.len)) {
+         assay_ascii_contains(quote, STORE_BAR))) {
         return ASSAY_OK;
     }
     enum assay_err err = list_newer(&listing);

@@ -76,11 +76,6 @@ static const struct {
     {"top", "-", STORE_EFFECT_LIFTED},
 };
 
-static bool has_word(struct assay_bytes text, const char *word)
-{
-    return assay_ascii_find(text, 0, word) < text.len;
-}
-
 /* In hundredths of its unit, where that of a percentage is the whole. */
 static unsigned read_length(struct assay_bytes length)
 {
@@ -96,7 +91,7 @@ static unsigned read_length(struct assay_bytes length)
             hundredths += step * (length.data[pos++] - '0');
         }
     }
-    return has_word(length, "%") ? hundredths / 100 : hundredths;
+    return assay_ascii_contains(length, "%") ? hundredths / 100 : hundredths;
 }
 
 /* Smaller lengths only align a symbol with its line. */
@@ -104,11 +99,13 @@ static bool is_far(struct assay_bytes length)
 {
     const unsigned hundredths = read_length(length);
 
-    if (has_word(length, "px") || has_word(length, "pt")) {
-        return hundredths >= (has_word(length, "pt") ? 300 : 400) &&
+    if (assay_ascii_contains(length, "px") ||
+        assay_ascii_contains(length, "pt")) {
+        return hundredths >= (assay_ascii_contains(length, "pt") ? 300 : 400) &&
                hundredths <= 900;
     }
-    return hundredths >= (has_word(length, "%") ? 25 : 30) && hundredths <= 100;
+    return hundredths >= (assay_ascii_contains(length, "%") ? 25 : 30) &&
+           hundredths <= 100;
 }
 
 static bool has_value(struct assay_bytes value, const char *wanted)
@@ -126,9 +123,9 @@ static bool has_value(struct assay_bytes value, const char *wanted)
         return assay_ascii_has(value, 0, "0") &&
                assay_ascii_until(value, 0, "123456789") == value.len;
     }
-    return wanted[0] == '\0'
-               ? !has_word(value, "none")
-               : has_word(value, wanted) && !has_word(value, "var(");
+    return wanted[0] == '\0' ? !assay_ascii_contains(value, "none")
+                             : assay_ascii_contains(value, wanted) &&
+                                   !assay_ascii_contains(value, "var(");
 }
 
 /* A declaration as a rule without a selector. */
@@ -143,7 +140,8 @@ static struct rule read_declaration(struct assay_bytes text)
 
     for (size_t i = 0; i < sizeof(meanings) / sizeof(meanings[0]); i++) {
         if (assay_ascii_is(property, meanings[i].property)) {
-            rule.weight = has_word(value, "important") ? IMPORTANT : 0;
+            rule.weight =
+                assay_ascii_contains(value, "important") ? IMPORTANT : 0;
             rule.effects.decided |= meanings[i].effect;
             rule.effects.present |=
                 has_value(value, meanings[i].value) ? meanings[i].effect : 0;
@@ -333,10 +331,11 @@ static unsigned combine(unsigned effects, const struct assay_html_token *tag)
 
 enum store_sheet_reach store_sheet_reach_of(struct assay_bytes media)
 {
-    const bool is_for_screens =
-        has_word(media, "screen") || has_word(media, "all");
+    const bool is_for_screens = assay_ascii_contains(media, "screen") ||
+                                assay_ascii_contains(media, "all");
 
-    if (has_word(media, "(") || has_word(media, "not ")) {
+    if (assay_ascii_contains(media, "(") ||
+        assay_ascii_contains(media, "not ")) {
         return STORE_SHEET_PERHAPS;
     }
     return is_for_screens || assay_ascii_trim(media).len == 0

@@ -473,8 +473,8 @@ struct assay_id store_url_post_key(struct assay_bytes text)
 bool store_url_thread_key(struct assay_bytes text, struct assay_id *key_out)
 {
     if (assay_ascii_until(text, 0, "#") == text.len &&
-        assay_ascii_find(text, 0, "/t/") == text.len &&
-        assay_ascii_find(text, 0, "/comments/") == text.len) {
+        !assay_ascii_contains(text, "/t/") &&
+        !assay_ascii_contains(text, "/comments/")) {
         return false;
     }
     const struct assay_id own = key_of(text, false);

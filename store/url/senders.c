@@ -36,18 +36,14 @@ struct pair {
     size_t end;
 };
 
-static bool has(struct assay_bytes bytes, const char *word)
-{
-    return assay_ascii_find(bytes, 0, word) < bytes.len;
-}
-
 static struct reading reading_of(struct assay_bytes bytes, bool is_text)
 {
-    return (struct reading){
-        .bytes = bytes,
-        .is_text = is_text,
-        .is_tiktoks = has(bytes, "sec_user_id") ||
-                      (has(bytes, "u_code") && has(bytes, "user_id"))};
+    return (struct reading){.bytes = bytes,
+                            .is_text = is_text,
+                            .is_tiktoks =
+                                assay_ascii_contains(bytes, "sec_user_id") ||
+                                (assay_ascii_contains(bytes, "u_code") &&
+                                 assay_ascii_contains(bytes, "user_id"))};
 }
 
 static struct sign sign_at(struct assay_bytes text, size_t pos)

@@ -183,7 +183,6 @@ enum assay_err web_api_oembed_file(struct web_call *call)
         return ASSAY_E_NOT_FOUND;
     }
     assay_id_format(ASSAY_ID_CLAIM, target.claim.hash, id);
-    return url.len == 0 || assay_ascii_find(url, 0, id) < url.len
-               ? answer(call, &target)
-               : ASSAY_E_NOT_FOUND;
+    return url.len == 0 || assay_ascii_contains(url, id) ? answer(call, &target)
+                                                         : ASSAY_E_NOT_FOUND;
 }

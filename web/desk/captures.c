@@ -88,12 +88,10 @@ static bool has_said(const struct web_desk_call *call, const char *words)
 
 static const char *sender_in(struct assay_bytes notes)
 {
-    if (assay_ascii_find(notes, 0, CAPTURE_SENDER_IN_PAGE) < notes.len) {
+    if (assay_ascii_contains(notes, CAPTURE_SENDER_IN_PAGE)) {
         return "page";
     }
-    return assay_ascii_find(notes, 0, CAPTURE_SENDER_IN_LINK) < notes.len
-               ? "link"
-               : NULL;
+    return assay_ascii_contains(notes, CAPTURE_SENDER_IN_LINK) ? "link" : NULL;
 }
 
 /* Runs `assay capture` with up to three more words. A command that fails may

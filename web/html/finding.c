@@ -50,7 +50,7 @@ static bool has_quotation_mark(struct assay_bytes text)
                                         "«",  "»", "‘", "「"};
 
     for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
-        if (assay_ascii_find(text, 0, marks[i]) < text.len) {
+        if (assay_ascii_contains(text, marks[i])) {
             return true;
         }
     }

@@ -195,7 +195,7 @@ void web_part_copy(struct web_page *page, const struct assay_record *capture,
     } else if (about->derived == ASSAY_DERIVED_CONVERTED) {
         WEB_HTML(&page->html, " {saved.converted}");
     } else if (assay_ascii_has(about->media_type, 0, "image/") ||
-               assay_ascii_find(words, 0, FMT_BAR) < words.len) {
+               assay_ascii_contains(words, FMT_BAR)) {
         WEB_HTML(&page->html, " <b>{saved.edited}</b>");
     } else if (words.len > 0 && !assay_capture_is_media(about->media_type)) {
         WEB_HTML(&page->html, " {saved.excerpt}");

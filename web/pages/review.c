@@ -41,7 +41,7 @@ static const struct store_verdict *find_own(struct web_page *page,
 static bool is_this_page(const struct web_page *page, struct assay_bytes url)
 {
     return page->room->url != NULL && store_url_skip(&url, page->room->url) &&
-           assay_ascii_find(url, 0, page->path) < url.len;
+           assay_ascii_contains(url, page->path);
 }
 
 /* Search engines show this word beside the reasons. The identifier tells an

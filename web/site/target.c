@@ -88,8 +88,7 @@ static enum assay_err check_ours(struct web_target *target, const char *name)
     const struct assay_bytes text = assay_buffer_bytes(&held);
     const bool is_foreign =
         err == ASSAY_OK
-            ? text.len > 0 &&
-                  assay_ascii_find(text, 0, "made by assay.") == text.len
+            ? text.len > 0 && !assay_ascii_contains(text, "made by assay.")
             : err != ASSAY_E_NOT_FOUND;
 
     assay_buffer_clear(&held);

@@ -65,8 +65,8 @@ static bool is_list(const struct system_tree_entry *entry)
         system_files_read(fd, head, sizeof(head), &text.len) == ASSAY_OK;
 
     system_files_close(fd);
-    return is_read && assay_ascii_find(text, 0, "assets/room.css") < text.len &&
-           assay_ascii_find(text, 0, "claim/claim1") < text.len;
+    return is_read && assay_ascii_contains(text, "assets/room.css") &&
+           assay_ascii_contains(text, "claim/claim1");
 }
 
 static enum assay_err note_file(void *context,

@@ -84,11 +84,6 @@ static bool picture_has_words(struct blackout *blackout,
     return has;
 }
 
-static bool has_mark(struct assay_bytes bytes, const char *mark)
-{
-    return assay_ascii_find(bytes, 0, mark) < bytes.len;
-}
-
 /* An attachment counts as a picture, and a page's link to one doesn't. */
 static bool may_have_picture(struct blackout *blackout,
                              const struct assay_capture *capture,
@@ -100,12 +95,15 @@ static bool may_have_picture(struct blackout *blackout,
         return capture_pdf_may_have_picture(blackout->ledger, capture->sha256);
     }
     if (assay_format_of(capture->media_type) == ASSAY_FORMAT_MIME) {
-        return has_mark(bytes, "image/") || has_mark(bytes, "video/") ||
-               has_mark(bytes, "audio/") || has_mark(bytes, "application/");
+        return assay_ascii_contains(bytes, "image/") ||
+               assay_ascii_contains(bytes, "video/") ||
+               assay_ascii_contains(bytes, "audio/") ||
+               assay_ascii_contains(bytes, "application/");
     }
     /* The last two are those of RTF and of OpenDocument's flat files. */
-    return has_mark(bytes, "data:image/") || has_mark(bytes, "\\pict") ||
-           has_mark(bytes, "<office:binary-data");
+    return assay_ascii_contains(bytes, "data:image/") ||
+           assay_ascii_contains(bytes, "\\pict") ||
+           assay_ascii_contains(bytes, "<office:binary-data");
 }
 
 /* The one row, or else the one pair of rows, that has a quote's words, whose

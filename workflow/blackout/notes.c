@@ -221,7 +221,7 @@ static void load_note(struct store_view *view, const struct assay_id *team,
 {
     struct assay_note note;
 
-    if (assay_ascii_find(record->body, 0, PHRASES_TYPE) < record->body.len &&
+    if (assay_ascii_contains(record->body, PHRASES_TYPE) &&
         blackout_is_of_team(view, record, team) &&
         assay_note_read(ASSAY_KIND_NOTE, record->body, &note, NULL) ==
             ASSAY_OK) {

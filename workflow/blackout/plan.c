@@ -239,7 +239,7 @@ static bool shows_copied(const struct step *step)
                                  other->kind == ASSAY_KIND_SOURCE)) {
             assay_id_format(assay_id_type_of_kind(other->kind), other->id.hash,
                             name);
-            if (assay_ascii_find(body, 0, name) < body.len) {
+            if (assay_ascii_contains(body, name)) {
                 return true;
             }
         }

@@ -86,8 +86,7 @@ bool capture_file_is(const struct assay_record *record,
 
 bool capture_file_is_archived(const struct assay_capture *capture)
 {
-    return assay_ascii_find(capture->tool, 0, CAPTURE_FROM_ARCHIVE) <
-           capture->tool.len;
+    return assay_ascii_contains(capture->tool, CAPTURE_FROM_ARCHIVE);
 }
 
 bool capture_file_is_picture(const struct assay_capture *capture)

@@ -90,16 +90,11 @@ static bool leaves(struct assay_bytes script)
     for (size_t i = 0;
          script.len <= SCRIPT_LEN_MAX && i < sizeof(ways) / sizeof(ways[0]);
          i++) {
-        if (assay_ascii_find(script, 0, ways[i]) < script.len) {
+        if (assay_ascii_contains(script, ways[i])) {
             return true;
         }
     }
     return false;
-}
-
-static bool mentions(struct assay_bytes text, const char *word)
-{
-    return assay_ascii_find(text, 0, word) < text.len;
 }
 
 static void note_tag(const struct assay_html_token *tag,
@@ -114,7 +109,7 @@ static void note_tag(const struct assay_html_token *tag,
     signs->has_consent_form |=
         assay_ascii_is(name, "form") &&
         assay_html_attribute(tag, "action", value) &&
-        mentions(assay_buffer_bytes(value), "//consent.");
+        assay_ascii_contains(assay_buffer_bytes(value), "//consent.");
     signs->has_way_on |= assay_ascii_is(name, "form") ||
                          assay_ascii_is(name, "button") ||
                          assay_ascii_is(name, "iframe") ||
@@ -159,7 +154,7 @@ static void read_signs(struct assay_bytes html, struct signs *signs)
 static bool asks_for_scripts(struct assay_bytes text)
 {
     return text.len <= NOTICE_LEN_MAX &&
-           assay_ascii_find(text, 0, "javascript") < text.len;
+           assay_ascii_contains(text, "javascript");
 }
 
 /* An article has them only in a banner or a footer. */
@@ -170,7 +165,7 @@ static bool is_mostly_about_cookies(struct assay_bytes text)
     for (size_t pos = 0; pos < text.len;) {
         const size_t end = assay_ascii_until(text, pos, "\n");
 
-        if (mentions(assay_ascii_slice(text, pos, end), "cookie")) {
+        if (assay_ascii_contains(assay_ascii_slice(text, pos, end), "cookie")) {
             len += end - pos;
         }
         pos = end + 1;
@@ -184,7 +179,7 @@ static bool asks_for_consent(const struct assay_page *page)
     struct signs signs = {.has_script = false};
 
     if (text.len > CONSENT_LEN_MAX || !fmt_http_is_html(page->media_type) ||
-        !mentions(text, "cookie")) {
+        !assay_ascii_contains(text, "cookie")) {
         return false;
     }
     read_signs(page->bytes, &signs);
@@ -196,14 +191,17 @@ static bool asks_for_consent(const struct assay_page *page)
 /* These pages keep the way back in a cookie, a session or their path. */
 static bool is_known_consent_path(struct assay_bytes path)
 {
-    return mentions(path, "action/cookieabsent") ||
-           mentions(path, "consent/tcf/") || mentions(path, "collectconsent");
+    return assay_ascii_contains(path, "action/cookieabsent") ||
+           assay_ascii_contains(path, "consent/tcf/") ||
+           assay_ascii_contains(path, "collectconsent");
 }
 
 static bool names_consent(struct assay_bytes text)
 {
-    return mentions(text, "consent") || mentions(text, "cookie") ||
-           mentions(text, "privacy") || mentions(text, "zustimmung");
+    return assay_ascii_contains(text, "consent") ||
+           assay_ascii_contains(text, "cookie") ||
+           assay_ascii_contains(text, "privacy") ||
+           assay_ascii_contains(text, "zustimmung");
 }
 
 /* An article's own address may have such a word, but not the way back. */
@@ -214,9 +212,9 @@ bool capture_is_consent_address(struct assay_bytes asked,
     const struct store_url to = store_url_split(last);
     const struct assay_bytes label =
         assay_ascii_slice(to.host, 0, assay_ascii_until(to.host, 0, "."));
-    const bool has_way_back = mentions(to.query, "=http") ||
-                              mentions(to.query, "=%2f") ||
-                              mentions(to.query, "=/");
+    const bool has_way_back = assay_ascii_contains(to.query, "=http") ||
+                              assay_ascii_contains(to.query, "=%2f") ||
+                              assay_ascii_contains(to.query, "=/");
     const bool is_subdomain =
         assay_ascii_until(to.host, label.len + 1, ".") < to.host.len;
 

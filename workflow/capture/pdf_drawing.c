@@ -136,8 +136,8 @@ static bool lacks_font(const struct system_output *result)
 {
     const struct assay_bytes errors = assay_buffer_bytes(&result->errors);
 
-    return assay_ascii_find(errors, 0, "couldn't find a font") < errors.len ||
-           assay_ascii_find(errors, 0, "couldn't create a font") < errors.len;
+    return assay_ascii_contains(errors, "couldn't find a font") ||
+           assay_ascii_contains(errors, "couldn't create a font");
 }
 
 static enum assay_err look_at_page(const struct passage *passage, size_t page,

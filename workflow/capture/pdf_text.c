@@ -45,7 +45,7 @@ static const char *explain(enum assay_err err, struct assay_bytes errors)
         return "reading the PDF takes too much time or memory";
     }
     if (err == ASSAY_E_MALFORMED) {
-        return assay_ascii_find(errors, 0, "password") < errors.len
+        return assay_ascii_contains(errors, "password")
                    ? "the PDF needs a password"
                    : "the PDF is damaged";
     }

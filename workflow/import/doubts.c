@@ -87,8 +87,8 @@ static bool is_speaker_in_byline(const struct doubter *doubter,
 /* Whether a column's name is a path to a part of the claim in markup. */
 static bool is_of_claim_markup(struct assay_bytes name)
 {
-    return assay_ascii_find(name, 0, "creativework") < name.len ||
-           assay_ascii_find(name, 0, "itemreviewed") < name.len;
+    return assay_ascii_contains(name, "creativework") ||
+           assay_ascii_contains(name, "itemreviewed");
 }
 
 /* Scrapers and templates mix up the claim's author and the review's. */

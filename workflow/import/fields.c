@@ -104,9 +104,8 @@ static bool has_barred_path(struct assay_bytes text)
 /* Up to 0.6.0, it left a part of a bar. */
 bool import_text_has_bar(struct assay_bytes text)
 {
-    return assay_ascii_find(text, 0, FMT_BAR) < text.len ||
-           has_barred_path(text) ||
-           assay_ascii_find(text, 0, "/%e2%96%88") < text.len;
+    return assay_ascii_contains(text, FMT_BAR) || has_barred_path(text) ||
+           assay_ascii_contains(text, "/%e2%96%88");
 }
 
 unsigned import_field_of(enum fmt_check_text text)

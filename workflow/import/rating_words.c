@@ -82,7 +82,7 @@ static bool may_turn_true(const struct import_words *words,
            import_words_occur(words, IMPORT_WORDS_CONTRAST, rest) ||
            sentence.len < 2 || sentence.data[sentence.len - 1] != '.' ||
            lead_of(sentence).len < sentence.len ||
-           assay_ascii_find(sentence, 0, ", ") < sentence.len ||
+           assay_ascii_contains(sentence, ", ") ||
            assay_ascii_until(sentence, 0, ";?(") < sentence.len;
 }
 

@@ -118,7 +118,7 @@ static bool is_question(struct assay_bytes title)
     bool has_mark = false;
 
     for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
-        has_mark |= assay_ascii_find(title, 0, marks[i]) < title.len;
+        has_mark |= assay_ascii_contains(title, marks[i]);
     }
     return has_mark;
 }

@@ -110,7 +110,7 @@ static bool is_as_served(const struct assay_record *record,
     return assay_record_about(record, ASSAY_REL_POST_OF) == nullptr &&
            assay_record_about(record, ASSAY_REL_EDITED_FROM) == nullptr &&
            !fmt_http_is(copy->media_type, "multipart/related") &&
-           assay_ascii_find(copy->tool, 0, "chrom") == copy->tool.len;
+           !assay_ascii_contains(copy->tool, "chrom");
 }
 
 uint64_t website_cited_key(struct assay_bytes url)

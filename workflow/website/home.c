@@ -56,7 +56,7 @@ bool website_sheet_export(const char *url, char export_out[ASSAY_URL_MAX + 1])
     const struct assay_bytes id = store_url_cut(&parts.path, "/");
     if (assay_ascii_is(parts.path, "export") ||
         assay_ascii_has(parts.path, 0, "gviz/") ||
-        assay_ascii_find(parts.query, 0, "output=") < parts.query.len) {
+        assay_ascii_contains(parts.query, "output=")) {
         return snprintf(export_out, ASSAY_URL_MAX + 1, "%s", url) > 0;
     }
     return snprintf(export_out, ASSAY_URL_MAX + 1,
@@ -300,7 +300,7 @@ static bool is_html(const struct website_answer *answer)
     return assay_ascii_has(assay_ascii_trim(body), 0, "<") ||
            (fmt_http_is_html(fmt_http_field(answer->head, "content-type")) &&
             (url.path.len + url.query.len == 0 ||
-             assay_ascii_find(body, 0, "<html") < body.len));
+             assay_ascii_contains(body, "<html")));
 }
 
 enum website_outcome website_home_take(struct website_run *run,

@@ -78,7 +78,7 @@ static bool has_challenge_words(struct assay_bytes text)
         "be right back",         "temporarily unavailable"};
 
     for (size_t i = 0; i < sizeof(phrases) / sizeof(phrases[0]); i++) {
-        if (assay_ascii_find(text, 0, phrases[i]) < text.len) {
+        if (assay_ascii_contains(text, phrases[i])) {
             return true;
         }
     }
@@ -169,8 +169,7 @@ struct website_reading website_read_page(struct website_run *run,
     reading.age = workflow_age_of_head(answer->head, website_now_s());
     reading.age.stated_s = stated_s;
     if (table.err != ASSAY_OK ||
-        (table.row_count == 0 &&
-         assay_ascii_find(page, 0, "claimreviewed") < page.len)) {
+        (table.row_count == 0 && assay_ascii_contains(page, "claimreviewed"))) {
         reading.print = 0;
     }
     if (table.err == ASSAY_E_NOMEM) {
