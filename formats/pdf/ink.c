@@ -244,11 +244,13 @@ static bool has_grey(const struct box *box, long x, long y, int grey)
 
 /* Whether a stretch of the ground is a part of a thin line, or of a bar that
  * hides the letters. Paper and markers are thick, and letters show on them. The
- * rim of a marker is thin, but has another grey on each side. */
+ * rim of a marker is thin, but has another grey on each side. The lines of
+ * seals and signatures are thin, but not level. */
 static bool is_line_or_bar(const struct box *box, struct stroke stroke)
 {
     const struct box *ground = box->ground;
     const int grey = grey_at(ground, stroke.begin, stroke.y);
+    long level = -1;
     bool is_line = true;
     bool is_bar = stroke.y == heights(box, CORE);
 
@@ -264,7 +266,9 @@ static bool is_line_or_bar(const struct box *box, struct stroke stroke)
             is_bar &=
                 abs(grey_at(box, x, end) - grey_at(ground, x, end)) <= EDGE_MIN;
         }
-        is_line &= end - top <= heights(box, LINE_THICKNESS_MAX) &&
+        level = x == stroke.begin + 1 ? top : level;
+        is_line &= (level < 0 || top == level || x + 1 == stroke.end) &&
+                   end - top <= heights(box, LINE_THICKNESS_MAX) &&
                    abs(grey_at(ground, x, top - 2) -
                        grey_at(ground, x, end + 1)) <= EDGE_MIN;
     }

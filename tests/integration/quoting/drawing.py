@@ -80,6 +80,7 @@ def underlines_rules_and_colours_pass(folder, _):
             (["0.9 g", (40, 680, "DRAFT", 60), "0 g", (60, 760, "Rules"), OLD], ""), ([(60.3, 700, "The", 12), OLD], ""),
             (["1 0.8 0 rg 55 695 400 8.5 re f 0 g", OLD], ""),
             (["1 0.8 0 rg 55 695 400 8.5 re f 0.5 g 55 703.5 400 0.25 re f 0 g", OLD], ""),
+            (["0.8 G 60 690 m 200 717 l S", OLD], ""), (["0 0 1 RG 60 695 m 90 718 150 718 180 695 c S", OLD], ""),
             ([OLD], "/Rotate 90"), ([OLD], "/CropBox[30 40 500 750]")]:
         copy = save_pdf(desk, pieces, entries=entries)
         desk.run("claim", "add", "--text", "So.", "--capture", copy, "--quote", FINE)
