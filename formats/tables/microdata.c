@@ -5,6 +5,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
 #include "protocol/reading/markup.h"
+#include "protocol/reading/open_elements.h"
 #include "protocol/utf8.h"
 #include "store/styles/styled.h"
 
@@ -17,7 +18,6 @@ struct element {
     struct assay_html_token start;
     json_t *item; /* NULL: its value is its text. */
     size_t text_begin;
-    size_t shown_begin;
     unsigned marks; /* With those of the elements around it. */
     bool only_marks;
 };
@@ -26,10 +26,10 @@ struct reader {
     struct fmt_markup *markup;
     struct element open[FMT_LENIENT_JSON_DEPTH_MAX];
     size_t depth;
-    struct assay_buffer text;  /* Of the page so far. */
-    struct assay_buffer shown; /* The same without what is hidden. */
+    struct assay_buffer text; /* Of the page so far. */
     struct assay_buffer value;
     struct store_sheet sheet;
+    struct assay_open_elements all; /* For the sheet's rules with ancestors. */
     bool drops_struck;
     bool has_struck;
     bool has_failed;
@@ -80,15 +80,10 @@ static void close_element(struct reader *reader)
         return;
     }
     if (element->item == NULL) {
-        struct assay_bytes text =
-            assay_ascii_slice(assay_buffer_bytes(&reader->shown),
-                              element->shown_begin, reader->shown.len);
+        const struct assay_bytes text =
+            assay_ascii_slice(assay_buffer_bytes(&reader->text),
+                              element->text_begin, reader->text.len);
 
-        /* Sites hide whole values on purpose. */
-        if (assay_ascii_trim(text).len == 0) {
-            text = assay_ascii_slice(assay_buffer_bytes(&reader->text),
-                                     element->text_begin, reader->text.len);
-        }
         add_property(reader, &element->start,
                      string_of(assay_utf8_prefix(text, ASSAY_RECORD_MAX)));
     } else if (fmt_lenient_json_is_review(element->item)) {
@@ -150,19 +145,23 @@ static unsigned open_marks(const struct reader *reader)
     return reader->depth > 0 ? reader->open[reader->depth - 1].marks : 0;
 }
 
-/* Of raised and lowered, the inner one counts. */
+/* Of raised and lowered, the inner one counts. Hidden words stay, since sites
+ * hide this markup on purpose, or a part of it until "read more" is pressed. */
 static unsigned marks_inside(struct reader *reader,
                              const struct assay_html_token *tag,
                              unsigned groups)
 {
-    const unsigned effects = store_sheet_apply(&reader->sheet, tag, 1).present;
+    const struct assay_tag opened = {tag->data, groups, 0};
+    const bool opens = (groups & ASSAY_EL_PAGE) == 0 &&
+                       assay_open_elements_prepare(&reader->all, &opened);
+    const unsigned effects =
+        store_sheet_apply(&reader->sheet, tag, reader->all.depth + 1).present;
     const unsigned height =
         (groups & (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) == 0 ? effects : 0;
     unsigned marks = open_marks(reader);
 
-    if (assay_html_attribute(tag, "hidden", nullptr) ||
-        (effects & (STORE_EFFECT_GONE | STORE_EFFECT_INVISIBLE)) != 0) {
-        marks |= ASSAY_MARK_AID;
+    if (opens) {
+        (void)assay_open_elements_push(&reader->all, &opened, false);
     }
     if (assay_ascii_is(tag->data, "del") || assay_ascii_is(tag->data, "s") ||
         assay_ascii_is(tag->data, "strike") ||
@@ -184,9 +183,7 @@ static void read_start(struct reader *reader,
 {
     const unsigned groups = assay_element_find(tag->data)->groups;
     const bool is_item = assay_html_attribute(tag, "itemscope", NULL);
-    struct element element = {.start = *tag,
-                              .text_begin = reader->text.len,
-                              .shown_begin = reader->shown.len};
+    struct element element = {.start = *tag, .text_begin = reader->text.len};
     const struct element *paragraph = find_open(reader, "p");
 
     if ((groups & ASSAY_EL_BLOCK) != 0 && paragraph != NULL) {
@@ -215,6 +212,9 @@ static void read_end(struct reader *reader, const struct assay_html_token *tag)
 {
     char name[FMT_LENIENT_JSON_NAME_MAX];
 
+    (void)assay_open_elements_close(
+        &reader->all, &(struct assay_tag){
+                          tag->data, assay_element_find(tag->data)->groups, 0});
     fmt_lenient_json_name(tag->data, name);
     struct element *element = find_open(reader, name);
     if (strcmp(name, "html") == 0) {
@@ -228,11 +228,11 @@ static void read_end(struct reader *reader, const struct assay_html_token *tag)
 
 /* Adds text as a browser shows it: with its white space collapsed, and its
  * digits at their height. */
-static void add_text_to(struct reader *reader, struct assay_bytes piece,
-                        struct assay_buffer *text)
+static void add_text(struct reader *reader, struct assay_bytes piece)
 {
     const unsigned marks = open_marks(reader);
     const bool is_struck = (marks & ASSAY_MARK_STRUCK) != 0;
+    struct assay_buffer *text = &reader->text;
 
     reader->value.len = 0;
     assay_html_decode(piece, ASSAY_HTML_DATA, &reader->value);
@@ -251,14 +251,6 @@ static void add_text_to(struct reader *reader, struct assay_bytes piece,
             assay_buffer_add_byte(text, ' ');
         }
         pos = end;
-    }
-}
-
-static void add_text(struct reader *reader, struct assay_bytes piece)
-{
-    add_text_to(reader, piece, &reader->text);
-    if ((open_marks(reader) & ASSAY_MARK_AID) == 0) {
-        add_text_to(reader, piece, &reader->shown);
     }
 }
 
@@ -318,13 +310,14 @@ static bool read_page(struct reader *reader, struct assay_bytes page)
     const size_t whole_count = table->row_count;
     close_up_to(reader, reader->open);
     if (reader->has_failed || reader->text.has_failed ||
-        reader->shown.has_failed || reader->value.has_failed ||
+        reader->value.has_failed || reader->all.names.has_failed ||
         reader->sheet.rules.has_failed) {
         fmt_table_fail(table, ASSAY_E_NOMEM);
     }
     assay_buffer_clear(&reader->text);
-    assay_buffer_clear(&reader->shown);
     assay_buffer_clear(&reader->value);
+    assay_buffer_clear(&reader->all.names);
+    reader->all = (struct assay_open_elements){};
     return table->row_count == whole_count;
 }
 

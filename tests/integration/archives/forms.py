@@ -211,12 +211,17 @@ def microdata_follows_the_pages_style_sheet(folder, _):
     same(exported_column(desk, "claim"), ["Fee is 60 and 10⁶ germs"])
 
 
-def microdata_leaves_out_a_hidden_part_of_a_value(folder, _):
+def microdata_keeps_the_hidden_rest_of_a_value(folder, _):
     desk = desk_with_site(folder)
-    takes(desk, microdata(row(1, Claim='The wage is <i style="display:none">20</i>30<b hidden>0</b> euros.',
-                              Explanation="<i hidden>It is less.</i>")), new=1)
-    same([(cells["claim"], cells["rationale"]) for cells in exported_rows(desk)],
-         [("The wage is 30 euros.", "It is less.")])
+    takes(desk, microdata(row(1, Claim='The fee did rise<i style="display:none">, but by 2%</i>.')), new=1)
+    same(exported_column(desk, "claim"), ["The fee did rise, but by 2%."])
+
+
+def microdata_follows_rules_with_ancestors(folder, _):
+    desk = desk_with_site(folder)
+    claim = "It has <u class=a>10<b>6</b></u> germs in 1<b>2</b> lakes."
+    takes(desk, "<style>.a b{vertical-align:super}</style>" + microdata(row(1, Claim=claim)), new=1)
+    same(exported_column(desk, "claim"), ["It has 10⁶ germs in 12 lakes."])
 
 
 def a_last_column_without_a_name_is_asked_about(folder, _):
@@ -277,7 +282,8 @@ if __name__ == "__main__":
         an_encoding_is_asked_once_and_never_garbles_utf8,
         microdata_keeps_heights_and_asks_about_strokes,
         microdata_follows_the_pages_style_sheet,
-        microdata_leaves_out_a_hidden_part_of_a_value,
+        microdata_keeps_the_hidden_rest_of_a_value,
+        microdata_follows_rules_with_ancestors,
         a_last_column_without_a_name_is_asked_about,
         a_column_that_gets_a_long_text_later_is_asked_about,
         the_apps_words_for_fields_are_known_as_columns,
