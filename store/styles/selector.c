@@ -99,7 +99,6 @@ struct store_selector store_selector_next(struct assay_bytes *list)
     const struct assay_bytes text =
         assay_ascii_trim(assay_ascii_slice(*list, 0, len));
     struct store_selector selector = {};
-    bool ends_with_tag = false;
 
     *list = assay_ascii_slice(*list, len + 1, list->len);
     for (size_t pos = 0, end = 0; pos < text.len; pos = end) {
@@ -116,15 +115,29 @@ struct store_selector store_selector_next(struct assay_bytes *list)
             return (struct store_selector){};
         }
         add_part(&selector, assay_ascii_slice(text, pos, end));
-        ends_with_tag = first == ':'
-                            ? ends_with_tag
-                            : assay_ascii_is_letter(first) || first == '*';
+        selector.ends_with_tag =
+            first == ':' ? selector.ends_with_tag
+                         : assay_ascii_is_letter(first) || first == '*';
     }
-    /* ".a + p" would else outweigh the class of every paragraph of the page. */
-    if (selector.has_condition && ends_with_tag && selector.specificity > 2) {
-        selector.specificity = 2;
-    }
+    selector.is_plain = !selector.has_condition &&
+                        find_stop(text, 0, COMBINATORS) == text.len &&
+                        !assay_ascii_contains(text, "[");
     return selector;
+}
+
+struct store_selector store_selector_alone(const struct store_selector *whole)
+{
+    struct store_selector alone = {.specificity = whole->specificity};
+
+    for (size_t i = 0; i < whole->name_count; i++) {
+        alone.names[alone.name_count] = whole->names[i];
+        alone.name_count = whole->joins[i] == 0 ? alone.name_count + 1 : 0;
+    }
+    /* "nav p" would else outweigh the class of every paragraph of the page. */
+    if (whole->ends_with_tag && alone.specificity > 2) {
+        alone.specificity = 2;
+    }
+    return alone;
 }
 
 static void read_names(const struct assay_html_token *tag,

@@ -32,10 +32,15 @@ struct store_selector {
     size_t name_count;
     uint32_t specificity;
     bool has_condition; /* It asks for more than those names. */
+    bool is_plain;      /* It asks only for a tag, classes and an id. */
+    bool ends_with_tag;
 };
 
 /* Takes one selector off a list. */
 struct store_selector store_selector_next(struct assay_bytes *list);
+
+/* The same without its ancestors, whose classes a script may change. */
+struct store_selector store_selector_alone(const struct store_selector *whole);
 
 /* Makes a tag the path's last element, behind so many ancestors. Returns its
  * names, or NULL without memory. */

@@ -23,6 +23,10 @@
 #define PARSED_LEN_MAX ((size_t)8 << 20)
 #define RULES_LEN_MAX ((size_t)32 << 20)
 
+#define HIDING                                                                 \
+    (STORE_EFFECT_GONE | STORE_EFFECT_INVISIBLE | STORE_EFFECT_SIZELESS |      \
+     STORE_EFFECT_TRANSPARENT | STORE_EFFECT_COLOURLESS)
+
 /* A rule's weight is these bits, its specificity and its number. */
 #define IMPORTANT (UINT64_C(1) << 63)
 #define OWN_STYLE (UINT64_C(1) << 62)
@@ -159,10 +163,23 @@ static bool only_shows(struct store_effects effects)
            (effects.decided & (STORE_EFFECT_STRUCK | STORE_EFFECT_RAISED)) == 0;
 }
 
+static void add_rule(struct store_sheet *sheet, struct rule rule,
+                     struct store_selector selector)
+{
+    if (selector.name_count > 0) {
+        rule.selector = selector;
+        rule.name = selector.names[selector.name_count - 1];
+        rule.weight |= (uint64_t)selector.specificity << 32 |
+                       sheet->rules.len / sizeof(rule);
+        SYSTEM_ARRAY_ADD(&sheet->rules, rule);
+    }
+}
+
 static void add_rules(struct store_sheet *sheet, struct block block,
                       struct rule rule)
 {
-    const uint64_t importance = rule.weight;
+    const bool hides = (rule.effects.present & HIDING) != 0;
+    const bool shows = only_shows(rule.effects);
 
     if (rule.effects.decided == 0 || block.reach == STORE_SHEET_NEVER ||
         sheet->parsed_len > PARSED_LEN_MAX) {
@@ -170,17 +187,17 @@ static void add_rules(struct store_sheet *sheet, struct block block,
     }
     sheet->parsed_len += block.selectors.len;
     while (block.selectors.len > 0 && sheet->rules.len < RULES_LEN_MAX) {
-        rule.selector = store_selector_next(&block.selectors);
+        const struct store_selector selector =
+            store_selector_next(&block.selectors);
         const bool is_sure =
-            block.reach == STORE_SHEET_ALWAYS && !rule.selector.has_condition;
+            block.reach == STORE_SHEET_ALWAYS &&
+            (hides ? selector.is_plain : !selector.has_condition);
 
-        if (rule.selector.name_count > 0 &&
-            (is_sure || only_shows(rule.effects))) {
-            rule.name = rule.selector.names[rule.selector.name_count - 1];
-            rule.weight = importance |
-                          (uint64_t)rule.selector.specificity << 32 |
-                          sheet->rules.len / sizeof(rule);
-            SYSTEM_ARRAY_ADD(&sheet->rules, rule);
+        if (is_sure || (selector.is_plain && shows)) {
+            add_rule(sheet, rule, selector);
+        }
+        if (!selector.is_plain && shows) {
+            add_rule(sheet, rule, store_selector_alone(&selector));
         }
     }
 }
@@ -308,8 +325,8 @@ static void weigh_for_name(struct cascade *cascade, struct store_sheet *sheet,
 static unsigned combine(unsigned effects, const struct assay_html_token *tag)
 {
     const unsigned lifted = STORE_EFFECT_RELATIVE | STORE_EFFECT_LIFTED;
-    const unsigned topped = STORE_EFFECT_SMALL | STORE_EFFECT_AT_TOP;
-    const unsigned heights = STORE_EFFECT_RAISED | STORE_EFFECT_LOWERED;
+    const unsigned heights =
+        STORE_EFFECT_RAISED | STORE_EFFECT_LOWERED | STORE_EFFECT_AT_TOP;
 
     if ((effects & (STORE_EFFECT_TRANSPARENT | STORE_EFFECT_ANIMATED)) ==
         STORE_EFFECT_TRANSPARENT) {
@@ -318,8 +335,9 @@ static unsigned combine(unsigned effects, const struct assay_html_token *tag)
     if ((effects & STORE_EFFECT_FILLED) != 0) {
         effects &= ~(unsigned)STORE_EFFECT_COLOURLESS;
     }
-    if ((effects & lifted) == lifted || (effects & topped) == topped) {
-        effects |= STORE_EFFECT_RAISED;
+    effects |= (effects & lifted) == lifted ? STORE_EFFECT_RAISED : 0;
+    if ((effects & STORE_EFFECT_SMALL) == 0) {
+        effects &= ~(unsigned)STORE_EFFECT_AT_TOP;
     }
     if ((effects & heights) != 0 &&
         (assay_element_find(tag->data)->groups &

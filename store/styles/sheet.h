@@ -3,10 +3,12 @@
  * sheet.h - the rules of a page's style sheets that strike out, raise or hide
  * words. Not installed.
  *
- * Only a sure rule has such an effect: one for the names of an element and its
- * ancestors, which holds on every screen. The cascade decides between rules, as
- * in a browser. A rule with a condition, such as :hover or a width, can only
- * show hidden words again, since some reader may then see them.
+ * Only a rule that holds on every screen has such an effect. The cascade
+ * decides between rules, as in a browser. A rule with a condition, such as
+ * :hover or a width, can only show hidden words again, since some reader may
+ * then see them. Scripts open tabs and menus by the classes of ancestors. So a
+ * rule with ancestors strikes out and raises, but counts as a condition for
+ * hiding.
  */
 #ifndef ASSAY_STORE_STYLES_SHEET_H
 #define ASSAY_STORE_STYLES_SHEET_H
@@ -28,7 +30,7 @@ enum store_effect {
     STORE_EFFECT_RELATIVE = 1 << 10,
     STORE_EFFECT_LIFTED = 1 << 11, /* If it is relative. */
     STORE_EFFECT_SMALL = 1 << 12,
-    STORE_EFFECT_AT_TOP = 1 << 13 /* Which raises only small letters. */
+    STORE_EFFECT_AT_TOP = 1 << 13 /* If it is small, too. */
 };
 
 /* From the surest to the least sure. */

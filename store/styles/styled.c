@@ -139,16 +139,28 @@ static void open_element(void *context, const struct assay_html_token *tag,
                        reading->lines->text.len);
 }
 
+/* Cents or a footnote's number, right behind a digit. A whole line of small
+ * words may stand at the top of its box, too. */
+static bool is_short_number(struct assay_bytes text,
+                            struct assay_bytes characters)
+{
+    return text.len > 0 && assay_markup_is_digit(text.data[text.len - 1]) &&
+           characters.len <= 3;
+}
+
 static unsigned mark(void *context, struct assay_bytes characters, size_t depth)
 {
     struct reading *reading = context;
     const struct assay_bytes text = assay_buffer_bytes(&reading->lines->text);
     const struct assay_bytes words = assay_ascii_trim(characters);
     const unsigned effects = words.len > 0 ? reading->effects[depth] : 0;
+    const unsigned raising =
+        STORE_EFFECT_RAISED |
+        (is_short_number(text, characters) ? STORE_EFFECT_AT_TOP : 0);
     const unsigned marks =
         ((effects & HIDING) != 0 ? ASSAY_MARK_AID : 0) |
         ((effects & STORE_EFFECT_STRUCK) != 0 ? ASSAY_MARK_STRUCK : 0) |
-        ((effects & STORE_EFFECT_RAISED) != 0 ? ASSAY_MARK_RAISED : 0) |
+        ((effects & raising) != 0 ? ASSAY_MARK_RAISED : 0) |
         ((effects & STORE_EFFECT_LOWERED) != 0 ? ASSAY_MARK_LOWERED : 0);
 
     const bool is_raised =

@@ -29,8 +29,6 @@ def plain_rules_count_as_in_a_browser(folder, _):
         ".x{display:none}nav i{display:inline}", ".x{display:none}@media print{.x{display:inline}}",
         '@import "a";b{content:"}"}.x{background:url(data:a;b);display:none}', r".md\:z{display:none}",
         ".x{display:none}[open]{display:inline}", ".x{opacity:0;transition:none}", ".x{color:transparent}",
-        "p .x{display:none}", "html>body p > i{display:none}", ".x[id]{display:none}",
-        ".x{display:none}nav .x{display:inline}", ".x{display:none}b:hover .x{display:inline}",
         r'b{content:"\\"}.x{display:none}', "b{background:url(it's/*)}.x{display:none}",
         'b{background:url("a)}")}.x{display:none}']
     shown = [
@@ -44,13 +42,16 @@ def plain_rules_count_as_in_a_browser(folder, _):
         ".x{opacity:0.5;font-size:0.8em}", "body{display:none}", "@keyframes a{i{opacity:0}}",
         ".x{color:transparent;background-clip:text}",
         "p{font-size:0}p i,p>u{font-size:9px}", "p{font-size:0}p>*{font-size:9px}",
-        "body>i{display:none}", "u i{display:none}", "b+i{display:none}", "[id]{display:none}",
-        ".x[id=m]{display:none}", "body.a i{display:none}", "p :hover>i{display:none}",
+        "p .x{display:none}", ".x{display:none}.open .x{display:inline}",
         "i{display:none}p i{display:inline}", ".x{display:none}[id=n]{display:inline}",
         "p{visibility:hidden;font-size:0}.x,u{visibility:visible;font:9px a}"]
     for rules in hidden + shown:
         text = text_of(desk, f"<p><u>a</u> <i id=n class='x y md:z'>b</i></p><style>{rules}</style>")
         same([rules, text], [rules, "a" if rules in hidden else "a b"])
+    striking = ["p .x", "html>body p > i", ".x[id]", "b,p>#n"]
+    for selector in striking + ["body>i", "u i", "b+i", "[id]", ".x[id=m]", "body.a i", "p :hover>i"]:
+        text = text_of(desk, f"<p><u>a</u> <i id=n class=x>b</i><style>{selector}{{text-decoration:line-through}}")
+        same([selector, text], [selector, "a " + (struck("b") if selector in striking else "b")])
     for body, text in [
             ("a <b style='visibility: hidden'>b</b>", "a"),
             ("<style>b{display:none}</style>a <b style='display:inline'>b</b>", "a b"),
@@ -64,7 +65,8 @@ def plain_rules_count_as_in_a_browser(folder, _):
              "15 16"),
             ("<style>.a .b{text-decoration:line-through}.a ins .b{text-decoration:none}</style>"
              "<p class=a><u><b class=b>9</b></u> <ins><b class=b>6</b></ins><p><b class=b>7", struck("9") + " 6\n7"),
-            ("<style>.a b{display:none}.a.c>b{display:inline}</style><body class='a c'><b>a</b> <i><b>b</b></i>", "a"),
+            ("<style>.b{display:none}.a>b{display:inline}</style><body class=a><b class=b>a</b> <i><b class=b>b", "a"),
+            ("1 <b style='font-size:.7em;vertical-align:top'>It was 25</b>", "1 It was 25"),
             ("$19<b style='font-size:.6em;vertical-align:top'>99</b> 1<b style='font-size:90%;vertical-align:top'>2</b>"
              " 10<b style='position:relative;top:-3.0pt'>6</b>", "$19⁹⁹ 12 10⁶"),
             ("<style>p{text-decoration:red line-through}</style><p>a <b>b</b>", struck("a b"))]:
