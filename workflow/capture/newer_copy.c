@@ -4,6 +4,7 @@
 #include "difference.h"
 #include "formats/quote/matches.h"
 #include "hollow_page.h"
+#include "pdf_drawing.h"
 #include "pdf_text.h"
 #include "saved_thread.h"
 #include "store/captures/captures.h"
@@ -107,13 +108,25 @@ static enum assay_err ask_thread(const struct store_comparison *comparison,
     return store_copies_ask(comparison, question, cost, compare_post, fate_out);
 }
 
-static bool is_cut_in(const struct fmt_folded *text,
+/* For words that the text has. What can't be drawn is taken to stand. */
+static bool stands_in(const struct capture_pdf *pdf, struct assay_bytes file,
                       const struct assay_place *place)
 {
     struct fmt_matches matches;
 
-    return fmt_matches_find(text, place, &matches) == ASSAY_OK &&
-           matches.are_cut;
+    if (fmt_matches_find(&pdf->folded, place, &matches) != ASSAY_OK ||
+        matches.count == 0) {
+        return true;
+    }
+    bool shows = matches.count > FMT_MATCHES_MAX;
+
+    for (size_t i = 0; !shows && i < matches.count; i++) {
+        if (capture_pdf_shows(pdf, file, matches.list[i].exact, &shows) !=
+            ASSAY_OK) {
+            shows = true;
+        }
+    }
+    return shows && !matches.are_cut;
 }
 
 /* ASSAY_E_NOT_FOUND while the file or poppler is missing. */
@@ -132,14 +145,14 @@ static enum assay_err search_pdf(const struct store_comparison *comparison,
     if (err != ASSAY_OK) {
         return err;
     }
-    store_captures_release(bytes);
     capture_pdf_check_place(&pdf, comparison->ledger, &place);
     if (place.pdf.problem == NULL) {
-        *fate_out = place.pdf.is_found && !is_cut_in(&pdf.folded, &place.place)
+        *fate_out = place.pdf.is_found && stands_in(&pdf, bytes, &place.place)
                         ? STORE_QUOTE_KEPT
                         : STORE_QUOTE_GONE;
     }
     capture_pdf_clear(&pdf);
+    store_captures_release(bytes);
     return pdf.reader[0] != '\0' ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
@@ -165,8 +178,8 @@ static enum assay_err compare(const struct store_comparison *comparison,
     const bool is_pdf = capture_pdf_is(comparison->copy->media_type);
 
     if (is_pdf && capture_pdf_is(place->about.media_type)) {
-        return store_copies_ask(comparison, assay_bytes_of("PDF"), PDF_COST,
-                                compare_pdf, fate_out);
+        return store_copies_ask(comparison, assay_bytes_of("drawn PDF"),
+                                PDF_COST, compare_pdf, fate_out);
     }
     if (!is_pdf && assay_record_about(&place->capture->row->record,
                                       ASSAY_REL_POST_OF) != NULL) {

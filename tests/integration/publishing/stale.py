@@ -6,6 +6,7 @@ import pathlib
 from driver import check, found_in, main, new_desk, same, until
 from integration.publishing.origins import ADDRESS, QUOTE, Story, retract, save, source, stale
 from conformance.reading.small_pdf import pdf
+from integration.quoting.pages import pdf_of
 from integration.threads.samples import FOLDER
 
 
@@ -89,6 +90,20 @@ def a_pdf_is_compared(folder, start):
     check(b"missing from a newer copy" in home.get(f"/claim/{claim}/")[1], "the page")
     same(stale(desk), {verdict: "quote-gone"})
     home.end()
+
+
+def a_newer_pdf_may_strike_the_quote_out(folder, _):
+    desk = new_desk(folder)
+
+    def save_pdf(*drawn):
+        file = desk.write("law.pdf", pdf_of([(60, 700, QUOTE, 12), *drawn]))
+        return desk.run("capture", file, "--url", ADDRESS)
+
+    _, verdict = judge_on(desk, save_pdf(), QUOTE)
+    save_pdf("60 698.5 200 0.8 re f")
+    same(stale(desk), {})
+    save_pdf("60 703.5 200 0.8 re f")
+    same(stale(desk), {verdict: "quote-gone"})
 
 
 def saving_once_more_is_no_news(folder, _):
@@ -210,6 +225,7 @@ if __name__ == "__main__":
     main([
         a_post_is_compared_with_its_thread,
         a_proof_leaves_out_what_was_taken_back,
+        a_newer_pdf_may_strike_the_quote_out,
         a_pdf_is_compared,
         saving_once_more_is_no_news,
         a_partner_could_not_know_of_a_draft,
