@@ -1,15 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * questions.h - an import's questions in words, on standard error.
+ * questions.h - shows and asks an import's questions, on standard error.
  */
 #ifndef ASSAY_CLI_ARCHIVES_QUESTIONS_H
 #define ASSAY_CLI_ARCHIVES_QUESTIONS_H
 
 #include "import_run.h"
-
-/* The question as a sentence or two, which the table keeps. */
-const char *cli_question_text(struct import_job *job,
-                              const struct import_question *question);
 
 /* Plans, and asks the person at the terminal. The answers go into the map. */
 enum cli_exit cli_questions_ask(struct cli_import *import);

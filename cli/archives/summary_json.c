@@ -4,7 +4,7 @@
 #include "../capture/visit.h"
 #include "../report.h"
 #include "protocol/reading/ascii.h"
-#include "questions.h"
+#include "question_texts.h"
 #include "workflow/import/articles.h"
 #include "workflow/import/cells.h"
 #include "workflow/import/reasons.h"
