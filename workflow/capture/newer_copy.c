@@ -4,8 +4,7 @@
 #include "difference.h"
 #include "formats/quote/matches.h"
 #include "hollow_page.h"
-#include "pdf_drawing.h"
-#include "pdf_text.h"
+#include "quotable.h"
 #include "saved_thread.h"
 #include "store/captures/captures.h"
 #include "store/captures/page.h"
@@ -108,25 +107,21 @@ static enum assay_err ask_thread(const struct store_comparison *comparison,
     return store_copies_ask(comparison, question, cost, compare_post, fate_out);
 }
 
-/* For words that the text has. What can't be drawn is taken to stand. */
-static bool stands_in(const struct capture_pdf *pdf, struct assay_bytes file,
-                      const struct assay_place *place)
+/* For words that the text has. What can't be judged is taken to stand. */
+static bool stands_in(struct store_ledger *ledger,
+                      const struct store_place *place)
 {
-    struct fmt_matches matches;
+    struct capture_quotable file = {};
+    struct fmt_matches matches = {};
+    enum store_quote_flaw flaw = STORE_FLAW_NONE;
+    const bool is_covered =
+        capture_quotable_open(&file, ledger, &place->about) == ASSAY_OK &&
+        capture_quotable_find(&file, &place->place, &matches, &flaw) ==
+            ASSAY_OK &&
+        flaw == STORE_FLAW_COVERED && matches.count <= FMT_MATCHES_MAX;
 
-    if (fmt_matches_find(&pdf->folded, place, &matches) != ASSAY_OK ||
-        matches.count == 0) {
-        return true;
-    }
-    bool shows = matches.count > FMT_MATCHES_MAX;
-
-    for (size_t i = 0; !shows && i < matches.count; i++) {
-        if (capture_pdf_shows(pdf, file, matches.list[i].exact, &shows) !=
-            ASSAY_OK) {
-            shows = true;
-        }
-    }
-    return shows && !matches.are_cut;
+    capture_quotable_close(&file);
+    return !is_covered && !matches.are_cut;
 }
 
 /* ASSAY_E_NOT_FOUND while the file or poppler is missing. */
@@ -145,14 +140,14 @@ static enum assay_err search_pdf(const struct store_comparison *comparison,
     if (err != ASSAY_OK) {
         return err;
     }
+    store_captures_release(bytes);
     capture_pdf_check_place(&pdf, comparison->ledger, &place);
     if (place.pdf.problem == NULL) {
-        *fate_out = place.pdf.is_found && stands_in(&pdf, bytes, &place.place)
+        *fate_out = place.pdf.is_found && stands_in(comparison->ledger, &place)
                         ? STORE_QUOTE_KEPT
                         : STORE_QUOTE_GONE;
     }
     capture_pdf_clear(&pdf);
-    store_captures_release(bytes);
     return pdf.reader[0] != '\0' ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
