@@ -28,8 +28,8 @@ void fmt_header_consider(struct fmt_header_search *search,
 bool fmt_header_is_missing(const struct fmt_header_search *search,
                            const struct fmt_map *map);
 
-/* Adds the columns that only the rows have. They have no name, or are "A", "B"
- * and so on if there is no header. */
+/* Makes the header as wide as the widest row. Added columns have no name. In a
+ * table without a header, they are named by letters, as in a spreadsheet. */
 void fmt_header_complete(struct fmt_table *table);
 
 /* Sheets that were joined have their header several times. */

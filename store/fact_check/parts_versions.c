@@ -121,7 +121,7 @@ static struct store_chain *find_chain(struct store_walk *walk,
         const enum assay_err err =
             store_chain_walk(walk->view, NULL, claim, &options, &chain);
 
-        /* A verdict may be on a record that is no claim. */
+        /* A verdict may refer to a record that is not a claim. */
         store_walk_ok(walk, err == ASSAY_E_AUTH ? ASSAY_OK : err);
     }
     store_teams_clear(&counted);

@@ -23,7 +23,7 @@
 #define PARSED_LEN_MAX ((size_t)8 << 20)
 #define RULES_LEN_MAX ((size_t)32 << 20)
 
-#define HIDING                                                                 \
+#define MAY_HIDE                                                               \
     (STORE_EFFECT_GONE | STORE_EFFECT_INVISIBLE | STORE_EFFECT_SIZELESS |      \
      STORE_EFFECT_TRANSPARENT | STORE_EFFECT_COLOURLESS)
 
@@ -178,7 +178,7 @@ static void add_rule(struct store_sheet *sheet, struct rule rule,
 static void add_rules(struct store_sheet *sheet, struct block block,
                       struct rule rule)
 {
-    const bool hides = (rule.effects.present & HIDING) != 0;
+    const bool hides = (rule.effects.present & MAY_HIDE) != 0;
     const bool shows = only_shows(rule.effects);
 
     if (rule.effects.decided == 0 || block.reach == STORE_SHEET_NEVER ||
