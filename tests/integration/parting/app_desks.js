@@ -3,6 +3,7 @@
 // Parting of desks that were founded in the app, and so have signed their server's address.
 import assert from "node:assert/strict";
 
+import { formatId, parseId } from "../../../web/assets/verify/id.js";
 import { counts, judge, newDesk, newServer, publish } from "../alliance/servers.js";
 import { draft } from "../desk/support.js";
 import { launch, newPage } from "../../browser/harness.js";
@@ -15,6 +16,9 @@ const inland = await newDesk(await newServer("inland"), "Inland");
 const coast = await newDesk(await newServer("coast"), "Coast");
 const page = async ({ link }, claim) => (await fetch(`${link}claim/${claim}/`)).text();
 const asks = (ledger) => /could\snot\sbe\sasked/.test(ledger.attempt("sync").stderr);
+const founding = (team) => formatId("record", parseId(team).hex);
+const hears = async ({ link }, { team }) =>
+  (await fetch(`${link}api/v1/records/${founding(team)}/changes`)).ok;
 
 for (const [desk, names] of [[harbor, "Harbor,Inland"], [coast, "Coast,Inland"]]) {
   await inland.ann.askPartner(desk.link, desk.team);
@@ -67,9 +71,14 @@ await check("a member's laptop leaves the asking to its server", async () => {
   const [request] = (await coast.ann.overview()).requests;
   await coast.ann.admit(coast.root, request, { role: "editor", signoffs: 0 });
   laptop.run(...join);
+  for (const desk of [harbor, inland]) await until("the room to hear", () => hears(coast, desk));
   await harbor.node.stop();
   await inland.node.stop();
-  assert.deepEqual([asks(laptop), asks(laptop), asks(coast.ledger)], [false, false, true]);
+  // The server can notice by itself at any moment, but the laptop must not before it.
+  const hasWarned = asks(laptop) || asks(laptop);
+  assert.ok(!hasWarned || !(await hears(coast, harbor)) || !(await hears(coast, inland)));
+  assert.deepEqual([asks(coast.ledger), await hears(coast, inland)], [true, false]);
+  assert.ok(asks(laptop));
   assert.deepEqual([laptop.attempt("show", claim).status, laptop.hasWords(NAME)], [0, false]);
   await coast.node.stop();
 });
