@@ -319,6 +319,17 @@ def a_damaged_new_row_waits_until_somebody_says_it_is_right(folder, _):
     only_question(takes(desk, sheet(rows), waiting=1, unchanged=3), "conflict")
 
 
+def stray_bytes_and_underscores_are_damage(folder, _):
+    desk = desk_with_site(folder)
+    good = [row(1, Claim="They don’t pay €5."), row(2, Claim="Is the ____ in a_b.txt free?")]
+    claims = ["Łukasz paid.".encode().decode("latin-1"), "The fare is \x8012.",
+              "______ ___ ____ 2024 ____.", "__________"]
+    damaged = [row(3 + n, Claim=claim) for n, claim in enumerate(claims)]
+    takes(desk, sheet(good + damaged), new=2, waiting=4)
+    good[0]["Claim"] = "They don\x92t pay €5."
+    only_question(takes(desk, sheet(good), waiting=1, unchanged=1), "conflict")
+
+
 def reasons_that_dont_fit_their_cell_are_no_change(folder, _):
     desk = desk_with_site(folder)
     takes(desk, sheet([row(1)]), new=1)
@@ -660,6 +671,7 @@ main([no_other_file_ends_the_reasons_unasked, an_approval_names_a_row_that_is_re
       reasons_that_dont_fit_their_cell_are_no_change,
       damaged_letters_are_no_change, good_letters_are_not_taken_for_damage,
       a_damaged_new_row_waits_until_somebody_says_it_is_right,
+      stray_bytes_and_underscores_are_damage,
       a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
       an_import_that_an_editor_has_rejected_needs_an_answer,
       a_loss_under_a_new_name_outlasts_the_rest_of_its_row,
