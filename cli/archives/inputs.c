@@ -317,8 +317,8 @@ static void ask_encoding(struct cli_inputs *inputs, const char *name,
     const struct assay_charset *charset = nullptr;
 
     cli_note("%s is not UTF-8. Excel saves \"CSV\" as windows-1252 in Western "
-             "languages, windows-1250 in Central European ones, "
-             "windows-1251 in Cyrillic, and windows-1254 in Turkish.",
+             "languages (macintosh on a Mac), windows-1250 in Central European "
+             "ones, windows-1251 in Cyrillic, and windows-1254 in Turkish.",
              name);
     do {
         charset = cli_questions_encoding();

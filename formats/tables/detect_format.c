@@ -211,10 +211,10 @@ void fmt_table_read(struct fmt_table *table, struct assay_bytes bytes,
             table, "%s%s", remark.words,
             fmt_encoding_needs_name(bytes)
                 ? " Or name its encoding, as in --encoding "
-                  "windows-1252. Excel uses that for Western languages, "
-                  "windows-1250 for Central European ones and windows-1251 for "
-                  "Cyrillic. "
-                  "Check the letters with --dry-run first."
+                  "windows-1252. Excel uses that for Western languages "
+                  "(macintosh on a Mac), windows-1250 for Central European "
+                  "ones and windows-1251 for Cyrillic. Check the letters with "
+                  "--dry-run first."
                 : "");
     }
     fmt_table_fail(table, err);

@@ -92,24 +92,6 @@ static struct assay_bytes without_controls(struct fmt_table *table,
     return assay_ascii_slice(text, 0, len);
 }
 
-/* Whether Latin text has a control character beyond ASCII. That is what a
- * reading as ISO 8859-1 makes of an apostrophe, a euro sign or a part of UTF-8.
- */
-static bool has_stray_byte(struct assay_bytes text)
-{
-    uint32_t last = ' ';
-
-    for (size_t pos = 0; pos < text.len;) {
-        const uint32_t c = assay_text_next(text, &pos);
-
-        if (c >= 0x80 && c <= 0x9f && last <= 0xff) {
-            return true;
-        }
-        last = c;
-    }
-    return false;
-}
-
 static bool is_one_of(struct assay_bytes text, const char *const *words)
 {
     while (*words != NULL && !assay_ascii_is(text, *words)) {
@@ -173,7 +155,6 @@ static struct assay_bytes untrimmed(const struct reader *reader,
                            : fmt_table_cell(reader->table, row, field));
 
     if (assay_text_check(text, NULL) != ASSAY_OK) {
-        reader->entry->has_stray_byte |= has_stray_byte(text);
         text = without_controls(reader->table, text);
     }
     if (reader->is_wrapped && text.len >= 2 && text.data[0] == '"' &&

@@ -48,8 +48,7 @@ enum symptom {
     LOST_CHARACTER = 1 << 0, /* Beyond ASCII, and no punctuation. */
     NEW_CHARACTER = 1 << 1,  /* Likewise. */
     NEW_MARK = 1 << 2,
-    LIKE_UTF8 = 1 << 3,
-    UNREADABLE = 1 << 4 /* Always proven, so it says nothing of other rows. */
+    LIKE_UTF8 = 1 << 3
 };
 
 struct signs {
@@ -310,9 +309,6 @@ static void examine(const struct finder *finder, struct texts texts,
     if (is_name && has_new_mark) {
         proven |= NEW_MARK;
     }
-    if (2 * now.blanks > texts.now.len && now.blanks > before.blanks) {
-        proven |= UNREADABLE;
-    }
     if (now.letters + before.letters > 0) {
         struct alphabet of_now = {};
         struct alphabet of_before = {};
@@ -372,24 +368,18 @@ static struct finding compare(const struct finder *finder,
 static struct finding examine_row(const struct finder *finder,
                                   const struct import_entry *entry)
 {
-    constexpr unsigned words = IMPORT_WORDING | IMPORT_REASONS;
-    const bool is_known = entry->known != nullptr;
     struct import_job *job = finder->job;
 
-    if (entry->status != IMPORT_ROW_STATUS_NEW ||
-        (is_known && (entry->change->changed == 0 ||
-                      !import_known_read(job, entry->known)))) {
+    if (entry->status == IMPORT_ROW_STATUS_NEW && entry->known == nullptr) {
+        return compare(finder, &entry->check, &(struct fmt_check){},
+                       IMPORT_WORDING | IMPORT_REASONS);
+    }
+    if (entry->status != IMPORT_ROW_STATUS_NEW || entry->change->changed == 0 ||
+        !import_known_read(job, entry->known)) {
         return (struct finding){};
     }
-    const unsigned fields = is_known ? entry->change->changed : words;
-    struct finding finding =
-        compare(finder, &entry->check,
-                is_known ? &job->held.check : &(struct fmt_check){}, fields);
-
-    if (entry->has_stray_byte && (fields & words) != 0) {
-        finding.proven |= UNREADABLE;
-    }
-    return finding;
+    return compare(finder, &entry->check, &job->held.check,
+                   entry->change->changed);
 }
 
 void import_damage_find(struct import_job *job)

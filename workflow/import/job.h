@@ -188,7 +188,6 @@ struct import_entry {
     bool has_no_speaker;    /* Not even the one of its earlier version. */
     bool has_whole_reasons; /* A title or text that they lack is gone. */
     bool is_withdrawn;      /* Its status says so. */
-    bool has_stray_byte;    /* A cell had one, which is a space now. */
     struct assay_id keys[IMPORT_KEY_COUNT];
     struct assay_id row_key; /* Of its address and claim, as it came. */
     bool has_mark;           /* An import has signed a row with that key: */
