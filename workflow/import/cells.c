@@ -59,20 +59,29 @@ static size_t skip_colour(struct assay_bytes text, size_t pos)
     return fmt_chars_is_one_of(assay_ascii_at(text, end), "mK") ? end + 1 : pos;
 }
 
-/* A copy without colour codes, in which other control characters are spaces,
- * and line ends are LF. */
+/* A control character beyond ASCII is what a reading as ISO 8859-1 leaves of an
+ * apostrophe, a euro sign or a letter. So it stays visible, and damage.h finds
+ * it. After an Arabic or Indian letter, it was only an invisible joiner. */
+static const char *stand_in(uint32_t control, uint32_t last)
+{
+    return control >= 0x80 && (last < 0x600 || last >= 0xe00) ? "\ufffd" : " ";
+}
+
+/* A copy without colour codes and other control characters, in which line ends
+ * are LF. */
 static struct assay_bytes without_controls(struct fmt_table *table,
                                            struct assay_bytes text)
 {
-    char *copy = fmt_table_alloc(table, text.len + 1, 1);
-    size_t len = 0;
+    char *lines = fmt_table_alloc(table, text.len + 1, 1);
+    struct assay_buffer copy = {};
+    uint32_t last = ' ';
 
-    if (copy == NULL || text.len == 0) {
+    if (lines == NULL || text.len == 0) {
         return assay_bytes_of("");
     }
-    memcpy(copy, text.data, text.len);
-    fmt_chars_unify_lines(copy);
-    text = assay_bytes_of(copy);
+    memcpy(lines, text.data, text.len);
+    fmt_chars_unify_lines(lines);
+    text = assay_bytes_of(lines);
     for (size_t pos = 0; pos < text.len;) {
         const size_t begin = pos;
 
@@ -80,16 +89,18 @@ static struct assay_bytes without_controls(struct fmt_table *table,
         if (pos > begin) {
             continue;
         }
-        (void)assay_text_next(text, &pos);
-        if (assay_text_check(assay_ascii_slice(text, begin, pos), NULL) !=
-            ASSAY_OK) {
-            copy[len++] = ' ';
-        } else {
-            memmove(copy + len, copy + begin, pos - begin);
-            len += pos - begin;
-        }
+        const uint32_t c = assay_text_next(text, &pos);
+        const struct assay_bytes bytes = assay_ascii_slice(text, begin, pos);
+
+        assay_buffer_add(&copy, assay_text_check(bytes, NULL) == ASSAY_OK
+                                    ? bytes
+                                    : assay_bytes_of(stand_in(c, last)));
+        last = c;
     }
-    return assay_ascii_slice(text, 0, len);
+    fmt_table_fail(table, assay_buffer_err(&copy));
+    text = assay_bytes_of(fmt_table_keep(table, assay_buffer_bytes(&copy)));
+    assay_buffer_clear(&copy);
+    return text;
 }
 
 static bool is_one_of(struct assay_bytes text, const char *const *words)

@@ -48,13 +48,16 @@ enum symptom {
     LOST_CHARACTER = 1 << 0, /* Beyond ASCII, and no punctuation. */
     NEW_CHARACTER = 1 << 1,  /* Likewise. */
     NEW_MARK = 1 << 2,
-    LIKE_UTF8 = 1 << 3
+    LIKE_UTF8 = 1 << 3,
+    NEW_GAP = 1 << 4,
+    UNREADABLE = 1 << 5 /* Always proven, so it says nothing of other rows. */
 };
 
 struct signs {
     size_t letters;    /* Beyond ASCII. */
-    size_t marks;      /* Question marks, and what a decoder puts for them. */
+    size_t marks;      /* Question marks. */
     size_t blanks;     /* Excel on a Mac writes underscores instead. */
+    size_t unreadable; /* What a decoder puts for bytes that it doesn't know. */
     bool has_odd_mark; /* No spelling explains it. */
     bool is_like_utf8;
     bool is_encoded_twice;
@@ -159,9 +162,8 @@ static struct signs signs_of(const struct finder *finder,
                 (last == ' ' && (next == '?' || assay_ascii_is_letter(next) ||
                                  (next >= '0' && next <= '9')));
         }
-        signs.marks += c == REPLACEMENT;
         signs.blanks += c == '_';
-        signs.has_odd_mark |= c == REPLACEMENT;
+        signs.unreadable += c == REPLACEMENT;
         signs.letters += c >= UPPER && c != REPLACEMENT;
         if ((c >= UPPER || last >= UPPER) && sample.count < SAMPLE_MAX) {
             sample.characters[sample.count++] = c;
@@ -172,6 +174,31 @@ static struct signs signs_of(const struct finder *finder,
         look_for_utf8(finder->bytes[i], &sample, &signs);
     }
     return signs;
+}
+
+struct gaps {
+    size_t count; /* Words with an underscore, but no handles or addresses. */
+    bool are_many;
+};
+
+/* Chinese has no spaces, so its sentence becomes one long gap. */
+static struct gaps gaps_of(struct assay_bytes text, const struct signs *signs)
+{
+    size_t count = 0;
+    size_t word_count = 0;
+
+    for (size_t pos = 0; signs->blanks > 0 && pos < text.len; word_count++) {
+        const size_t end = assay_ascii_until(text, pos, " \t\n");
+        const struct assay_bytes word = assay_ascii_slice(text, pos, end);
+
+        count += assay_ascii_contains(word, "_") &&
+                 assay_ascii_until(word, 0, "@#/") == word.len &&
+                 !assay_ascii_is_letter(
+                     assay_ascii_at(word, assay_ascii_until(word, 0, ".") + 1));
+        pos = assay_ascii_skip_space(text, end);
+    }
+    return (struct gaps){count, (count >= 2 && 5 * count >= word_count) ||
+                                    2 * signs->blanks > text.len};
 }
 
 static void read_alphabet(struct assay_bytes text, struct alphabet *alphabet)
@@ -286,8 +313,9 @@ static bool differs_only_beyond_ascii(struct texts texts,
 static bool has_marks_for_letters(const struct signs *now,
                                   const struct signs *before)
 {
-    const size_t marks = now->marks + now->blanks;
-    const size_t old_marks = before->marks + before->blanks;
+    const size_t marks = now->marks + now->blanks + now->unreadable;
+    const size_t old_marks =
+        before->marks + before->blanks + before->unreadable;
 
     return marks > old_marks && now->letters < before->letters &&
            3 * (marks - old_marks) >= 2 * (before->letters - now->letters);
@@ -298,11 +326,15 @@ static void examine(const struct finder *finder, struct texts texts,
 {
     const struct signs now = signs_of(finder, texts.now);
     const struct signs before = signs_of(finder, texts.before);
+    const struct gaps gaps = gaps_of(texts.now, &now);
+    const bool has_new_gap = gaps.count > gaps_of(texts.before, &before).count;
     const bool has_new_mark = now.marks > before.marks;
     unsigned symptoms =
-        (has_new_mark ? NEW_MARK : 0U) |
+        (has_new_mark ? NEW_MARK : 0U) | (has_new_gap ? NEW_GAP : 0U) |
         (now.is_like_utf8 && !before.is_like_utf8 ? LIKE_UTF8 : 0U);
     unsigned proven =
+        (now.unreadable > before.unreadable ? UNREADABLE : 0U) |
+        (has_new_gap && gaps.are_many ? NEW_GAP : 0U) |
         (now.has_odd_mark && !before.has_odd_mark ? NEW_MARK : 0U) |
         (now.is_encoded_twice && !before.is_encoded_twice ? LIKE_UTF8 : 0U);
 
@@ -318,7 +350,7 @@ static void examine(const struct finder *finder, struct texts texts,
         symptoms |= goes_beyond(texts.before, &of_now) ? LOST_CHARACTER : 0U;
         symptoms |= goes_beyond(texts.now, &of_before) ? NEW_CHARACTER : 0U;
         if (has_marks_for_letters(&now, &before)) {
-            proven |= LOST_CHARACTER | (symptoms & NEW_MARK);
+            proven |= LOST_CHARACTER | (symptoms & (NEW_MARK | NEW_GAP));
         }
         if (differs_only_beyond_ascii(texts, &of_now, symptoms,
                                       finding->is_all_garbled)) {

@@ -2,9 +2,9 @@
 /*
  * damage.h - rows whose letters were damaged on the way: by a wrong code page,
  * or by one that lacks them. In a known row, only characters beyond ASCII have
- * changed. A new row shows it by odd question marks, or by UTF-8 that is
- * encoded twice. Weaker signs count if another row of the file is damaged in
- * that way.
+ * changed. A new row shows it by odd question marks, by U+FFFD, by underscores
+ * in many of its words, or by UTF-8 that is encoded twice. Weaker signs count
+ * if another row of the file is damaged in that way.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_DAMAGE_H
 #define ASSAY_WORKFLOW_IMPORT_DAMAGE_H

@@ -319,15 +319,32 @@ def a_damaged_new_row_waits_until_somebody_says_it_is_right(folder, _):
     only_question(takes(desk, sheet(rows), waiting=1, unchanged=3), "conflict")
 
 
-def stray_bytes_and_underscores_are_damage(folder, _):
+def a_stray_byte_is_damage_where_it_would_be_signed(folder, _):
     desk = desk_with_site(folder)
-    good = [row(1, Claim="They don’t pay €5."), row(2, Claim="Is the ____ in a_b.txt free?")]
-    claims = ["Łukasz paid.".encode().decode("latin-1"), "The fare is \x8012.",
-              "______ ___ ____ 2024 ____.", "__________"]
-    damaged = [row(3 + n, Claim=claim) for n, claim in enumerate(claims)]
-    takes(desk, sheet(good + damaged), new=2, waiting=4)
-    good[0]["Claim"] = "They don\x92t pay €5."
-    only_question(takes(desk, sheet(good), waiting=1, unchanged=1), "conflict")
+    good = row(1, Claim="Do they pay?", Explanation="It’s €5.", Topics="Women’s health",
+               Sources="https://port.example/1 (mayor\x92s page)")
+    header = list(good)
+    claims = ["Łukasz paid.".encode().decode("latin-1"), "The fare is \x8012.", "Babiš\x92s car."]
+    damaged = [{**good, **row(2 + n, Claim=claim)} for n, claim in enumerate(claims)]
+    report = takes(desk, sheet([good, *damaged], header), new=1, waiting=3)
+    check("The fare is \ufffd12." in str(report), report)
+    for name in "Topics", "Explanation":
+        misread = {**good, name: good[name].encode("cp1252").decode("latin-1")}
+        report = takes(desk, sheet([misread], header), waiting=1)
+    takes(desk, sheet([misread], header), *answers(report, "import", "conflict"), changed=1)
+    takes(desk, sheet([{**misread, "Speaker": "The mayor"}], header), changed=1)
+
+
+def underscores_for_letters_are_damage(folder, _):
+    desk = desk_with_site(folder)
+    good = [row(1, Claim="Is the ____ in a_b.txt free for @a_b and #c_d?"),
+            row(2, Claim="Rząd zamknął szkoły.")]
+    takes(desk, sheet(good), new=2)
+    for cells in ({"Claim": "NATO _______ ____ _ Riga."}, {"Claim": "__________"},
+                  {"Claim": "Vláda zav_ela v_echny _koly."}, {"Speaker": "_ukasz _ak"}):
+        takes(desk, sheet([*good, row(3, **cells)]), waiting=1, unchanged=2)
+    good[1]["Claim"] = "Rz_d zamkn__ szko_y."
+    takes(desk, sheet([*good, row(3, Claim="To jest nowy rz_d.")]), waiting=2, unchanged=1)
 
 
 def reasons_that_dont_fit_their_cell_are_no_change(folder, _):
@@ -671,7 +688,7 @@ main([no_other_file_ends_the_reasons_unasked, an_approval_names_a_row_that_is_re
       reasons_that_dont_fit_their_cell_are_no_change,
       damaged_letters_are_no_change, good_letters_are_not_taken_for_damage,
       a_damaged_new_row_waits_until_somebody_says_it_is_right,
-      stray_bytes_and_underscores_are_damage,
+      a_stray_byte_is_damage_where_it_would_be_signed, underscores_for_letters_are_damage,
       a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
       an_import_that_an_editor_has_rejected_needs_an_answer,
       a_loss_under_a_new_name_outlasts_the_rest_of_its_row,
