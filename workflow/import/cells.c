@@ -20,6 +20,7 @@
 #include "formats/text/characters.h"
 #include "formats/url/clean.h"
 #include "identity.h"
+#include "noise.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "protocol/utf8.h"
@@ -44,117 +45,6 @@ struct reader {
     bool is_exact;
 };
 
-/* Where a terminal's colour code at pos ends; pos if there is none. */
-static size_t skip_colour(struct assay_bytes text, size_t pos)
-{
-    size_t end = pos + 2;
-
-    if (text.data[pos] != '\033' || assay_ascii_at(text, pos + 1) != '[') {
-        return pos;
-    }
-    while (fmt_chars_is_one_of(assay_ascii_at(text, end), "0123456789;:")) {
-        end++;
-    }
-    /* grep clears the rest of the line, with K, after each colour. */
-    return fmt_chars_is_one_of(assay_ascii_at(text, end), "mK") ? end + 1 : pos;
-}
-
-/* A control character beyond ASCII is what a reading as ISO 8859-1 leaves of an
- * apostrophe, a euro sign or a letter. So it stays visible, and damage.h finds
- * it. After an Arabic or Indian letter, it was only an invisible joiner. */
-static const char *stand_in(uint32_t control, uint32_t last)
-{
-    return control >= 0x80 && (last < 0x600 || last >= 0xe00) ? "\ufffd" : " ";
-}
-
-/* A copy without colour codes and other control characters, in which line ends
- * are LF. */
-static struct assay_bytes without_controls(struct fmt_table *table,
-                                           struct assay_bytes text)
-{
-    char *lines = fmt_table_alloc(table, text.len + 1, 1);
-    struct assay_buffer copy = {};
-    uint32_t last = ' ';
-
-    if (lines == NULL || text.len == 0) {
-        return assay_bytes_of("");
-    }
-    memcpy(lines, text.data, text.len);
-    fmt_chars_unify_lines(lines);
-    text = assay_bytes_of(lines);
-    for (size_t pos = 0; pos < text.len;) {
-        const size_t begin = pos;
-
-        pos = skip_colour(text, pos);
-        if (pos > begin) {
-            continue;
-        }
-        const uint32_t c = assay_text_next(text, &pos);
-        const struct assay_bytes bytes = assay_ascii_slice(text, begin, pos);
-
-        assay_buffer_add(&copy, assay_text_check(bytes, NULL) == ASSAY_OK
-                                    ? bytes
-                                    : assay_bytes_of(stand_in(c, last)));
-        last = c;
-    }
-    fmt_table_fail(table, assay_buffer_err(&copy));
-    text = assay_bytes_of(fmt_table_keep(table, assay_buffer_bytes(&copy)));
-    assay_buffer_clear(&copy);
-    return text;
-}
-
-static bool is_one_of(struct assay_bytes text, const char *const *words)
-{
-    while (*words != NULL && !assay_ascii_is(text, *words)) {
-        words++;
-    }
-    return *words != NULL;
-}
-
-/* What a spreadsheet shows for a formula that has failed, "#REF!", or for a
- * value that doesn't fit, "####". */
-static bool is_error_value(struct assay_bytes text)
-{
-    const size_t len_max = 16;
-    size_t pos = 0;
-
-    while (assay_ascii_at(text, pos) == '#') {
-        pos++;
-    }
-    return assay_ascii_has(text, 0, "err:5") || (pos >= 3 && pos == text.len) ||
-           (text.len >= 3 && text.len <= len_max && text.data[0] == '#' &&
-            assay_ascii_until(text, 0, " abcdefghijklmnopqrstuvwxyz") ==
-                text.len &&
-            (assay_ascii_until(text, 0, "!?/") < text.len ||
-             assay_ascii_is(text, "#nv")));
-}
-
-/* What people and programs write where they have nothing to say. */
-static bool is_placeholder(struct assay_bytes text)
-{
-    static const char *const words[] = {
-        "",           "-",         "--",      "\u2013", "\u2014",
-        "?",          "n/a",       "nan",     "empty",  "none",
-        "null",       "undefined", "[]",      "{}",     "[object object]",
-        "tbd",        "todo",      "(blank)", "k.a.",   "loading...",
-        "0000-00-00", NULL};
-
-    return is_one_of(text, words) || is_error_value(text) ||
-           assay_ascii_has(text, 0, "lorem ipsum dolor");
-}
-
-/* A score or a tick box explains nothing. */
-static struct assay_bytes unless_filler(struct assay_bytes text)
-{
-    static const char *const flags[] = {"true", "false", NULL};
-    size_t pos = 0;
-
-    while (fmt_chars_is_one_of(assay_ascii_at(text, pos), "0123456789.,/-")) {
-        pos++;
-    }
-    return pos == text.len || is_one_of(text, flags) ? ASSAY_BYTES_NONE : text;
-}
-
 /* A cell as a record may have it; none if the cell says nothing. */
 static struct assay_bytes untrimmed(const struct reader *reader,
                                     enum fmt_field field)
@@ -166,7 +56,7 @@ static struct assay_bytes untrimmed(const struct reader *reader,
                            : fmt_table_cell(reader->table, row, field));
 
     if (assay_text_check(text, NULL) != ASSAY_OK) {
-        text = without_controls(reader->table, text);
+        text = import_noise_without_controls(reader->table, text);
     }
     if (reader->is_wrapped && text.len >= 2 && text.data[0] == '"' &&
         text.data[text.len - 1] == '"') {
@@ -174,7 +64,8 @@ static struct assay_bytes untrimmed(const struct reader *reader,
     }
     const struct assay_bytes trimmed = fmt_chars_trimmed(text);
     const bool is_literal = reader->is_exact || field == FMT_FIELD_WORD;
-    return (is_literal ? trimmed.len == 0 : is_placeholder(trimmed))
+    return (is_literal ? trimmed.len == 0
+                       : import_noise_is_placeholder(trimmed))
                ? ASSAY_BYTES_NONE
                : text;
 }
@@ -252,15 +143,6 @@ static struct assay_bytes url_of(const struct reader *reader,
     return url;
 }
 
-static bool is_zero_day(const char *day)
-{
-    static const char *const zeros[] = {
-        "0001-01-01", "1899-12-30", "1899-12-31", "1900-01-01",
-        "1904-01-01", "1970-01-01", NULL};
-
-    return is_one_of(assay_bytes_of(day), zeros);
-}
-
 /* Templates leave backslashes, quotes and more in a date. NULL for no day. */
 static const char *lenient_day(const struct reader *reader, const char *date)
 {
@@ -284,7 +166,7 @@ static const char *lenient_day(const struct reader *reader, const char *date)
     const char *day = clean[0] != '\0'
                           ? fmt_dates_read(reader->table, clean, rule, &unused)
                           : NULL;
-    return day != NULL && !is_zero_day(day) ? day : NULL;
+    return day != NULL && !import_noise_is_zero_day(day) ? day : NULL;
 }
 
 /* The day of the row's page, or else of its entry in the feed; or NULL. */
@@ -318,7 +200,7 @@ static struct assay_bytes date_of(const struct reader *reader,
     if (day == NULL) {
         import_entry_refuse(reader->entry,
                             complaint(reader, "The date", text, reason.words));
-    } else if (is_zero_day(day)) {
+    } else if (import_noise_is_zero_day(day)) {
         import_entry_note(
             reader->entry,
             complaint(reader, "The date", text,
@@ -563,8 +445,8 @@ void import_cells_read(struct import_job *job,
     texts[FMT_CHECK_RATIONALE] = ASSAY_BYTES_NONE;
     texts[FMT_CHECK_HEADLINE] = ASSAY_BYTES_NONE;
     if (!reader.is_exact) {
-        entry->title = unless_filler(entry->title);
-        entry->body = unless_filler(entry->body);
+        entry->title = import_noise_unless_filler(entry->title);
+        entry->body = import_noise_unless_filler(entry->body);
     }
     read_lists(&reader, &entry->check);
     note_private_parts(&reader, &entry->check);
