@@ -41,6 +41,7 @@ def words_at(ledger, words):
 
 
 def wait_for_words(ledger, words):
+    """They reach its files before they are committed, so a command may not see them yet."""
     until(lambda: found_in(ledger, words) == set(words), f"{ledger} has {words}")
 
 

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Names, schedules, takedowns and checkers' records that a release has signed."""
 
-from driver import Scene, check, found_in, main, same
+from driver import Scene, check, found_in, main, same, until
 from integration.erasure.removing import public
 from integration.publishing.drafts import (NAMES, name_on, new_reader, ratings_of, start_node,
-                                           wait_for_record, wait_for_words, waiting_in)
+                                           wait_for_record, waiting_in)
 from integration.publishing.rights import needs_editor, site_of, title_of
 from integration.publishing.takedowns import WORDS, is_out
 from integration.publishing.waiting import LATER, WHY, shown
@@ -20,8 +20,8 @@ def an_old_public_name_is_taken_out(folder, start):
     before, reader = desk.export(), new_reader(desk, "reader")
     start_node(desk, start)
     start_node(reader, start, desk)
-    wait_for_words(reader, {NAMES["ben"], "It is closed."})
-    same(name_on(reader, claim), NAMES["ben"])
+    until(lambda: [ratings_of(reader, claim), name_on(reader, claim)] == [["false"], NAMES["ben"]],
+          "the reader has the check with its name")
     wait_for_record(reader, desk.by("cyd", "name", "remove", NAMES["ben"]))
     reader.run("import", before)
     for ledger in desk, reader:
