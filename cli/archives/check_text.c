@@ -141,6 +141,9 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
     put_fact(term, job, "on ", store_url_publisher(texts[FMT_CHECK_URL]));
     cli_end(term);
     put_headline(term, job, entry);
+    if (entry->obstacle == IMPORT_DAMAGED) {
+        put_line(term, "Reasons", texts[FMT_CHECK_RATIONALE]);
+    }
     if (entry->status == IMPORT_ROW_STATUS_WAITING &&
         (entry->row->unstruck != NULL ||
          entry->obstacle != IMPORT_NO_OBSTACLE) &&

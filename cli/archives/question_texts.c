@@ -165,6 +165,18 @@ static const char *const if_dropped[IMPORT_DOUBT_COUNT] = {
     [IMPORT_DOUBT_DATES] = "leave out the claim's date",
 };
 
+static constexpr char KEEP[] = "no, keep what was signed";
+
+static const char *const if_skipped[IMPORT_DOUBT_COUNT] = {
+    [IMPORT_DOUBT_BLOCKED] =
+        "don't tell me again; still sign them once that is possible",
+    [IMPORT_DOUBT_CONFLICT] = "no, don't sign this",
+    [IMPORT_DOUBT_GONE] = KEEP,
+    [IMPORT_DOUBT_OLDER] = KEEP,
+    [IMPORT_DOUBT_REMOVED] = KEEP,
+    [IMPORT_DOUBT_RETITLED] = KEEP,
+};
+
 static const char *say_columns(struct import_job *job,
                                const struct import_question *question)
 {
@@ -213,16 +225,9 @@ const char *cli_question_meaning(const struct import_question *question,
         [IMPORT_ANSWER_ADD] = "no, they are further checks; the old ones stay",
         [IMPORT_ANSWER_WITHDRAW] = "yes, withdraw them",
         [IMPORT_ANSWER_MIXED] = "only in some rows; show me all of them",
-        [IMPORT_ANSWER_SKIP] =
-            question->doubt == IMPORT_DOUBT_GONE ||
-                    question->doubt == IMPORT_DOUBT_CONFLICT ||
-                    question->doubt == IMPORT_DOUBT_OLDER ||
-                    question->doubt == IMPORT_DOUBT_REMOVED ||
-                    question->doubt == IMPORT_DOUBT_RETITLED
-                ? "no, keep what was signed"
-                : "leave these rows out"};
+        [IMPORT_ANSWER_SKIP] = if_skipped[question->doubt] != nullptr
+                                   ? if_skipped[question->doubt]
+                                   : "leave these rows out"};
 
-    return question->doubt == IMPORT_DOUBT_BLOCKED
-               ? "don't tell me again; still sign them once that is possible"
-               : meanings[answer];
+    return meanings[answer];
 }

@@ -390,6 +390,25 @@ static void put_unseen(struct cli_term *term, struct import_job *job,
     cli_end(term);
 }
 
+/* An open question's name alone is no key to it. */
+static void put_unused(struct cli_term *term, const struct import_job *job,
+                       const struct import_question *question)
+{
+    const char *name = import_doubt_name(question->doubt);
+    const enum import_answer answer = import_answer_of(
+        question->doubt, assay_bytes_of(fmt_map_said(&job->map, "answer",
+                                                     assay_bytes_of(name))));
+
+    if (answer != IMPORT_ANSWER_OPEN) {
+        cli_putf(
+            term, CLI_WARN,
+            "Your answer \"%s=%s\" doesn't cover this question. Give it in "
+            "full, as above.",
+            name, import_answer_name(answer));
+        cli_end(term);
+    }
+}
+
 /* An answer can settle later questions, or raise one. */
 enum cli_exit cli_questions_ask(struct cli_import *import)
 {
@@ -478,6 +497,7 @@ void cli_questions_print(const struct cli_import *import)
             cli_end(&term);
         }
         put_answers(&term, job, question, true);
+        put_unused(&term, job, question);
         if (question->doubt == IMPORT_DOUBT_SITES) {
             cli_put(&term, CLI_PLAIN,
                     job->map.is_own ? "If only some are yours, use --own-site "

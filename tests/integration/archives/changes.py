@@ -5,7 +5,8 @@ import shlex
 
 from driver import check, main, same
 from integration.archives.importing import (HEADER, answers, desk_with_site, exported_column,
-                                            exported_rows, newest, review, row, sheet, takes)
+                                            exported_rows, newest, review, row, sheet, takes,
+                                            try_import)
 
 MAP = "--map", "checks.map"
 
@@ -317,6 +318,32 @@ def a_damaged_new_row_waits_until_somebody_says_it_is_right(folder, _):
     takes(desk, sheet(rows), unchanged=4)
     rows[2]["Speaker"] = "?ukasz WaÅ‚Ä™sik"
     only_question(takes(desk, sheet(rows), waiting=1, unchanged=3), "conflict")
+
+
+def printed_question(desk, rows, *words):
+    done = try_import(desk, sheet(rows), *words)
+    same(done.returncode, 5)
+    return " ".join(done.stderr.split())
+
+
+def the_question_shows_damaged_reasons(folder, _):
+    desk = desk_with_site(folder)
+    reasons = "It is as it was. " * 20 + "Le cafÃ© est cher."
+    asked = printed_question(desk, [row(1, Explanation=reasons)])
+    check(reasons in asked and "skip\": no, don't sign this" in asked, asked)
+
+    takes(desk, sheet([row(2, Explanation="Ann Moss pays.")]), new=1)
+    desk.run("blackout", newest(desk, "claim"), "--words=Ann Moss")
+    for number in 2, 3:
+        asked = printed_question(desk, [row(number, Explanation="Ann Moss pays the cafÃ©.")])
+        check("Moss" not in asked, asked)
+
+
+def an_answer_without_its_code_is_named(folder, _):
+    desk, rows = desk_with_site(folder), [row(1, Claim="It pays ?500.")]
+    hint = 'Your answer "conflict=skip" doesn\'t cover this question.'
+    check(hint not in printed_question(desk, rows), "nobody has answered")
+    check(hint in printed_question(desk, rows, "--answer=conflict=skip"), "it is ignored in silence")
 
 
 def a_stray_byte_is_damage_where_it_would_be_signed(folder, _):
@@ -688,6 +715,7 @@ main([no_other_file_ends_the_reasons_unasked, an_approval_names_a_row_that_is_re
       reasons_that_dont_fit_their_cell_are_no_change,
       damaged_letters_are_no_change, good_letters_are_not_taken_for_damage,
       a_damaged_new_row_waits_until_somebody_says_it_is_right,
+      the_question_shows_damaged_reasons, an_answer_without_its_code_is_named,
       a_stray_byte_is_damage_where_it_would_be_signed, underscores_for_letters_are_damage,
       a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
       an_import_that_an_editor_has_rejected_needs_an_answer,
