@@ -256,6 +256,11 @@ bool fmt_url_clean(char *text, char url_out[ASSAY_URL_MAX + 1],
     if (!is_one_word(text, remark) || !is_visible(text, remark)) {
         return false;
     }
+    if (strstr(text, "\ufffd") != nullptr) {
+        return fmt_remark_set(remark,
+                              "has a damaged character. Copy the "
+                              "address from the browser's address bar.");
+    }
     text += strncmp(text, "//", 2) == 0 ? 2 : 0;
     const struct store_url parts = store_url_split(assay_bytes_of(text));
     if (parts.scheme.len == 0 && !begins_with_host(text)) {

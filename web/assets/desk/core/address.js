@@ -4,7 +4,8 @@
 import { dropSenders, hasSender } from "./senders.js";
 
 const ENDS = /^[\s\p{DI}]+|[\s\p{DI}]+$/gu;
-const REFUSED = /[ \p{Cc}\p{Cs}\p{Zl}\p{Zp}]|(?![\p{Join_C}\p{VS}])\p{DI}/u;
+const REFUSED =
+  /[ \uFFFD\p{Cc}\p{Cs}\p{Zl}\p{Zp}]|(?![\p{Join_C}\p{VS}])\p{DI}/u;
 const PARTS = /^(?:\/\/)?(https?:\/\/)?([^/?#\\]*@)?([^/?#:]*)([^/?#]*)(.*)/i;
 const WRAPPED = /^<(.*)>$|^"(.*)"$/;
 const INNER_USER = /(?<=\/https?:\/\/)[^/]*@/gi;
