@@ -97,6 +97,24 @@ static void put_headline(struct cli_term *term, struct import_job *job,
     }
 }
 
+/* Whatever is signed and not shown whole otherwise. */
+static void put_other_texts(struct cli_term *term,
+                            const struct import_entry *entry)
+{
+    const struct fmt_check check = import_reasons_to_sign(entry);
+
+    if (check.texts[FMT_CHECK_CLAIM].len > CLAIM_MAX) {
+        put_line(term, "The claim in full", check.texts[FMT_CHECK_CLAIM]);
+    }
+    put_line(term, "Rating word", check.texts[FMT_CHECK_WORD]);
+    if (import_reasons_exist(&check)) {
+        put_line(term, "Reasons", check.texts[FMT_CHECK_RATIONALE]);
+    }
+    for (size_t i = 0; i < check.topics.count; i++) {
+        put_line(term, "Topic", check.topics.items[i]);
+    }
+}
+
 /* Whether a person has to judge a rating that put_finding doesn't show whole.
  */
 static bool is_word_hidden(const struct import_entry *entry)
@@ -141,8 +159,9 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
     put_fact(term, job, "on ", store_url_publisher(texts[FMT_CHECK_URL]));
     cli_end(term);
     put_headline(term, job, entry);
-    if (entry->obstacle == IMPORT_DAMAGED) {
-        put_line(term, "Reasons", texts[FMT_CHECK_RATIONALE]);
+    if (entry->obstacle == IMPORT_DAMAGED && !entry->is_concealed &&
+        entry->status == IMPORT_ROW_STATUS_WAITING) {
+        put_other_texts(term, entry);
     }
     if (entry->status == IMPORT_ROW_STATUS_WAITING &&
         (entry->row->unstruck != NULL ||

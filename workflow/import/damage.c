@@ -150,7 +150,9 @@ static struct signs signs_of(const struct finder *finder,
 
     for (size_t pos = 0; pos < text.len;) {
         const uint32_t c = assay_text_next(text, &pos);
-        const int next = assay_ascii_at(text, pos);
+        const uint32_t next = c == '?' && pos < text.len
+                                  ? assay_text_next(text, &(size_t){pos})
+                                  : 0;
 
         is_address = c > ' ' && (is_address || c == '/');
         if (c == '?' && !is_address &&
@@ -159,8 +161,7 @@ static struct signs signs_of(const struct finder *finder,
             signs.marks++;
             signs.has_odd_mark |=
                 (next >= 'a' && next <= 'z') ||
-                (last == ' ' && (next == '?' || assay_ascii_is_letter(next) ||
-                                 (next >= '0' && next <= '9')));
+                (last == ' ' && (next == '?' || uc_is_alnum(next)));
         }
         signs.blanks += c == '_';
         signs.unreadable += c == REPLACEMENT;
@@ -404,7 +405,7 @@ static struct finding examine_row(const struct finder *finder,
 
     if (entry->status == IMPORT_ROW_STATUS_NEW && entry->known == nullptr) {
         return compare(finder, &entry->check, &(struct fmt_check){},
-                       IMPORT_WORDING | IMPORT_REASONS);
+                       IMPORT_ALL_FIELDS);
     }
     if (entry->status != IMPORT_ROW_STATUS_NEW || entry->change->changed == 0 ||
         !import_known_read(job, entry->known)) {

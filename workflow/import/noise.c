@@ -24,14 +24,18 @@ static size_t skip_colour(struct assay_bytes text, size_t pos)
     return fmt_chars_is_one_of(assay_ascii_at(text, end), "mK") ? end + 1 : pos;
 }
 
-/* A control character beyond ASCII is what a reading as ISO 8859-1 leaves of an
- * apostrophe, a euro sign or a letter. So it stays visible, and damage.h finds
- * it. After an Arabic or Indian letter, it was only an invisible joiner. */
+/* What is left of a character stays visible, so that damage.h finds it.
+ * ISO 8859-1 leaves a control character beyond ASCII, though after an Arabic or
+ * Indian letter that was only an invisible joiner. Converters write 0x1a for a
+ * letter, and cut dashes and quotation marks down to their low byte. */
 static const char *stand_in(uint32_t control, uint32_t last)
 {
-    const bool was_joiner = last >= ARABIC && last < THAI;
+    const bool is_remnant =
+        control >= ASCII_END
+            ? last < ARABIC || last >= THAI
+            : fmt_chars_is_one_of((int)control, "\x1a\x13\x14\x18\x19\x1c\x1d");
 
-    return control >= ASCII_END && !was_joiner ? "\ufffd" : " ";
+    return is_remnant ? "\ufffd" : " ";
 }
 
 struct assay_bytes import_noise_without_controls(struct fmt_table *table,

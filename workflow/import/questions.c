@@ -538,20 +538,26 @@ void import_questions_hold(struct import_entry *entry)
     }
 }
 
+static void show_if_skipped(const struct import_entry *entry)
+{
+    for (struct import_asked *asked = entry->questions; asked != nullptr;
+         asked = asked->next_of_entry) {
+        if (entry->status == IMPORT_ROW_STATUS_SKIPPED &&
+            asked->answer == IMPORT_ANSWER_OPEN &&
+            asked->question->codes != nullptr &&
+            import_question_is_open(asked->question)) {
+            count_row(asked);
+        }
+    }
+}
+
 void import_questions_show_skipped(struct import_job *job)
 {
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
-        const struct import_entry *entry = &job->entries[i];
-
-        for (struct import_asked *asked = entry->questions; asked != NULL;
-             asked = asked->next_of_entry) {
-            if (entry->status == IMPORT_ROW_STATUS_SKIPPED &&
-                asked->answer == IMPORT_ANSWER_OPEN &&
-                asked->question->codes != NULL &&
-                import_question_is_open(asked->question)) {
-                count_row(asked);
-            }
+        for (const struct import_entry *part = &job->entries[i];
+             part != nullptr; part = part->next_part) {
+            show_if_skipped(part);
         }
     }
 }

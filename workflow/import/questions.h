@@ -216,7 +216,8 @@ const char *import_asked_key(struct import_job *job,
 void import_questions_hold(struct import_entry *entry);
 
 /* Once all rows are held: an open question also shows those of its group that
- * another answer skips, since its key would cover them when they come back. */
+ * another question skips or holds up, since its key would cover them when they
+ * come back. */
 void import_questions_show_skipped(struct import_job *job);
 
 /* Whether rows wait for its answer. */

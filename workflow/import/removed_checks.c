@@ -592,6 +592,22 @@ void import_removed_check_row(struct import_job *job,
     }
 }
 
+bool import_removed_block_damaged(struct import_job *job,
+                                  struct import_entry *entry)
+{
+    if (!job->has_removals || entry->known == nullptr) {
+        return false;
+    }
+    const unsigned removals = removals_of(job, entry);
+
+    if (removals == 0 && !entry->hides_page && !entry->change->has_erasure) {
+        return false;
+    }
+    entry->obstacle = (removals & IMPORT_COVERED) != 0 ? IMPORT_IS_COVERED
+                                                       : IMPORT_TOUCHES_BARS;
+    return true;
+}
+
 void import_removed_mark_trail(struct import_job *job,
                                const struct import_entry *entry,
                                const struct import_marker *marker)

@@ -30,6 +30,11 @@ void import_removed_bar_row(struct import_job *job, struct import_entry *entry);
 void import_removed_check_row(struct import_job *job,
                               struct import_entry *entry);
 
+/* Damaged letters can hide removed words from any search. So if the row's check
+ * has lost words or is covered, the row gets its obstacle, and this is true. */
+bool import_removed_block_damaged(struct import_job *job,
+                                  struct import_entry *entry);
+
 /* A change to the row of a removed check is told by one import only. */
 void import_removed_tell_once(struct import_job *job,
                               struct import_entry *entry);

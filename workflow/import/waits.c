@@ -10,6 +10,7 @@
 #include "losses.h"
 #include "protocol/rules/minor_edit.h"
 #include "reasons.h"
+#include "removed_checks.h"
 #include "search/similar/changed_sense.h"
 #include "store/acts/edit_import.h"
 
@@ -189,6 +190,8 @@ static uint32_t code_of(const struct import_entry *entry, unsigned fields)
 static void conceal(struct import_entry *entry)
 {
     entry->is_concealed = true;
+    entry->own_rating =
+        entry->own_rating != 0 ? entry->own_rating : entry->check.rating;
     entry->check = (struct fmt_check){.is_verdict = entry->check.is_verdict};
     entry->title = entry->body = entry->headline = ASSAY_BYTES_NONE;
     entry->difference =
@@ -230,7 +233,7 @@ static void add_part(struct import_job *job, struct import_group *group,
                                      part->remark, claim);
     }
     if ((obstacle == IMPORT_DAMAGED
-             ? job->has_removals && (entry->known == NULL || entry->hides_page)
+             ? job->has_removals && entry->known == nullptr
              : obstacle >= IMPORT_IS_COVERED && obstacle != IMPORT_CONFLICT) ||
         (entry->known != NULL && find_maybe_erased(entry) != 0)) {
         conceal(part);
@@ -312,15 +315,26 @@ static void look_for_conflict(struct import_job *job,
     }
 }
 
-/* The whole row waits, and raises no other question meanwhile. */
-static void hold_whole(struct import_entry *entry)
+/* The whole row waits, and raises no other question meanwhile. The keys of its
+ * questions still stand for it, so a skipped copy of the part takes them. */
+static void hold_whole(struct import_job *job, struct import_entry *entry)
 {
-    entry->next_part->next_part = NULL;
-    entry->questions = NULL;
+    struct import_entry *shown = import_entry_split(job, entry->next_part);
+
+    if (shown != nullptr) {
+        shown->status = IMPORT_ROW_STATUS_SKIPPED;
+        shown->next_part = nullptr;
+        shown->questions = entry->questions;
+        for (struct import_asked *asked = shown->questions; asked != nullptr;
+             asked = asked->next_of_entry) {
+            asked->entry = shown;
+        }
+    }
+    entry->questions = nullptr;
     import_entry_decide(entry, IMPORT_ROW_STATUS_KEPT_OUT, NULL);
 }
 
-static void follow_answer(struct import_entry *entry)
+static void follow_answer(struct import_job *job, struct import_entry *entry)
 {
     struct import_change *change = entry->change;
     struct import_entry *part = entry->next_part;
@@ -328,7 +342,7 @@ static void follow_answer(struct import_entry *entry)
     if (import_answer_for(part, IMPORT_DOUBT_CONFLICT) !=
         IMPORT_ANSWER_IMPORT) {
         if (entry->is_damaged) {
-            hold_whole(entry);
+            hold_whole(job, entry);
         }
         return;
     }
@@ -398,7 +412,8 @@ void import_waits_ask_conflicts(struct import_job *job)
             entry->change->changed != 0) {
             look_for_conflict(job, &group, entry);
         }
-        if (entry->status == IMPORT_ROW_STATUS_NEW && entry->is_damaged) {
+        if (entry->status == IMPORT_ROW_STATUS_NEW && entry->is_damaged &&
+            !import_removed_block_damaged(job, entry)) {
             add_part(job, &group, entry, IMPORT_DAMAGED,
                      code_of_cells(job, entry));
         }
@@ -407,7 +422,7 @@ void import_waits_ask_conflicts(struct import_job *job)
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
         if (job->entries[i].next_part != NULL) {
-            follow_answer(&job->entries[i]);
+            follow_answer(job, &job->entries[i]);
         }
     }
 }
@@ -488,7 +503,7 @@ void import_waits_ask_obstacles(struct import_job *job)
             entry->obstacle != IMPORT_NO_OBSTACLE &&
             import_answer_for(entry->next_part, IMPORT_DOUBT_RESEMBLES) !=
                 IMPORT_ANSWER_IMPORT) {
-            hold_whole(entry);
+            hold_whole(job, entry);
         }
     }
 }

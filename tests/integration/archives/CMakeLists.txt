@@ -9,6 +9,8 @@ assay_script_test(NAME archives_doubts COMMAND "${ASSAY_PYTHON3}" -B doubts.py
 assay_script_test(NAME archives_forms COMMAND "${ASSAY_PYTHON3}" -B forms.py
   LABELS asan)
 assay_script_test(NAME archives_changes COMMAND "${ASSAY_PYTHON3}" -B changes.py)
+assay_script_test(NAME archives_damage COMMAND "${ASSAY_PYTHON3}" -B damage.py
+  LABELS asan)
 assay_script_test(NAME archives_inbox COMMAND "${ASSAY_PYTHON3}" -B inbox.py)
 assay_script_test(NAME archives_hand_edits
   COMMAND "${ASSAY_PYTHON3}" -B hand_edits.py)

@@ -5,16 +5,10 @@ import shlex
 
 from driver import check, main, same
 from integration.archives.importing import (HEADER, answers, desk_with_site, exported_column,
-                                            exported_rows, newest, review, row, sheet, takes,
-                                            try_import)
+                                            exported_rows, newest, only_question, review, row,
+                                            sheet, takes, try_import)
 
 MAP = "--map", "checks.map"
-
-
-def only_question(report, doubt):
-    (question,) = (each for each in report["questions"] if not each["answer"])
-    same(question["doubt"], doubt)
-    return question["key"]
 
 
 def ratings(desk):
@@ -212,166 +206,15 @@ def force_brings_back_no_blacked_out_words(folder, _):
     check("Moss" not in str(exported_rows(desk)), "the name is back")
 
 
-def damaged_letters_are_no_change(folder, _):
-    texts = [("Łukasz Wałęsik closed the café.", "Ida Roth", "The owner did."),
-             ("Мэр закрыл школу.", "Олена Ткач", "Школа открыта."),
-             ("The fee has doubled.", "Jiří Dvořák", "It rose by a tenth."),
-             ("市长关闭了学校。", "Bo Li", "No, he did not.")]
-    damages = [lambda text: text.encode("cp1252", "replace").decode("cp1252"),
-               *(lambda text, page=page: text.encode().decode(page, "ignore")
-                 for page in ("cp1252", "cp1251", "mac-roman"))]
-    for name, address in ("bare", ""), ("linked", "https://harbor.example/{}"):
-        desk = desk_with_site(folder, name)
-        rows = [row(n, Claim=claim, Speaker=speaker, Explanation=why, URL=address.format(n))
-                for n, (claim, speaker, why) in enumerate(texts)]
-        takes(desk, sheet(rows), "--own", new=4)
-        before = exported_rows(desk)
-        for damage, force in zip(damages, ([], ["--force"], [], [])):
-            report = takes(desk, damage(sheet(rows)), "--own", *force, waiting=4)
-            only_question(report, "conflict")
-            same(exported_rows(desk), before)
-        rows[0]["Claim"] = "Łukasz Wałęsik closed the café?"
-        takes(desk, sheet(rows), "--own", changed=1, unchanged=3)
-
-
-def misread(saved, read):
-    return lambda text: text.encode(saved).decode(read, "replace")
-
-
-def a_change_only_beyond_ascii_waits(folder, _):
-    desk = desk_with_site(folder)
-    cases = [("Speaker", "José Muñoz", misread("mac-roman", "cp1252")),
-             ("Speaker", "Jiří Dvořák", misread("cp1250", "cp1252")),
-             ("Speaker", "Lech Wałęsa", misread("utf-8", "cp932")),
-             ("Speaker", "Ali Taş", lambda _: "Ali Ta_"),
-             ("Speaker", "Lech Wałęsa", lambda _: "Lech Walesa"),
-             ("Explanation", "It holds 10⁶ tons.", lambda _: "It holds 106 tons."),
-             ("Explanation", "It has 50 μg of lead.", misread("utf-8", "cp1252")),
-             ("Explanation", "Школа открыта.", misread("cp1251", "cp1252")),
-             ("Explanation", "Школа открыта.", misread("cp1251", "koi8-r")),
-             ("Explanation", "Школа открыта.", misread("mac-cyrillic", "cp1251")),
-             ("Explanation", "المدرسة مفتوحة", misread("cp1256", "cp1251")),
-             ("Explanation", "学校没有关闭。", misread("gbk", "cp1252"))]
-    for n, (column, text, damage) in enumerate(cases):
-        cells = row(n, **{"Speaker": "Ida Roth", column: text})
-        takes(desk, sheet([cells]), new=1)
-        damaged = sheet([{**cells, column: damage(text)}])
-        report = takes(desk, damaged, waiting=1)
-    takes(desk, damaged, *answers(report, "import", "conflict"), changed=1)
-
-
-def edits_beyond_ascii_are_signed(folder, _):
-    desk = desk_with_site(folder)
-    edits = [("Мэр закрыл школу.", "Мэр открыл школу."),
-             ("Мэр закрыл пять школ.", "Губернатор закрыл пять школ."),
-             ("市长关闭了学校。", "省长关闭了学校。"), ("学校没有关闭", "学校没有开放"),
-             ("المدرسة مفتوحة اليوم", "المدرسة مغلقة اليوم"), ("Jose said so.", "José said so."),
-             ("The mayor’s “plan” — no.", "The mayor's \"plan\" - not."),
-             ("It costs €5.", "It costs €6."),
-             ("El puerto está cerrado.", "El puerto estuvo cerrado.")]
-    for n, (before, after) in enumerate(edits):
-        takes(desk, sheet([row(n, Explanation=before)]), new=1)
-        takes(desk, sheet([row(n, Explanation=after)]), changed=1)
-
-
-def damage_in_one_row_puts_others_in_doubt(folder, _):
-    desk = desk_with_site(folder)
-    rows = [row(1, Speaker="Jiří"), row(2, Speaker="Al", Explanation="Dvořák paid 5.")]
-    takes(desk, sheet(rows), new=2)
-    rows[1]["Explanation"] = "Dvořák has only paid 6."
-    rows += row(3, Speaker="Věra"), row(4, Speaker="Al")
-    takes(desk, misread("cp1250", "cp1252")(sheet(rows)), waiting=3, new=1)
-    rows = [row(5, Claim="Vl?da padla."), row(6, Claim="Dan? rostou."), row(7)]
-    takes(desk, sheet(rows), waiting=2, new=1)
-
-
-def a_lost_sign_in_a_new_row_waits(folder, _):
-    desk = desk_with_site(folder)
-    for cells in ({"Claim": "It pays ?500."}, {"Speaker": "Ali Ta?"}, {"Claim": "?ESKO padlo."},
-                  {"Speaker": "Ana Brnabi\ufffd"}, {"Claim": "It is gone ðŸ˜± today."}):
-        only_question(takes(desk, sheet([row(1, **cells)]), waiting=1), "conflict")
-    takes(desk, sheet([row(1, Explanation="Why? See example.org/page?id=3 and watch?v=abc.")]), new=1)
-
-
-def good_letters_are_not_taken_for_damage(folder, _):
-    desk = desk_with_site(folder)
-    claims = ["L’école ferme", "Das Loch ist „groß“", "Le «\u00a0café\u00a0» est gratuit",
-              "Мэр закрыл школу на Садовой улице вчера."]
-    rows = [row(n, Claim=claim, Speaker="Дія") for n, claim in enumerate(claims)]
-    takes(desk, sheet(rows), new=4)
-    for cells in rows:
-        damaged = cells["Claim"].encode().decode("cp1252", "ignore")
-        only_question(takes(desk, sheet([{**cells, "Claim": damaged}]), "--force", waiting=1),
-                      "conflict")
-    rows[3]["Claim"] = "Мэр закрыл школу на Садовой улице?"
-    takes(desk, sheet(rows), changed=1, unchanged=3)
-
-
-def a_damaged_new_row_waits_until_somebody_says_it_is_right(folder, _):
-    desk = desk_with_site(folder)
-    rows = [row(1), row(2, Claim="??? ?????? ?????."), row(3, Speaker="?ukasz Wa??sik"),
-            row(4, Explanation="Le cafÃ© est cher.")]
-    for fates in {"new": 1}, {"unchanged": 1}:
-        report = takes(desk, sheet(rows), waiting=3, **fates)
-    check('answer "conflict" with "import"' in str(report), report)
-    takes(desk, sheet(rows), *answers(report, "import", "conflict"), new=3, unchanged=1)
-    takes(desk, sheet(rows), unchanged=4)
-    rows[2]["Speaker"] = "?ukasz WaÅ‚Ä™sik"
-    only_question(takes(desk, sheet(rows), waiting=1, unchanged=3), "conflict")
-
-
-def printed_question(desk, rows, *words):
-    done = try_import(desk, sheet(rows), *words)
-    same(done.returncode, 5)
-    return " ".join(done.stderr.split())
-
-
-def the_question_shows_damaged_reasons(folder, _):
-    desk = desk_with_site(folder)
-    reasons = "It is as it was. " * 20 + "Le cafÃ© est cher."
-    asked = printed_question(desk, [row(1, Explanation=reasons)])
-    check(reasons in asked and "skip\": no, don't sign this" in asked, asked)
-
-    takes(desk, sheet([row(2, Explanation="Ann Moss pays.")]), new=1)
-    desk.run("blackout", newest(desk, "claim"), "--words=Ann Moss")
-    for number in 2, 3:
-        asked = printed_question(desk, [row(number, Explanation="Ann Moss pays the cafÃ©.")])
-        check("Moss" not in asked, asked)
-
-
-def an_answer_without_its_code_is_named(folder, _):
-    desk, rows = desk_with_site(folder), [row(1, Claim="It pays ?500.")]
-    hint = 'Your answer "conflict=skip" doesn\'t cover this question.'
-    check(hint not in printed_question(desk, rows), "nobody has answered")
-    check(hint in printed_question(desk, rows, "--answer=conflict=skip"), "it is ignored in silence")
-
-
-def a_stray_byte_is_damage_where_it_would_be_signed(folder, _):
-    desk = desk_with_site(folder)
-    good = row(1, Claim="Do they pay?", Explanation="It’s €5.", Topics="Women’s health",
-               Sources="https://port.example/1 (mayor\x92s page)")
-    header = list(good)
-    claims = ["Łukasz paid.".encode().decode("latin-1"), "The fare is \x8012.", "Babiš\x92s car."]
-    damaged = [{**good, **row(2 + n, Claim=claim)} for n, claim in enumerate(claims)]
-    report = takes(desk, sheet([good, *damaged], header), new=1, waiting=3)
-    check("The fare is \ufffd12." in str(report), report)
-    for name in "Topics", "Explanation":
-        misread = {**good, name: good[name].encode("cp1252").decode("latin-1")}
-        report = takes(desk, sheet([misread], header), waiting=1)
-    takes(desk, sheet([misread], header), *answers(report, "import", "conflict"), changed=1)
-    takes(desk, sheet([{**misread, "Speaker": "The mayor"}], header), changed=1)
-
-
-def underscores_for_letters_are_damage(folder, _):
-    desk = desk_with_site(folder)
-    good = [row(1, Claim="Is the ____ in a_b.txt free for @a_b and #c_d?"),
-            row(2, Claim="Rząd zamknął szkoły.")]
-    takes(desk, sheet(good), new=2)
-    for cells in ({"Claim": "NATO _______ ____ _ Riga."}, {"Claim": "__________"},
-                  {"Claim": "Vláda zav_ela v_echny _koly."}, {"Speaker": "_ukasz _ak"}):
-        takes(desk, sheet([*good, row(3, **cells)]), waiting=1, unchanged=2)
-    good[1]["Claim"] = "Rz_d zamkn__ szko_y."
-    takes(desk, sheet([*good, row(3, Claim="To jest nowy rz_d.")]), waiting=2, unchanged=1)
+def a_conflict_shows_no_erased_words(folder, _):
+    desk, old = desk_with_site(folder), row(1, Explanation="Ann Moss pays.")
+    takes(desk, sheet([old]), new=1)
+    first = newest(desk, "verdict")
+    takes(desk, sheet([row(1, Rating="True")]), changed=1)
+    desk.run("retract", first, "--reason=Private.", "--erase")
+    for name, cells in ("copy", old), ("checks", {**old, "Speaker": "Al"}):
+        done = try_import(desk, sheet([cells]), "--json", name=name)
+        check("Moss" not in done.stdout + done.stderr + str(exported_rows(desk)), done)
 
 
 def reasons_that_dont_fit_their_cell_are_no_change(folder, _):
@@ -703,20 +546,13 @@ main([no_other_file_ends_the_reasons_unasked, an_approval_names_a_row_that_is_re
       updating_a_report_changes_no_claim_that_we_have_rated_or_blacked_out,
       updating_a_report_is_no_error_of_ours, a_rejected_link_stays_out_when_the_wording_is_put_back,
       stray_quotation_marks_keep_tabbed_rows_apart, a_quoted_cell_of_a_tabbed_file_keeps_its_lines,
-      two_mended_claims_of_one_article_replace_their_checks,
-      a_removal_needs_an_answer, force_removes_an_emptied_speaker,
-      a_missing_column_or_row_is_no_removal,
+      two_mended_claims_of_one_article_replace_their_checks, a_removal_needs_an_answer,
+      force_removes_an_emptied_speaker, a_missing_column_or_row_is_no_removal,
       a_status_withdraws_only_with_an_answer, a_refused_removal_is_not_asked_again,
       a_changed_row_updates_the_report_of_a_partner, short_rows_and_quoted_tabs_are_told_apart,
       a_renamed_file_asks_before_it_moves_or_goes_back, emptied_reasons_go_only_with_an_answer,
       a_renamed_file_asks_before_it_adds_a_speaker, force_brings_back_no_blacked_out_words,
-      a_change_only_beyond_ascii_waits, edits_beyond_ascii_are_signed,
-      damage_in_one_row_puts_others_in_doubt, a_lost_sign_in_a_new_row_waits,
-      reasons_that_dont_fit_their_cell_are_no_change,
-      damaged_letters_are_no_change, good_letters_are_not_taken_for_damage,
-      a_damaged_new_row_waits_until_somebody_says_it_is_right,
-      the_question_shows_damaged_reasons, an_answer_without_its_code_is_named,
-      a_stray_byte_is_damage_where_it_would_be_signed, underscores_for_letters_are_damage,
+      reasons_that_dont_fit_their_cell_are_no_change, a_conflict_shows_no_erased_words,
       a_partial_file_asks_before_it_ends_the_reasons, a_renamed_file_asks_about_what_it_has_lost,
       an_import_that_an_editor_has_rejected_needs_an_answer,
       a_loss_under_a_new_name_outlasts_the_rest_of_its_row,

@@ -81,6 +81,12 @@ def answers(report, word, *doubts):
     return [f"--answer={each['key']}={word}" for each in asked]
 
 
+def only_question(report, doubt):
+    (question,) = (each for each in report["questions"] if not each["answer"])
+    same(question["doubt"], doubt)
+    return question["key"]
+
+
 def rejects(desk, why, content, *words, code=3):
     done = try_import(desk, content, *words)
     check(done.returncode == code and why in done.stderr, f"{why}: {done}")
