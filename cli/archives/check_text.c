@@ -97,15 +97,26 @@ static void put_headline(struct cli_term *term, struct import_job *job,
     }
 }
 
+static void put_if_cut(struct cli_term *term, const char *label,
+                       struct assay_bytes text, size_t len_max)
+{
+    if (!term->look.keeps_texts && text.len > len_max) {
+        put_line(term, label, text);
+    }
+}
+
 /* Whatever is signed and not shown whole otherwise. */
 static void put_other_texts(struct cli_term *term,
                             const struct import_entry *entry)
 {
     const struct fmt_check check = import_reasons_to_sign(entry);
 
-    if (check.texts[FMT_CHECK_CLAIM].len > CLAIM_MAX) {
-        put_line(term, "The claim in full", check.texts[FMT_CHECK_CLAIM]);
-    }
+    put_if_cut(term, "The claim in full", check.texts[FMT_CHECK_CLAIM],
+               CLAIM_MAX);
+    put_if_cut(term, "The speaker in full", check.texts[FMT_CHECK_SPEAKER],
+               NAME_LEN_MAX);
+    put_if_cut(term, "The headline in full", check.texts[FMT_CHECK_HEADLINE],
+               CLAIM_MAX);
     put_line(term, "Rating word", check.texts[FMT_CHECK_WORD]);
     if (import_reasons_exist(&check)) {
         put_line(term, "Reasons", check.texts[FMT_CHECK_RATIONALE]);

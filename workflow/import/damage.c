@@ -405,7 +405,7 @@ static struct finding examine_row(const struct finder *finder,
 
     if (entry->status == IMPORT_ROW_STATUS_NEW && entry->known == nullptr) {
         return compare(finder, &entry->check, &(struct fmt_check){},
-                       IMPORT_ALL_FIELDS);
+                       import_fields_stated(entry) | IMPORT_REASONS);
     }
     if (entry->status != IMPORT_ROW_STATUS_NEW || entry->change->changed == 0 ||
         !import_known_read(job, entry->known)) {
@@ -431,8 +431,13 @@ void import_damage_find(struct import_job *job)
     read_code_pages(&finder);
     for (size_t i = 0; i < table->row_count && import_job_goes_on(job); i++) {
         const struct finding finding = examine_row(&finder, &job->entries[i]);
+        const unsigned odd_signs =
+            NEW_MARK | NEW_GAP | LIKE_UTF8 | UNREADABLE |
+            (job->entries[i].known != nullptr ? NEW_CHARACTER : 0U);
 
         job->entries[i].is_damaged = finding.proven != 0;
+        job->entries[i].has_odd_signs =
+            ((finding.symptoms | finding.proven) & odd_signs) != 0;
         symptoms[i] = finding.symptoms;
         proven[table->rows[i].file] |= finding.proven;
     }

@@ -11,7 +11,8 @@
 
 #include "job.h"
 
-/* Once the changes are known: sets is_damaged of new and changed rows. */
+/* Once the changes are known: sets is_damaged of new and changed rows, and
+ * has_odd_signs if a new sign may stand for a letter, even without proof. */
 void import_damage_find(struct import_job *job);
 
 #endif

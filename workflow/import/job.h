@@ -202,6 +202,7 @@ struct import_entry {
     enum import_obstacle obstacle;
     struct import_difference difference;
     bool is_damaged;    /* See damage.h. */
+    bool has_odd_signs; /* Likewise. */
     bool has_left_out;  /* Its remark names a change that is not signed. */
     bool needs_editor;  /* It is refused only for the signer's role. */
     bool is_concealed;  /* It may have removed words, so its check is empty. */

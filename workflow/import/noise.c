@@ -27,13 +27,15 @@ static size_t skip_colour(struct assay_bytes text, size_t pos)
 /* What is left of a character stays visible, so that damage.h finds it.
  * ISO 8859-1 leaves a control character beyond ASCII, though after an Arabic or
  * Indian letter that was only an invisible joiner. Converters write 0x1a for a
- * letter, and cut dashes and quotation marks down to their low byte. */
+ * letter, and cut dashes and quotation marks down to their low byte. That of
+ * a closing mark, 0x1d, is left out, since FileMaker separates values with it.
+ */
 static const char *stand_in(uint32_t control, uint32_t last)
 {
     const bool is_remnant =
         control >= ASCII_END
             ? last < ARABIC || last >= THAI
-            : fmt_chars_is_one_of((int)control, "\x1a\x13\x14\x18\x19\x1c\x1d");
+            : fmt_chars_is_one_of((int)control, "\x1a\x13\x14\x18\x19\x1c");
 
     return is_remnant ? "\ufffd" : " ";
 }

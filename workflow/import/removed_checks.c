@@ -219,13 +219,14 @@ static bool has_blacked_out_words(const struct import_job *job,
 }
 
 /* What follows for a new row from its likeness to one removed check. Bars make
- * a claim less alike, but then the row has the words. */
+ * a claim less alike, but then the row has the words, perhaps damaged. */
 static unsigned removal_like(struct import_job *job,
-                             const struct fmt_check *check,
+                             const struct import_entry *entry,
                              const struct assay_id *page,
                              const struct import_pieces *claim,
                              const struct import_covered *covered)
 {
+    const struct fmt_check *check = &entry->check;
     const size_t len = check->texts[FMT_CHECK_CLAIM].len;
     const enum import_likeness likeness =
         import_identity_compare(claim, &covered->claim);
@@ -241,8 +242,9 @@ static unsigned removal_like(struct import_job *job,
     if (import_known_last(job, covered->known)->entry != NULL) {
         return 0;
     }
-    if (covered->has_address && assay_id_equal(page, &covered->page) &&
-        likeness >= IMPORT_RELATED) {
+    if (likeness >= IMPORT_RELATED &&
+        ((covered->has_address && assay_id_equal(page, &covered->page)) ||
+         (removal == IMPORT_BLACKED_OUT && entry->has_odd_signs))) {
         return IMPORT_ALIKE;
     }
     if (len > covered->claim_len + MENDED_MAX ||
@@ -322,7 +324,7 @@ static unsigned removal_of_article(struct import_job *job,
         return slot != NULL && slot->row_count > 1 ? IMPORT_ALIKE : removal;
     }
     if (removal == IMPORT_BLACKED_OUT && job->blacked_out.len > 0 &&
-        !has_blacked_out_words(job, &entry->check)) {
+        !entry->has_odd_signs && !has_blacked_out_words(job, &entry->check)) {
         return 0;
     }
     return removal;
@@ -353,7 +355,7 @@ static unsigned removals_of(struct import_job *job,
 
     for (const struct import_covered *covered = job->covered;
          is_new && covered != NULL; covered = covered->next) {
-        removals |= removal_like(job, check, &page, &claim, covered);
+        removals |= removal_like(job, entry, &page, &claim, covered);
     }
     if ((changed & (IMPORT_CLAIM | IMPORT_FINDING)) != 0 &&
         (!is_new || check->texts[FMT_CHECK_URL].len == 0)) {
@@ -599,8 +601,9 @@ bool import_removed_block_damaged(struct import_job *job,
         return false;
     }
     const unsigned removals = removals_of(job, entry);
+    const bool has_lost_words = entry->hides_page || entry->change->has_erasure;
 
-    if (removals == 0 && !entry->hides_page && !entry->change->has_erasure) {
+    if (removals == 0 && !(has_lost_words && entry->has_odd_signs)) {
         return false;
     }
     entry->obstacle = (removals & IMPORT_COVERED) != 0 ? IMPORT_IS_COVERED

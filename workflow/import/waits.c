@@ -224,7 +224,11 @@ static void add_part(struct import_job *job, struct import_group *group,
         return;
     }
     part->obstacle = obstacle;
-    part->remark = obstacles[obstacle].remark;
+    /* Other words in place of a bar look like lost letters. */
+    part->remark = obstacles[obstacle == IMPORT_DAMAGED && entry->hides_page
+                                 ? IMPORT_CONFLICT
+                                 : obstacle]
+                       .remark;
     part->difference.losses = NULL;
     if (entry->known != NULL) {
         part->difference.kind = IMPORT_DIFFERENCE_CORRECTED;
@@ -233,7 +237,8 @@ static void add_part(struct import_job *job, struct import_group *group,
                                      part->remark, claim);
     }
     if ((obstacle == IMPORT_DAMAGED
-             ? job->has_removals && entry->known == nullptr
+             ? job->has_removals &&
+                   (entry->known == nullptr || entry->hides_page)
              : obstacle >= IMPORT_IS_COVERED && obstacle != IMPORT_CONFLICT) ||
         (entry->known != NULL && find_maybe_erased(entry) != 0)) {
         conceal(part);
@@ -379,6 +384,25 @@ static uint32_t code_of_cells(const struct import_job *job,
     return import_code_end(&hasher);
 }
 
+/* Nothing compares such a row later, so its part learns what it would replace.
+ */
+static void add_damaged_part(struct import_job *job, struct import_group *group,
+                             struct import_entry *entry)
+{
+    add_part(job, group, entry, IMPORT_DAMAGED, code_of_cells(job, entry));
+    struct import_entry *part = entry->next_part;
+
+    if (part == nullptr || part->is_concealed || entry->known == nullptr ||
+        !import_known_read(job, entry->known)) {
+        return;
+    }
+    import_compare_keep_earlier(job, part);
+    if ((entry->change->changed & IMPORT_URL) != 0) {
+        part->difference.earlier_url =
+            import_job_keep(job, job->held.check.texts[FMT_CHECK_URL]);
+    }
+}
+
 /* Whoever has skipped a change while it was blocked is not asked again. */
 static void ask_conflicts(struct import_job *job,
                           const struct import_group *group)
@@ -414,8 +438,7 @@ void import_waits_ask_conflicts(struct import_job *job)
         }
         if (entry->status == IMPORT_ROW_STATUS_NEW && entry->is_damaged &&
             !import_removed_block_damaged(job, entry)) {
-            add_part(job, &group, entry, IMPORT_DAMAGED,
-                     code_of_cells(job, entry));
+            add_damaged_part(job, &group, entry);
         }
     }
     ask_conflicts(job, &group);

@@ -3,9 +3,10 @@
 
 import re
 
-from driver import check, main, same
+from driver import check, main, same, terminal
 from integration.archives.importing import (answers, desk_with_site, exported_column, exported_rows,
-                                            newest, only_question, row, sheet, takes, try_import)
+                                            newest, only_question, row, save_file, sheet, takes,
+                                            try_import)
 
 MAP = "--map", "checks.map"
 
@@ -135,6 +136,15 @@ def the_question_shows_each_damaged_text(folder, _):
         check(asked.count("It costs money") == 1 and "no, don't sign this" in asked, asked)
 
 
+def a_terminal_cuts_no_damage_off(folder, _):
+    desk = desk_with_site(folder)
+    for column, words in ("Claim", 50), ("Title", 45), ("Speaker", 15):
+        cells = row(1, **{column: "Long " * words + "cafÃ©"})
+        path = save_file(desk, sheet([cells], list(cells)))
+        code, seen = terminal.run(desk.command("import", path, "--yes"), b"\n", NO_COLOR="1")
+        check(code == 5 and "cafÃ©" in seen, seen)
+
+
 def damage_brings_no_removed_words_back(folder, _):
     def erase(desk):
         first = newest(desk, "verdict")
@@ -163,6 +173,37 @@ def damage_brings_no_removed_words_back(folder, _):
             same(exported_rows(desk), before)
 
 
+def a_disguised_name_makes_no_new_check(folder, _):
+    for name, address in ("bare", ""), ("moved", "https://harbor.example/new"):
+        desk = desk_with_site(folder, name)
+        good = row(1, Claim="Michał Moss pays the fare.", URL=address and row(1)["URL"])
+        takes(desk, sheet([good]), "--own", new=1)
+        desk.run("blackout", newest(desk, "claim"), "--words=Michał Moss")
+        text = sheet([{**good, "Claim": "Micha? Moss pays the fare.", "URL": address},
+                      row(2, Claim="Is the tram back?")])
+        report = takes(desk, text, "--own", new=1, waiting=1)
+        only_question(report, "resembles")
+        check("Moss" not in str(exported_rows(desk)), exported_rows(desk))
+
+
+def other_words_for_a_name_need_only_an_answer(folder, _):
+    desk = desk_with_site(folder)
+    takes(desk, sheet([row(1, Explanation="Ann Moss pays the fare.")]), new=1)
+    desk.run("blackout", newest(desk, "claim"), "--words=Ann Moss")
+    mended = sheet([row(1, Explanation="A man pays the fare.")])
+    report = takes(desk, mended, waiting=1)
+    check("question marks" not in str(report), report)
+    takes(desk, mended, *answers(report, "import", "conflict"), changed=1)
+    same(exported_column(desk, "rationale"), ["A man pays the fare."])
+
+
+def separators_and_unsigned_cells_are_no_damage(folder, _):
+    desk = desk_with_site(folder)
+    cells = row(1, Sources="https://a.example/1\x1dhttps://b.example/2", Desk="CafÃ© desk")
+    takes(desk, sheet([cells], list(cells)), "--own", new=1)
+    same(exported_column(desk, "sources"), ["https://a.example/1\nhttps://b.example/2"])
+
+
 def a_question_shows_the_rows_that_damage_holds_up(folder, _):
     desk = desk_with_site(folder)
     takes(desk, sheet([row(1), row(2)]), new=2)
@@ -171,6 +212,8 @@ def a_question_shows_the_rows_that_damage_holds_up(folder, _):
     report = takes(desk, moved, name="copy", waiting=2)
     same({each["doubt"]: each["count"] for each in report["questions"]},
          {"moved": 2, "conflict": 1})
+    same([each["check"]["earlier_url"] for each in report["questions"][0]["rows"]],
+         [row(1)["URL"], row(2)["URL"]])
     takes(desk, moved, *answers(report, "import", "moved", "conflict"), name="copy", changed=2)
 
 
@@ -219,7 +262,9 @@ def underscores_for_letters_are_damage(folder, _):
     takes(desk, sheet([*good, row(3, Claim="To jest nowy rz_d.")]), waiting=2, unchanged=1)
 
 
-main([damaged_letters_are_no_change, a_change_only_beyond_ascii_waits,
+main([a_disguised_name_makes_no_new_check, other_words_for_a_name_need_only_an_answer,
+      separators_and_unsigned_cells_are_no_damage, a_terminal_cuts_no_damage_off,
+      damaged_letters_are_no_change, a_change_only_beyond_ascii_waits,
       edits_beyond_ascii_are_signed, damage_in_one_row_puts_others_in_doubt,
       a_lost_sign_in_a_new_row_waits, good_letters_are_not_taken_for_damage,
       a_damaged_new_row_waits_until_somebody_says_it_is_right, the_question_shows_each_damaged_text,
