@@ -80,6 +80,17 @@ export class Ledger {
     return this.run("team", "found", "--name", name, "--hold=no", "--as", key);
   }
 
+  /**
+   * A copy for another machine. It lacks the cache and the unfinished files,
+   * which a running node may remove at any moment.
+   */
+  copy(name, options) {
+    const other = new Ledger(name, options);
+    const filter = (path) => !/\/cache$|\/\.partial-|\.sock$|-journal$/.test(path);
+    fs.cpSync(this.folder, other.folder, { recursive: true, filter });
+    return other;
+  }
+
   /** Whether any of its files, or of those in a subfolder, has these words. */
   hasWords(words, subfolder = "") {
     return hasWords(join(this.folder, subfolder), words);

@@ -195,7 +195,7 @@ class Ledger:
         other.sends_whole = self.sends_whole
         shutil.rmtree(other, ignore_errors=True)
         shutil.copytree(self, other, ignore=shutil.ignore_patterns(
-            "node.key", "control.sock", "*-journal", *left_out))
+            "node.key", "control.sock", "*-journal", ".partial-*", *left_out))
         return other
 
     def write(self, name, data, mode=0o600):

@@ -7,7 +7,7 @@ import fs from "node:fs";
 import { join } from "node:path";
 
 import { client, newKey, report } from "../../integration/desk/support.js";
-import { Ledger, getJson, newHost, newLedger, scratch, serve, until } from "../../driver/index.js";
+import { getJson, newHost, newLedger, scratch, serve, until } from "../../driver/index.js";
 import { Person } from "./person.js";
 import {
   acceptInvitation, approve, choosePassphrase, compareCodes, create, rate, reasonsOf,
@@ -196,9 +196,7 @@ await step("the same page withdraws the verdict instead", async () => {
 await step("an editor reads a late edit, and lets it out", async () => {
   const id = asDan("claim", "add", "--text=The pier is closed.");
   asDan("verdict", "add", id, "--rating=false", "--rationale=It is open.", "--publish");
-  const laptop = new Ledger("laptop");
-  const filter = (path) => !path.endsWith(".sock");
-  fs.cpSync(harbor.ledger.folder, laptop.folder, { recursive: true, filter });
+  const laptop = harbor.ledger.copy("laptop");
   const text = `The pier is closed ${"to boats, ".repeat(10)}says ${NAME}.`;
   const late = laptop.run("--as=dan", "claim", "correct", id, "--text", text,
     "--speaker=Odo Vane", "--url", SOURCE);

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import { join } from "node:path";
 
-import { Ledger, newHost, scratch, until } from "../../driver/index.js";
+import { newHost, scratch, until } from "../../driver/index.js";
 import { Person } from "./person.js";
 import { choosePassphrase, create, step } from "./world.js";
 import { launch, screenshot } from "../harness.js";
@@ -27,12 +27,10 @@ function rated(text) {
 
 /** Dan runs one command on the server, and Eva another on her laptop. */
 function cross(here, there) {
-  const laptop = new Ledger(`laptop-${++count}`, { env: harbor.ledger.env });
-  const filter = (path) => !path.endsWith(".sock");
-  const key = `eva${count}`;
+  const key = `eva${++count}`;
   harbor.ledger.run("key", "new", "--name", key);
   harbor.ledger.run("--as=root", "team", "member", key, "--name=Eva", "--role=editor", "--signoffs=0");
-  fs.cpSync(harbor.ledger.folder, laptop.folder, { recursive: true, filter });
+  const laptop = harbor.ledger.copy(`laptop-${count}`, { env: harbor.ledger.env });
   laptop.run("--as", key, ...there);
   asDan(...here);
   laptop.run("export", "--all", "-o", `${laptop.folder}.assay`);
@@ -199,9 +197,7 @@ await step("a withdrawal that came too late is carried out from the inbox", asyn
   const claim = harbor.ledger.run("--as=cem", "claim", "add", "--text=The quay is shut.");
   const verdict =
     harbor.ledger.run("--as=cem", "verdict", "add", claim, "--rating=true", "--rationale=Yes.");
-  const laptop = new Ledger("laptop-cem", { env: harbor.ledger.env });
-  const filter = (path) => !path.endsWith(".sock");
-  fs.cpSync(harbor.ledger.folder, laptop.folder, { recursive: true, filter });
+  const laptop = harbor.ledger.copy("laptop-cem", { env: harbor.ledger.env });
   laptop.run("--as=cem", "retract", verdict, "--reason=My source lied.");
   asDan("endorse", verdict);
   laptop.run("export", "--all", "--unpublished", "-o", `${laptop.folder}.assay`);

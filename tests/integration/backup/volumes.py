@@ -60,7 +60,7 @@ def a_node_starts_on_a_full_disk(folder, start):
         disk, port = desk.folder / name, free_port()
         with volume(disk):
             shutil.copytree(desk.path, disk / "ledger",
-                            ignore=shutil.ignore_patterns("control.sock"))
+                            ignore=shutil.ignore_patterns("control.sock", "*-journal", ".partial-*"))
             with contextlib.suppress(OSError):
                 (disk / "filler").write_bytes(bytes(8 << 20))
             node = start(Ledger(disk, "ledger"), "--http", f"127.0.0.1:{port}",

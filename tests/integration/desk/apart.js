@@ -3,7 +3,7 @@
 // A desk whose members also work on laptops that are apart.
 import fs from "node:fs";
 
-import { Ledger, startNode, until } from "../../driver/index.js";
+import { startNode, until } from "../../driver/index.js";
 import { draft, hire, logIn, newDesk } from "./support.js";
 
 export const harbor = await newDesk("Harbor", { signoffs: 0 });
@@ -21,9 +21,8 @@ export async function published(text) {
 /** A new member works on a copy of the server, and then hands the work in. */
 export async function onLaptop(role, work, meanwhile) {
   const member = await hire(harbor, `Bo ${++count}`, role, role === "editor" ? 0 : 1);
-  const laptop = new Ledger(`laptop-${count}`);
-  const filter = (path) => !/\.sock$|node\.key$/.test(path);
-  fs.cpSync(ledger.folder, laptop.folder, { recursive: true, filter });
+  const laptop = ledger.copy(`laptop-${count}`);
+  fs.rmSync(`${laptop.folder}/node.key`);
   const away = await startNode(laptop);
   const made = await work(await logIn(away, member));
   await away.stop();

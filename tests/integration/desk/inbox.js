@@ -2,10 +2,9 @@
 //
 // What waits for whom, and how each item leaves the inbox.
 import assert from "node:assert/strict";
-import fs from "node:fs";
 
 import {
-  Clock, Ledger, allowFetching, check, newHost, startNode, until,
+  Clock, allowFetching, check, newHost, startNode, until,
 } from "../../driver/index.js";
 import { client, draft, foundAt, hire, newKey, refuses, report, servePage } from "./support.js";
 
@@ -94,9 +93,7 @@ await check("a cancelled check that a laptop publishes has one row", async () =>
     plans.push({ ...made, ...(await editor.approve(made.verdict, { at })) });
   }
   // A copy of the server asks nobody, like a laptop with an older version.
-  const laptop = new Ledger("laptop", { env: new Clock(7200).env });
-  const filter = (path) => !path.endsWith(".sock");
-  fs.cpSync(host.ledger.folder, laptop.folder, { recursive: true, filter });
+  const laptop = host.ledger.copy("laptop", { env: new Clock(7200).env });
   await editor.retract(plans[0].schedule, "The source has recanted.");
   await checker.withdraw(plans[1].verdict, "Stopped.");
   await has(editor, "stopped", "approval");
