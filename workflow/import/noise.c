@@ -28,8 +28,7 @@ static size_t skip_colour(struct assay_bytes text, size_t pos)
  * ISO 8859-1 leaves a control character beyond ASCII, though after an Arabic or
  * Indian letter that was only an invisible joiner. Converters write 0x1a for a
  * letter, and cut dashes and quotation marks down to their low byte. That of
- * a closing mark, 0x1d, is left out, since FileMaker separates values with it.
- */
+ * a closing mark, 0x1d, doesn't count: FileMaker separates values with it. */
 static const char *stand_in(uint32_t control, uint32_t last)
 {
     const bool is_remnant =

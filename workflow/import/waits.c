@@ -384,8 +384,7 @@ static uint32_t code_of_cells(const struct import_job *job,
     return import_code_end(&hasher);
 }
 
-/* Nothing compares such a row later, so its part learns what it would replace.
- */
+/* Nothing compares such a row later, so its part learns what it replaces. */
 static void add_damaged_part(struct import_job *job, struct import_group *group,
                              struct import_entry *entry)
 {
