@@ -28,7 +28,13 @@ def with_laptop(folder, start, env=None):
     start_node(server, start, env=env)
     laptop.by("cyd", "desk", "add")
     verdict = drafted(laptop)
-    laptop.run("sync", server.node.address())
+
+    def has_reached_server():
+        laptop.run("sync", server.node.address())
+        chain = server.run("chain", verdict, "--full")
+        return PLANNED in chain and "No." in chain
+
+    until(has_reached_server, "the server has the draft's texts")
     return server, laptop, verdict
 
 
