@@ -15,8 +15,8 @@
 #include "workflow/import/known_sources.h"
 #include "workflow/import/last_signed.h"
 #include "workflow/import/reasons.h"
-#include "workflow/import/removed_checks.h"
 #include "workflow/import/sheets.h"
+#include "workflow/import/trail.h"
 #include "workflow/import/withdrawals.h"
 #include "workflow/signed_article.h"
 
@@ -535,7 +535,7 @@ void cli_signing_remember(struct import_job *job,
         }
         if (!import_entry_is_written(signing.entry)) {
             import_last_signed_mark(job, signing.entry, NULL, &marker);
-            import_removed_mark_trail(job, signing.entry, &marker);
+            import_trail_mark(job, signing.entry, &marker);
         }
     }
 }

@@ -18,6 +18,7 @@
 #include "store/chain/names.h"
 #include "store/public/cover.h"
 #include "store/teams/profile.h"
+#include "trail.h"
 #include "unrated.h"
 #include "waits.h"
 #include "withdrawals.h"
@@ -76,7 +77,7 @@ static void finish(struct import_job *job, struct import_entry *entry)
     import_formatting_note(job, entry);
     import_withdrawals_check_role(job, entry);
     import_waits_hold(job, entry);
-    import_removed_tell_once(job, entry);
+    import_trail_tell_once(job, entry);
     if (import_entry_is_written(entry) && entry->known != NULL && !withdraws &&
         import_known_read(job, entry->known)) {
         job->corrects_public |= entry->known->is_verdict &&

@@ -4,9 +4,6 @@
  * such a check's address. A row waits if it has the address or claim of a
  * hidden or taken-down check, if it is only much like a removed check, or if it
  * has blacked-out words. --force changes none of this.
- *
- * A row of a removed check may change step by step. So it leaves a trail: a
- * mark for each new address or wording, by which the next row is doubtful, too.
  */
 #include "removed_checks.h"
 
@@ -24,6 +21,7 @@
 #include "store/handle.h"
 #include "store/lists.h"
 #include "store/public/cover.h"
+#include "trail.h"
 
 /* Bytes by which mending a word or two changes a claim. */
 #define MENDED_MAX 16
@@ -513,45 +511,12 @@ void import_removed_bar_row(struct import_job *job, struct import_entry *entry)
     drop_barred_lists(job, &entry->check);
 }
 
-/* For IMPORT_KEY_CHECK, it is that of all that the row says. */
-static struct assay_id trail_key(const struct import_job *job,
-                                 const struct import_entry *entry,
-                                 enum import_key shared)
-{
-    struct assay_id key = entry->keys[shared];
-
-    if (shared == IMPORT_KEY_CHECK) {
-        import_identity_of_entry(entry, key.hash);
-    }
-    return import_identity_of_trail(&job->team, &key);
-}
-
-static bool is_on_trail(struct import_job *job,
-                        const struct import_entry *entry,
-                        enum import_key shared)
-{
-    const struct assay_id key = trail_key(job, entry, shared);
-    struct store_mark_value mark;
-
-    return import_job_has_found(
-        job, store_import_find_mark(job->room.view, &key, &mark));
-}
-
-void import_removed_tell_once(struct import_job *job,
-                              struct import_entry *entry)
-{
-    if (entry->has_left_out && entry->known == NULL) {
-        entry->has_left_out = !is_on_trail(job, entry, IMPORT_KEY_CHECK);
-        entry->trail |= 1U << IMPORT_KEY_CHECK;
-    }
-}
-
 void import_removed_check_row(struct import_job *job,
                               struct import_entry *entry)
 {
     if (entry->known == NULL && (!job->is_forced || job->has_removals) &&
-        (is_on_trail(job, entry, IMPORT_KEY_ADDRESS) ||
-         is_on_trail(job, entry, IMPORT_KEY_WORDING))) {
+        (import_trail_has(job, entry, IMPORT_KEY_ADDRESS) ||
+         import_trail_has(job, entry, IMPORT_KEY_WORDING))) {
         entry->obstacle = IMPORT_RESEMBLES;
         entry->hides_page = job->has_removals;
         entry->trail = 1U << IMPORT_KEY_ADDRESS | 1U << IMPORT_KEY_WORDING;
@@ -571,7 +536,8 @@ void import_removed_check_row(struct import_job *job,
             "A check with this address or claim was erased here, so the row "
             "stays out.");
         entry->has_left_out =
-            !job->is_site && !is_on_trail(job, entry, IMPORT_KEY_WORDING) &&
+            !job->is_site &&
+            !import_trail_has(job, entry, IMPORT_KEY_WORDING) &&
             removal_by(job, &entry->check, IMPORT_MARK_WORDING) == 0;
         entry->obstacle = IMPORT_NO_OBSTACLE;
         entry->trail = (of_article & IMPORT_ERASED) != 0
@@ -609,22 +575,4 @@ bool import_removed_block_damaged(struct import_job *job,
     entry->obstacle = (removals & IMPORT_COVERED) != 0 ? IMPORT_IS_COVERED
                                                        : IMPORT_TOUCHES_BARS;
     return true;
-}
-
-void import_removed_mark_trail(struct import_job *job,
-                               const struct import_entry *entry,
-                               const struct import_marker *marker)
-{
-    const bool has_address =
-        fmt_table_cell(&job->table, entry->row, FMT_FIELD_URL)[0] != '\0';
-    const unsigned keys =
-        entry->trail & ~(has_address ? 0 : 1U << IMPORT_KEY_ADDRESS);
-
-    for (enum import_key shared = 0; shared < IMPORT_KEY_COUNT; shared++) {
-        if ((keys & 1U << shared) != 0 && !is_on_trail(job, entry, shared)) {
-            const struct assay_id key = trail_key(job, entry, shared);
-
-            marker->mark(marker->context, &key, &job->team);
-        }
-    }
 }

@@ -35,13 +35,4 @@ void import_removed_check_row(struct import_job *job,
 bool import_removed_block_damaged(struct import_job *job,
                                   struct import_entry *entry);
 
-/* A change to the row of a removed check is told by one import only. */
-void import_removed_tell_once(struct import_job *job,
-                              struct import_entry *entry);
-
-/* For a row that is not signed. */
-void import_removed_mark_trail(struct import_job *job,
-                               const struct import_entry *entry,
-                               const struct import_marker *marker);
-
 #endif
